@@ -12,37 +12,37 @@ namespace tenon {
 
 LoadedModel::LoadedModel(StringRef text, StringRef file, const SemaOptions &options, const Budget &budget,
                          decltype(Frontend::overlay) overlay) {
-  front.overlay = std::move(overlay);
-  if (front.parseText(text, file))
-    model = front.analyze(options);
+  ownedFrontend.overlay = std::move(overlay);
+  if (ownedFrontend.parseText(text, file))
+    model = ownedFrontend.analyze(options);
   if (model)
-    lowerer = std::make_unique<Lowering>(*model, front.diagnosticEngine(), budget, options.language);
+    ownedLowering = std::make_unique<Lowering>(*model, ownedFrontend.diagnosticEngine(), budget, options.language);
 }
 
 StringRef LoadedModel::text() const {
-  const SourceMgr &sources = front.sourceManager();
+  const SourceMgr &sources = ownedFrontend.sourceManager();
   return sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
 }
 
 std::vector<const ast::Definition *> LoadedModel::definitions() const {
   std::vector<const ast::Definition *> result;
-  for (const ast::SourceFile &file : front.files())
+  for (const ast::SourceFile &file : ownedFrontend.files())
     append_range(result, file.definitions);
   return result;
 }
 
 const ast::Definition *LoadedModel::definitionOf(StringRef name) const {
-  for (const ast::SourceFile &file : front.files())
+  for (const ast::SourceFile &file : ownedFrontend.files())
     for (const ast::Definition *definition : file.definitions)
-      if (file.bufferId == front.sourceManager().getMainFileID() && !definition->given &&
+      if (file.bufferId == ownedFrontend.sourceManager().getMainFileID() && !definition->given &&
           definition->name.name == name &&
           isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition>(definition))
         return definition;
   return nullptr;
 }
 
-Error LoadedModel::failure(const LoweringFailure &cause) const {
-  const DiagnosticEngine &diagnostics = const_cast<Frontend &>(front).diagnosticEngine();
+Error LoadedModel::describeFailure(const LoweringFailure &cause) const {
+  const DiagnosticEngine &diagnostics = const_cast<Frontend &>(ownedFrontend).diagnosticEngine();
   if (!diagnostics.hasErrors() && cause.isLimit())
     return createStringError(make_error_code(std::errc::operation_canceled), cause.reason);
   return make_error<PrintedDiagnostics>(diagnostics);

@@ -13,6 +13,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Substitution.h"
 #include "tenon/Support/Activity.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/Support/Path.h"
 
@@ -75,7 +76,7 @@ void Lowering::substitute(StringRef process, Network system, std::vector<LabelId
   LtsBuilder outline(model.labels);
   for (LabelId rule : system.rules().labels()) {
     StateId state = outline.addState();
-    outline.add(state, system.visible(rule), state);
+    outline.add(state, system.visibleLabelOf(rule), state);
   }
   outline.addState();
   for (LabelId label : blocked)
@@ -104,11 +105,10 @@ LtsRef Lowering::bystander(const std::string &name) const {
 }
 
 Budget::Limit Lowering::pollBudget(uint64_t progress) {
-  constexpr Work CallsOfPoll = 1024, WorkOfCall = 200;
-  if (++budgetCalls % CallsOfPoll != 0)
+  if (++budgetCalls % tuning::LoweringCallsPerBudgetPoll != 0)
     return Budget::Limit::None;
   budget.progress({.states = progress, .text = progress == 0 ? "translating the model" : ""});
-  return budget.spend(CallsOfPoll * WorkOfCall);
+  return budget.spend(tuning::LoweringCallsPerBudgetPoll * tuning::WorkPerLoweringPollCall);
 }
 
 bool Lowering::reportDeferred(const std::vector<Diagnostic> &deferred) {
@@ -155,7 +155,7 @@ static Lowered<LtsRef> composedWhole(Lowered<Network> network, Lowering &lowerin
     return std::unexpected(network.error());
   Expected<Lts> lts = compose(*network, lowering.theBudget(), nullptr, lowering.jobCount());
   if (!lts)
-    return std::unexpected(LoweringFailure::of(lts.takeError(), lowering.theBudget()));
+    return std::unexpected(LoweringFailure::fromError(lts.takeError(), lowering.theBudget()));
   return std::make_shared<const Lts>(std::move(*lts));
 }
 
@@ -187,7 +187,7 @@ Lowered<Network> Lowering::network(const DefinitionRef &definition) {
   if (definition.kind == DefinitionKind::Component)
     return undivided(dataNetwork(model.systems[definition.index]));
   if (const Substitute *other = uncomposed(model.definitionName(definition)); other && !other->system.priority) {
-    Network network = networkOfOne(other->outline);
+    Network network = singleComponentNetwork(other->outline);
     spliceNetwork(network, 0, other->system);
     return network;
   } else if (other && !options.ltsa) { // As LTSA does, the checks would look behind its hiding.
@@ -196,7 +196,7 @@ Lowered<Network> Lowering::network(const DefinitionRef &definition) {
   Lowered<LtsRef> only = lts(definition);
   if (!only)
     return std::unexpected(only.error());
-  Network network = networkOfOne(*only);
+  Network network = singleComponentNetwork(*only);
   network.ltsaEndRule = options.ltsa;
   return network;
 }
@@ -248,14 +248,14 @@ bool isWatcher(const SystemLeaf &leaf, const Model &model) {
   return leaf.kind == DefinitionKind::Constraint ? model.findAssertion(leaf.definition)->property : leaf.isProperty;
 }
 
-Lowered<LtsRef> Lowering::process(const SystemLeaf &leaf, const ChannelValues &values) {
+Lowered<LtsRef> Lowering::process(const SystemLeaf &leaf, const MessagesByChannel &values) {
   assert(!leaf.component && "components are programs");
   StringRef name = leaf.definition;
   Lowered<LtsRef> lts = leaf.kind == DefinitionKind::Process  ? process(*model.findProcess(name), leaf.arguments)
-                   : leaf.kind == DefinitionKind::Import ? import(*model.findImport(name))
-                   : leaf.kind == DefinitionKind::Constraint
-                       ? constraint(*model.findAssertion(name), leaf.arguments, values)
-                       : composite(*model.findComposite(name), leaf.arguments, values);
+                        : leaf.kind == DefinitionKind::Import ? import(*model.findImport(name))
+                        : leaf.kind == DefinitionKind::Constraint
+                            ? constraint(*model.findAssertion(name), leaf.arguments, values)
+                            : composite(*model.findComposite(name), leaf.arguments, values);
   if (lts && !values.empty())
     lts = std::make_shared<const Lts>(withValues(**lts, values));
   auto importsIdle = [](const ImportModel &import) { return StringRef(import.text).contains(IdleStateMark); };
@@ -312,7 +312,7 @@ Lowered<Network> Lowering::compositeNetwork(const CompositeModel &composite, Arr
 }
 
 Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *composite, ArrayRef<Value> arguments,
-                                                        const ChannelValues &values) {
+                                                        const MessagesByChannel &values) {
   if (composite && reportDeferred(composite->deferredErrors))
     return reportedErrors();
   if (const SystemModel *data = !arguments.empty() ? nullptr
@@ -328,7 +328,7 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
   std::string name = instanceName(composite->name.text, arguments, *model.labels);
   InProgress guard(compositesInProgress, name);
   if (guard.isEndless()) {
-    reportEndless(*composite, name, compositesInProgress, diagnostics);
+    reportEndlessNesting(*composite, name, compositesInProgress, diagnostics);
     return reportedErrors();
   }
   Lowered<DividedNetwork> body = processNetwork(composite, arguments, {}, values);
@@ -344,7 +344,7 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
   }
   if (composite->hiding && !(network.hiding = hiding(*composite->hiding, env)))
     return reportedErrors();
-  if ((isComposedFirst(*composite) || composite->hiding) && network.components.empty()) {
+  if ((mustStayOneLeaf(*composite) || composite->hiding) && network.components.empty()) {
     diagnostics.error(composite->name.range, "'" + name + "' is composed of nothing");
     return reportedErrors();
   }
@@ -352,7 +352,7 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
 }
 
 Lowered<LtsRef> Lowering::composite(const CompositeModel &composite, ArrayRef<Value> arguments,
-                               const ChannelValues &values) {
+                                    const MessagesByChannel &values) {
   bool isPlain = values.empty() || composite.control != ControlKind::None;
   std::string name = instanceName(composite.name.text, arguments, *model.labels);
   if (auto cached = compositeCache.find(name); isPlain && cached != compositeCache.end())
@@ -372,13 +372,13 @@ Lowered<LtsRef> Lowering::composite(const CompositeModel &composite, ArrayRef<Va
   bool isProduct = !modifiers.deterministic && !modifiers.property && !modifiers.minimal;
   Expected<Lts> lts = compose(*network, budget, nullptr, jobs);
   if (!lts)
-    return std::unexpected(LoweringFailure::of(lts.takeError(), budget));
+    return std::unexpected(LoweringFailure::fromError(lts.takeError(), budget));
   if (composite.modifiers.deterministic || composite.modifiers.property)
     lts = determinized(*lts, budget);
   else if (composite.modifiers.minimal)
     lts = minimized(*lts, Equivalence::Weak, budget);
   if (!lts)
-    return std::unexpected(LoweringFailure::of(lts.takeError(), budget));
+    return std::unexpected(LoweringFailure::fromError(lts.takeError(), budget));
   if (composite.modifiers.property)
     lts = completedProperty(*lts);
   LtsRef composed = std::make_shared<const Lts>(lts->renamed(name));

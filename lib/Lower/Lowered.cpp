@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-LoweringFailure LoweringFailure::of(Error error, const Budget &budget) {
+LoweringFailure LoweringFailure::fromError(Error error, const Budget &budget) {
   LoweringFailure failure = fromExhaustedBudget(budget);
   handleAllErrors(
       std::move(error),

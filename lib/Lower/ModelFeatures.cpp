@@ -24,7 +24,7 @@ static void addFeaturesOfSteps(const ComponentModel &component, FeatureSet &feat
 FeatureSet featuresOf(const SystemModel &system) {
   FeatureSet features;
   for (const Restriction &restriction : system.restrictions)
-    features.insert(restriction.isBound ? Feature::Bound : Feature::Initially);
+    features.insert(restriction.isBoundRestriction ? Feature::Bound : Feature::Initially);
   SmallPtrSet<const ComponentModel *, 8> seen;
   for (const SystemLeaf &leaf : system.leaves) {
     const ComponentModel *component = leaf.component;

@@ -31,6 +31,7 @@
 #include "Memory/SystemMemory.h"
 #include "Ranges/IdentityRanges.h"
 #include "tenon/IR/Types/Primitives.h"
+#include "tenon/Support/Tuning.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace tenon;
@@ -49,8 +50,8 @@ static Program cleanedIfWanted(Program program, TermContext &terms, const Progra
 Program tenon::lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
                               const ProgramOptions &options) {
   std::optional<Diagnostic> unheard;
-  return cleanedIfWanted(lowerBody(component, model, terms, options.problem ? *options.problem : unheard,
-                                   [](llvm::SMRange) { return true; }),
+  return cleanedIfWanted(translateComponentBody(component, model, terms, options.problem ? *options.problem : unheard,
+                                                [](llvm::SMRange) { return true; }),
                          terms, options);
 }
 
@@ -62,11 +63,12 @@ static llvm::BitVector elasticAnywhere(const ComponentModel &component, const Mo
   for (const CompositeModel &composite : model.composites)
     model.systemOf(composite); // A system has its leaves only when it is taken apart.
   llvm::StringSet<> names;
-  for (const SystemModel &system : llvm::make_filter_range(model.systems, std::mem_fn(&SystemModel::hasBound)))
+  for (const SystemModel &system :
+       llvm::make_filter_range(model.systems, std::mem_fn(&SystemModel::hasBoundRestriction)))
     for (const SystemLeaf &leaf : system.leaves) {
       if (!leaf.component || leaf.component->range.Start != component.range.Start)
         continue;
-      llvm::BitVector stretchable = stretchableVariablesOf(leaf, system);
+      llvm::BitVector stretchable = variablesAllowedOutOfRange(leaf, system);
       for (auto [id, column] : llvm::enumerate(columnsOf(*leaf.component)))
         if (stretchable[id])
           names.insert(column.name);
@@ -80,8 +82,8 @@ static llvm::BitVector elasticAnywhere(const ComponentModel &component, const Mo
 Program tenon::lowerAsPartner(const ComponentModel &component, const Model &model, TermContext &terms) {
   if (llvm::BitVector stretchable = elasticAnywhere(component, model); stretchable.any()) {
     std::optional<Diagnostic> problem;
-    Program program = lowerBody(component, model, terms, problem, [](llvm::SMRange) { return true; },
-                                {RangeTests::AfterBound, stretchable});
+    Program program = translateComponentBody(component, model, terms, problem, [](llvm::SMRange) { return true; },
+                                             {RangeTests::AfterBound, stretchable});
     // A component that is refused under a bound can still run in the systems without one.
     if (!problem)
       return cleanedIfWanted(std::move(program), terms, {});
@@ -98,10 +100,9 @@ public:
       : terms(context), budget(limits), sources(manager) {}
 
   Budget::Limit poll(llvm::SMRange statement) {
-    constexpr Work WorkOfPoll = 1000, WorkOfTerm = 4000, Portion = 10 * WorkPerMillisecond;
-    Work work = WorkOfPoll + WorkOfTerm * (terms.size() - counted);
+    Work work = tuning::WorkPerTranslationPoll + tuning::WorkPerTranslatedTerm * (terms.size() - counted);
     counted = terms.size();
-    if ((unshown += work) >= Portion && statement.isValid()) {
+    if ((unshown += work) >= tuning::TranslationWorkPerProgressLine && statement.isValid()) {
       unshown = 0;
       Activity::setSourceLine(statement.Start);
       budget.progress({.text = "translating line " + std::to_string(sources.FindLineNumber(statement.Start))});
@@ -122,13 +123,13 @@ private:
 static ComponentLabels labelsOf(const Program &program) {
   ComponentLabels labels{program.events, program.channels, {}};
   for (const ProgramTransition &transition : program.transitions)
-    labels.done.insert(transition.action.label);
+    labels.labelsOnTransitions.insert(transition.action.label);
   return labels;
 }
 
 std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, Lowering &lowering) {
   const ComponentModel &component = *leaf.component;
-  KnownLabels &known = lowering.memo<KnownLabels>();
+  ComponentLabelCache &known = lowering.memo<ComponentLabelCache>();
   if (auto found = known.find(&component); found != known.end())
     return found->second;
 
@@ -138,15 +139,17 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, 
   auto shouldContinue = [&](llvm::SMRange) {
     return isWhole = isWhole && lowering.theBudget().exceeded() == Budget::Limit::None;
   };
-  Program program = lowerBody(component, lowering.theModel(), terms, problem, shouldContinue, {.inColumns = true});
+  Program program = translateComponentBody(component, lowering.theModel(), terms, problem, shouldContinue,
+                                           {.passesListsAsArrays = true});
   if (problem || !isWhole)
     return std::nullopt;
-  known.owners.push_back(leaf.store);
+  known.keptAliveComponents.push_back(leaf.operationStorage);
   return known[&component] = labelsOf(program);
 }
 
-Lowered<Program> tenon::programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
-                                            const ProgramOptions &options, StepRules rules, ComponentLabels *labels) {
+Lowered<Program> tenon::lowerComponentWithinBudget(const ComponentModel &component, Lowering &lowering,
+                                                   TermContext &terms, const ProgramOptions &options,
+                                                   StepLoweringOptions rules, ComponentLabels *labels) {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
@@ -159,9 +162,9 @@ Lowered<Program> tenon::programWithinBudget(const ComponentModel &component, Low
     }
     return stop.limit == Budget::Limit::None;
   };
-  rules.tests = options.ranges;
-  rules.makesAttempts = options.makesAttempts;
-  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, shouldContinue, rules);
+  rules.rangeTests = options.ranges;
+  rules.generatesPartialSteps = options.makesAttempts;
+  Program lowered = translateComponentBody(component, lowering.theModel(), terms, problem, shouldContinue, rules);
 
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (stop.limit != Budget::Limit::None)
@@ -176,22 +179,22 @@ Lowered<Program> tenon::programWithinBudget(const ComponentModel &component, Low
 }
 
 std::optional<Program> Lowering::program(const ComponentModel &component, TermContext &terms, ProgramOptions how) {
-  return toOptional(programWithinBudget(component, *this, terms, how));
+  return toOptional(lowerComponentWithinBudget(component, *this, terms, how));
 }
 
-void tenon::reportErrorsOf(const ComponentModel &component, Lowering &lowering) {
+void tenon::reportLoweringErrors(const ComponentModel &component, Lowering &lowering) {
   TermContext terms;
-  programWithinBudget(component, lowering, terms, {}, {.inColumns = true});
+  lowerComponentWithinBudget(component, lowering, terms, {}, {.passesListsAsArrays = true});
 }
 
 Program tenon::programOf(const Lts &lts, const std::string &name) {
   Program program;
   program.name = name;
-  program.process = lts.name();
+  program.sourceLtsName = lts.name();
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     ProgramLocation location;
     location.name = "Q" + std::to_string(s);
-    location.point = s;
+    location.controlPointId = s;
     location.end = lts.end() == s;
     location.idle = lts.isIdle(s);
     program.locations.push_back(std::move(location));
@@ -221,7 +224,7 @@ static bool hasMessagesInColumns(llvm::ArrayRef<Program> parts) {
 static bool isPathTo(const SystemLeaf &leaf, llvm::StringRef name, const LabelTable &labels) {
   std::string path = leaf.operandName(labels);
   for (size_t level = leaf.operations.size(); level-- > 0 && path != name;)
-    if (leaf.operations[level]->kind == LabelOperation::Kind::Enclose)
+    if (leaf.operations[level]->kind == LabelOperation::Kind::CompositeBoundary)
       path += "." + leaf.operandName(labels, level);
   return path == name;
 }
@@ -229,7 +232,7 @@ static bool isPathTo(const SystemLeaf &leaf, llvm::StringRef name, const LabelTa
 bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Model &model) {
   const SystemModel *around = model.findSystem(name);
   auto encloses = [&](const auto &level) {
-    return level.value()->kind == LabelOperation::Kind::Enclose
+    return level.value()->kind == LabelOperation::Kind::CompositeBoundary
                ? level.value()->composite->name.text == name
                : leaf.operandName(*model.labels, level.index() + 1) == name;
   };
@@ -244,7 +247,7 @@ static std::optional<std::string> mutexCallOf(const ProgramAction &action, const
   if (action.stores.size() != 1 || action.label != LabelTable::Tau)
     return std::nullopt;
   const ProgramVariable &mutex = part.variables[action.stores.front().variable];
-  if (!mutex.written || !mutex.written->isMutex)
+  if (!mutex.sourcePath || !mutex.sourcePath->isMutex)
     return std::nullopt;
   std::string name = mutex.name;
   Term isHeld = action.stores.front().value;
@@ -284,7 +287,7 @@ std::string tenon::printPart(Program part, const Model &model) {
 static Lowered<ProgramSystem> connectParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
                                            const ProgramOptions &options) {
   SystemChannels channels(system, lowering.theModel());
-  Lowered<ProgramSystem> result = channels.connect(std::move(parts), lowering, options.isOpen);
+  Lowered<ProgramSystem> result = channels.applySyncRules(std::move(parts), lowering, options.isOpen);
   if (!result)
     return result;
   bool inColumns = hasMessagesInColumns(result->components);
@@ -302,7 +305,7 @@ static Lowered<ProgramSystem> connectParts(const SystemModel &system, SystemPart
     if (leaf.component && !leaf.component->shared.empty())
       inferCounterRanges(program, *leaf.component, *result->terms);
   }
-  if (!dropUnneededHalves(*result, lowering.theDiagnostics()))
+  if (!unsplitConflictFreeSteps(*result, lowering.theDiagnostics()))
     return reportedErrors();
   gatherVariables(*result);
   return result;
@@ -313,12 +316,12 @@ static Lowered<ProgramSystem> completed(Lowered<ProgramSystem> result, const Sys
   if (!result)
     return result;
   if (options.isClosed)
-    inferIdentityRanges(*result, system);
+    inferThreadIdRanges(*result, system);
   if (options.ranges != RangeTests::Never)
-    if (Lowered<void> restricted = addRestrictions(*result, system, lowering, options.isHasty); !restricted)
+    if (Lowered<void> restricted = addInitiallyAndBound(*result, system, lowering, options.isHasty); !restricted)
       return std::unexpected(restricted.error());
   if (!options.keepsChoices && hasChoices(*result))
-    if (Lowered<void> copied = expandWithinBudget(*result, lowering, {.binders = false}); !copied)
+    if (Lowered<void> copied = expandBindersWithinBudget(*result, lowering, {.expandsBinders = false}); !copied)
       return std::unexpected(copied.error());
   return result;
 }
@@ -331,20 +334,20 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
 Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
                                           const ProgramOptions &options) {
   Activity activity("translating");
-  bool inColumns = options.keepsChoices && mayUseColumns(system, lowering);
-  LatestParts &latest = latestPartsOf(lowering, inColumns);
+  bool inColumns = options.keepsChoices && mayPassMessagesAsArrays(system, lowering);
+  LastSystemPartCache &latest = lastSystemPartCacheOf(lowering, inColumns);
   bool isKept = arePartsCached(system, lowering, options) && !options.isOpen;
-  if (!isKept || latest.system != &system || !latest.connected) {
-    Lowered<SystemParts> parts = lowerPartsInForm(system, lowering, options, inColumns);
+  if (!isKept || latest.system != &system || !latest.synchronizedPrograms) {
+    Lowered<SystemParts> parts = lowerPartsWithMessageForm(system, lowering, options, inColumns);
     if (!parts)
       return std::unexpected(parts.error());
     Lowered<ProgramSystem> connected = connectParts(system, std::move(*parts), lowering, options);
     if (!connected || !isKept || latest.system != &system)
       return completed(std::move(connected), system, lowering, options);
-    latest.connected = std::move(*connected);
+    latest.synchronizedPrograms = std::move(*connected);
   }
 
-  ProgramSystem copy = *latest.connected;
+  ProgramSystem copy = *latest.synchronizedPrograms;
   copy.terms = std::make_shared<TermContext>(copy.terms, copy.terms->size());
   return completed(std::move(copy), system, lowering, options);
 }
@@ -352,7 +355,7 @@ Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &l
 bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts *property) {
   const Model &model = lowering.theModel();
   ChannelNames channels(system, model);
-  auto isValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
+  auto isValue = [&](LabelId label) { return channels.splitAtChannel(label).has_value(); };
   bool isNamed = property && llvm::any_of(property->alphabet().labels(), isValue);
   for (const SystemLeaf &leaf : system.leaves)
     if (LtsRef lts = leaf.component ? nullptr : lowering.process(leaf).value_or(nullptr))
@@ -364,8 +367,8 @@ bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts
 bool tenon::namesMissingValue(const Lts &property, const SystemModel &system, const Model &model) {
   ChannelNames channels(system, model);
   return llvm::any_of(property.alphabet().labels(), [&](LabelId label) {
-    auto suffix = channels.suffixOf(label);
-    return suffix && !suffix->isWhole();
+    auto suffix = channels.splitAtChannel(label);
+    return suffix && !suffix->isDeliveredMessage();
   });
 }
 
@@ -380,31 +383,34 @@ static const VariableModel *findInfinite(const ComponentModel &component) {
   llvm::append_range(all, llvm::make_pointer_range(component.shared));
   llvm::append_range(all, llvm::make_pointer_range(component.variables));
   llvm::append_range(all, llvm::make_pointer_range(component.received));
-  auto found = llvm::find_if(
-      all, [](const VariableModel *variable) { return findInfiniteVariable(variableOf({}, variable->type)); });
+  auto found = llvm::find_if(all, [](const VariableModel *variable) {
+    return findInfiniteVariable(programVariableOfType({}, variable->type));
+  });
   return found == all.end() ? nullptr : *found;
 }
 
 /// A scratch variable is known by the expression whose value it holds.
 static std::string shownName(const VariableModel &variable, const SystemLeaf &leaf) {
-  if (stepsToPrimitive(variable.written))
-    return variable.written.root;
+  if (stepsToPrimitive(variable.sourcePath))
+    return variable.sourcePath.variableName;
   bool isShared = llvm::is_contained(llvm::make_pointer_range(leaf.component->shared), &variable);
   if (variable.isScratch)
     return sourceText(variable.range);
   if (leaf.component->isBuffer)
     return leaf.name;
   // Lowering has named the columns of containers, and has made the names of local variables unique.
-  DataType type = variable.written.type;
-  bool isRenamed = variable.isLocal || type.mayHaveUnusedSlots() || type.innermost().is(DataType::Kind::Queue);
-  const std::string &name = isRenamed && !variable.written.root.empty() ? variable.written.root : variable.name;
+  DataType type = variable.sourcePath.variableType;
+  bool isRenamed = variable.isLocal || type.mayHaveUnusedSlots() || type.innermostElement().is(DataType::Kind::Queue);
+  const std::string &name =
+      isRenamed && !variable.sourcePath.variableName.empty() ? variable.sourcePath.variableName : variable.name;
   return isShared ? name : leaf.name + "." + name;
 }
 
 std::string tenon::whyInfinite(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves)
     if (const VariableModel *variable = leaf.component ? findInfinite(*leaf.component) : nullptr)
-      return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.innermost()) +
+      return "'" + shownName(*variable, leaf) + "' has too many values (" +
+             toString(variable->type.innermostElement()) +
              "); it takes a range or a few bits, with up to 65,536 values";
   return {};
 }
@@ -413,21 +419,21 @@ std::string tenon::whyNotExplicit(const SystemModel &system) {
   if (std::string infinite = whyInfinite(system); !infinite.empty())
     return infinite;
   // With `initially` or `bound`, the network has the whole system as its only component.
-  return whyDeclined(featuresOf(system), FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound});
+  return whyDeclined(featuresOf(system), FeaturesKeptByDecomposition | FeatureSet{Feature::Initially, Feature::Bound});
 }
 
 std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId label) {
   std::optional<uint32_t> channel = model.findChannel(label);
   if (!channel || model.channels[*channel].message)
     return std::nullopt;
-  return variableOf({}, model.channels[*channel].type);
+  return programVariableOfType({}, model.channels[*channel].type);
 }
 
 //===----------------------------------------------------------------------===//
 // Monitors
 //===----------------------------------------------------------------------===//
 
-VariableIds tenon::variablesOfLeaves(const SystemModel &system) {
+VariableIdMapper tenon::systemVariableIdMapper(const SystemModel &system) {
   std::vector<VariableId> offsets;
   VariableId offset = 0;
   for (const SystemLeaf &leaf : system.leaves) {
@@ -436,15 +442,15 @@ VariableIds tenon::variablesOfLeaves(const SystemModel &system) {
   }
   // `old` and `holds` have further rows of leaves, and so of variables.
   return [offsets, offset](const ir::Variable &variable) {
-    auto row = static_cast<VariableId>(variable.leaf / offsets.size());
-    return row * offset + offsets[variable.leaf % offsets.size()] + variable.number;
+    auto row = static_cast<VariableId>(variable.ownerLeaf / offsets.size());
+    return row * offset + offsets[variable.ownerLeaf % offsets.size()] + variable.firstColumnId;
   };
 }
 
 Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &system, const ProgramSystem &lowered) {
-  DataTerms expressions(*lowered.terms, lowered.variables, variablesOfLeaves(system));
+  ExprToTermTranslator expressions(*lowered.terms, lowered.variables, systemVariableIdMapper(system));
   Monitor monitor;
-  monitor.partial = !observer.isProperty;
+  monitor.isObserver = !observer.isProperty;
   Program &program = monitor.program;
   program.name = observer.name;
   program.events = observer.alphabet;
@@ -457,7 +463,7 @@ Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &sy
       if (transition.isAboutSteps) {
         program.transitions.push_back(
             {i, ProgramAction::constraint(lowered.terms->boolean(false)), to, transition.range, {}});
-        program.transitions.back().breach = stepViolationOf(*transition.constraint, system, lowered);
+        program.transitions.back().stepViolation = stepViolationOf(*transition.constraint, system, lowered);
         continue;
       }
       if (!transition.constraint) {
@@ -509,7 +515,7 @@ void tenon::matchMessagesInMonitor(ProgramSystem &programs, const SystemModel &s
 }
 
 Lowered<void> tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
-                                 std::shared_ptr<const BoundObserver> bound, Lowering &lowering) {
+                                std::shared_ptr<const BoundObserver> bound, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (const ObserverModel *unbound = bound ? nullptr : model.findObserver(property)) {
     bound = bindObserver(*unbound, system, model, lowering.theDiagnostics());
@@ -519,7 +525,7 @@ Lowered<void> tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syste
   for (const ObserverState &state : bound ? llvm::ArrayRef(bound->states) : llvm::ArrayRef<ObserverState>())
     for (const ObserverTransition &step : state.transitions)
       if (ir::ExprRef test = step.constraint ? step.constraint : step.guard;
-          test && !checkLoopsOf(*test, lowering.theDiagnostics()))
+          test && !checkLoopsAreBounded(*test, lowering.theDiagnostics()))
         return reportedErrors();
   SystemChannels channels(system, model);
   if (bound)
@@ -537,11 +543,11 @@ Lowered<void> tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syste
                                              : system.range,
                                    lowering))
     return reportedErrors();
-  auto namesValue = [&](LabelId label) { return channels.names().suffixOf(label).has_value(); };
+  auto namesValue = [&](LabelId label) { return channels.names().splitAtChannel(label).has_value(); };
   auto mayReject = [](const Program &part) {
     return !llvm::all_of(part.locations, std::mem_fn(&ProgramLocation::accepting));
   };
-  if (lowered.monitor->partial && llvm::any_of(lowered.monitor->program.events, namesValue) &&
+  if (lowered.monitor->isObserver && llvm::any_of(lowered.monitor->program.events, namesValue) &&
       llvm::any_of(lowered.components, mayReject))
     failAtOwnLocation(lowered.monitor->program, *lowered.terms);
   channels.matchMessageEvents(lowered.monitor->program, *lowered.terms, hasMessagesInColumns(lowered.components));
@@ -549,9 +555,9 @@ Lowered<void> tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syste
     lowered.monitor->role = isTarget(property) ? Monitor::Role::Target : Monitor::Role::Invariant;
     if (const ObserverModel *observer = model.findObserver(property);
         observer && model.findSystem(system.name) == &system)
-      lowered.monitor->explain = std::bind_front(reasonOfCondition, observer, &system);
+      lowered.monitor->explain = std::bind_front(explainConditionValue, observer, &system);
   }
-  adaptToMonitor(lowered);
+  adaptComponentsToMonitor(lowered);
   return {};
 }
 

@@ -30,7 +30,7 @@ public:
     double now = ownProcessorSeconds(), seconds = now - std::exchange(recordedUntil, now);
     Account &account = accounts[name ? name : "other"];
     account.seconds += seconds;
-    account.longest = std::max(account.longest, seconds);
+    account.longestGapSeconds = std::max(account.longestGapSeconds, seconds);
     account.work += work;
   }
 
@@ -39,12 +39,12 @@ public:
     for (const auto &[name, account] : accounts)
       writeLog(LogTopic::Work,
                llvm::formatv("{0}: {1:f3} s taken, {2:f3} s counted, {3:f3} s at a stretch", name, account.seconds,
-                             double(account.work) / (1000 * WorkPerMillisecond), account.longest));
+                             double(account.work) / (1000 * WorkPerMillisecond), account.longestGapSeconds));
   }
 
 private:
   struct Account {
-    double seconds = 0, longest = 0;
+    double seconds = 0, longestGapSeconds = 0;
     Work work = 0;
   };
 
@@ -62,13 +62,13 @@ static ActivityAccounts &activityAccounts() {
 
 Activity::Activity(const char *doing, const llvm::SourceMgr *given)
     : name(doing), sources(given || !innermostActivity ? given : innermostActivity->sources), outer(innermostActivity) {
-  count(0);
+  countWork(0);
   innermostActivity = this;
   publishAsLatest();
 }
 
 Activity::~Activity() {
-  count(0);
+  countWork(0);
   innermostActivity = outer;
   if (outer)
     outer->publishAsLatest();
@@ -91,7 +91,7 @@ void Activity::setSourceLine(llvm::SMLoc place) {
   own->publishAsLatest();
 }
 
-std::string Activity::latest() {
+std::string Activity::describeLatest() {
   const char *doing = latestName;
   unsigned reached = latestLine();
   return !doing ? "" : reached == 0 ? doing : doing + (" line " + std::to_string(reached));
@@ -101,12 +101,12 @@ unsigned Activity::latestLine() {
   return latestName ? latestReachedLine.load() : 0;
 }
 
-void Activity::count(Work work) {
+void Activity::countWork(Work work) {
   activityAccounts().recordTime(innermostActivity ? innermostActivity->name : nullptr, work);
 }
 
 void Activity::logTotals() {
-  count(0);
+  countWork(0);
   activityAccounts().log();
 }
 

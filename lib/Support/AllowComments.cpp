@@ -38,7 +38,7 @@ static std::vector<StringRef> commentsIn(StringRef text) {
 
 /// Returns the start and end offsets of the text that an `allow` comment at offset `at` covers, or nullopt if it covers
 /// the whole file. `code` is the text with its comments blanked out.
-static std::optional<std::pair<size_t, size_t>> coveredBy(size_t at, StringRef code) {
+static std::optional<std::pair<size_t, size_t>> rangeCoveredByComment(size_t at, StringRef code) {
   auto lineBegin = [&](size_t offset) { return code.find_last_of(LineBreaks, offset) + 1; }; // npos + 1 wraps to 0.
   auto lineEnd = [&](size_t offset) { return code.find_first_of(LineBreaks, offset); };
   size_t first = code.find_first_not_of(WhiteSpace, lineBegin(at));
@@ -98,8 +98,8 @@ void AllowComments::read(StringRef text, bool isMain) {
         c = ' ';
   for (StringRef comment : comments)
     for (StringRef name : namesIn(comment)) {
-      auto part = coveredBy(comment.begin() - text.begin(), code);
-      allowed.push_back({name, part ? text.slice(part->first, part->second) : text, isMain && !part});
+      auto part = rangeCoveredByComment(comment.begin() - text.begin(), code);
+      suppressions.push_back({name, part ? text.slice(part->first, part->second) : text, isMain && !part});
     }
 }
 
@@ -118,8 +118,9 @@ AllowComments::AllowComments(const SourceMgr &sources) : diagnostics(sources) {
 
 bool AllowComments::silences(const Diagnostic &diagnostic) const {
   const char *at = diagnostic.range.Start.getPointer();
-  return any_of(allowed, [&](const Suppression &one) {
-    return one.name == diagnostic.name && (one.coversAllFiles || (at >= one.text.begin() && at <= one.text.end()));
+  return any_of(suppressions, [&](const Suppression &one) {
+    return one.name == diagnostic.name &&
+           (one.coversAllFiles || (at >= one.coveredText.begin() && at <= one.coveredText.end()));
   });
 }
 

@@ -70,7 +70,7 @@ void Budget::limitWork(Work work) {
 }
 
 Budget::Limit Budget::spend(Work work) const {
-  Activity::count(work);
+  Activity::countWork(work);
   for (const Budget *budget = this; budget; budget = budget->parent)
     if (budget->onWork && !budget->spent && !budget->onWork(work))
       budget->spent = true;

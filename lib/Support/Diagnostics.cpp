@@ -303,7 +303,7 @@ std::vector<Diagnostic> DiagnosticEngine::reported() const {
   // Messages about no place in particular come last.
   constexpr unsigned NoBuffer = std::numeric_limits<unsigned>::max();
   std::vector<Entry> entries;
-  for (const Diagnostic &diagnostic : llvm::concat<const Diagnostic>(diagnostics, allowed.mistakes())) {
+  for (const Diagnostic &diagnostic : llvm::concat<const Diagnostic>(diagnostics, allowed.malformedCommentWarnings())) {
     if (allowed.silences(diagnostic))
       continue;
     llvm::SMLoc at = diagnostic.range.Start;
@@ -327,11 +327,11 @@ llvm::StringRef severityName(PlacedDiagnostic::Level severity) {
   return Names[severity];
 }
 
-PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic) {
+PlacedDiagnostic toPlacedDiagnostic(const llvm::SourceMgr &sources, const Diagnostic &diagnostic) {
   PlacedDiagnostic result{static_cast<PlacedDiagnostic::Level>(diagnostic.severity), diagnostic.message};
   result.name = diagnostic.name;
   result.cause = diagnostic.cause;
-  result.meant = diagnostic.meant;
+  result.suggestedName = diagnostic.meant;
   auto [begin, end] = diagnostic.range;
   if (unsigned buffer = begin.isValid() ? sources.FindBufferContainingLoc(begin) : 0) {
     const llvm::MemoryBuffer *text = sources.getMemoryBuffer(buffer);
@@ -341,14 +341,14 @@ PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagno
       result.end = positionOf(sources, buffer, end);
   }
   for (const Diagnostic &note : diagnostic.notes)
-    result.notes.push_back(placed(sources, note));
+    result.notes.push_back(toPlacedDiagnostic(sources, note));
   return result;
 }
 
-std::vector<PlacedDiagnostic> placed(const DiagnosticEngine &diagnostics) {
+std::vector<PlacedDiagnostic> toPlacedDiagnostic(const DiagnosticEngine &diagnostics) {
   std::vector<PlacedDiagnostic> all;
   for (const Diagnostic &diagnostic : diagnostics.reported())
-    all.push_back(placed(diagnostics.sourceManager(), diagnostic));
+    all.push_back(toPlacedDiagnostic(diagnostics.sourceManager(), diagnostic));
   return all;
 }
 

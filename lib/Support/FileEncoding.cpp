@@ -65,18 +65,19 @@ static size_t lengthOfWholeCharacters(StringRef bytes, FileEncoding encoding) {
 void TextDecoder::findEncoding(bool isAtEnd) {
   for (FileEncoding marked : {FileEncoding::Utf8WithBom, FileEncoding::Utf16Little, FileEncoding::Utf16Big}) {
     StringRef mark = byteOrderMarkOf(marked);
-    if (pending.starts_with(mark)) {
-      pending.erase(0, mark.size());
-      found = marked;
+    if (undecodedBytes.starts_with(mark)) {
+      undecodedBytes.erase(0, mark.size());
+      detectedEncoding = marked;
       return;
     }
-    if (!isAtEnd && mark.starts_with(pending))
+    if (!isAtEnd && mark.starts_with(undecodedBytes))
       return;
   }
-  if (decoding == Decoding::Lenient && pending.size() >= 2 && (pending[0] == 0) != (pending[1] == 0))
-    found = pending[0] == 0 ? FileEncoding::Utf16Big : FileEncoding::Utf16Little;
-  else if (decoding == Decoding::Exact || pending.size() >= 2 || isAtEnd)
-    found = FileEncoding::Bytes;
+  if (decoding == Decoding::Lenient && undecodedBytes.size() >= 2 &&
+      (undecodedBytes[0] == 0) != (undecodedBytes[1] == 0))
+    detectedEncoding = undecodedBytes[0] == 0 ? FileEncoding::Utf16Big : FileEncoding::Utf16Little;
+  else if (decoding == Decoding::Exact || undecodedBytes.size() >= 2 || isAtEnd)
+    detectedEncoding = FileEncoding::Bytes;
 }
 
 void TextDecoder::append(StringRef piece, std::string &text) {
@@ -101,22 +102,25 @@ void TextDecoder::append(StringRef piece, std::string &text) {
 
 std::error_code TextDecoder::decode(StringRef bytes, bool isLastPiece, std::string &text) {
   static const EncodingErrors errors;
-  pending += bytes;
-  if (!found)
+  undecodedBytes += bytes;
+  if (!detectedEncoding)
     findEncoding(isLastPiece);
-  if (!found)
+  if (!detectedEncoding)
     return {};
-  bool mayLeaveRest = !isLastPiece || (decoding == Decoding::Lenient && isUtf16(*found));
-  StringRef whole = StringRef(pending).take_front(mayLeaveRest ? lengthOfWholeCharacters(pending, *found) : SIZE_MAX);
-  if (isUtf16(*found)) {
-    std::string marked = (byteOrderMarkOf(*found) + whole).str(), converted; // The mark tells LLVM the byte order.
+  bool mayLeaveRest = !isLastPiece || (decoding == Decoding::Lenient && isUtf16(*detectedEncoding));
+  StringRef whole =
+      StringRef(undecodedBytes)
+          .take_front(mayLeaveRest ? lengthOfWholeCharacters(undecodedBytes, *detectedEncoding) : SIZE_MAX);
+  if (isUtf16(*detectedEncoding)) {
+    std::string marked = (byteOrderMarkOf(*detectedEncoding) + whole).str(),
+                converted; // The mark tells LLVM the byte order.
     if (!convertUTF16ToUTF8String(ArrayRef(marked.data(), marked.size()), converted) || converted.contains('\0'))
       return {1, errors};
     append(converted, text);
   } else {
     append(whole, text);
   }
-  pending.erase(0, whole.size());
+  undecodedBytes.erase(0, whole.size());
   return {};
 }
 

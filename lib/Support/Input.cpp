@@ -19,7 +19,8 @@ struct SavedForm {
 };
 
 struct SavedForms {
-  /// Recursive, because a thread that runs out of memory while holding this mutex locks it again to write the final report.
+  /// Recursive, because a thread that runs out of memory while holding this mutex locks it again to write the final
+  /// report.
   std::recursive_mutex mutex;
   std::map<std::string, SavedForm> byPath;
 };
@@ -41,7 +42,7 @@ FileEncoding savedEncodingOf(StringRef path) {
 }
 
 ErrorOr<std::unique_ptr<MemoryBuffer>> readInput(StringRef path) {
-  noteInput(path);
+  recordInputFile(path);
   // A file is copied rather than mapped, because an editor may write to it while its text is in use.
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer =
       path == "-" ? MemoryBuffer::getSTDIN()

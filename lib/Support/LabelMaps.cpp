@@ -9,7 +9,7 @@ namespace tenon {
 Relabelling::Relabelling(std::shared_ptr<LabelTable> labels, const std::vector<std::pair<LabelId, LabelId>> &oldToNew)
     : table(std::move(labels)) {
   for (auto [oldLabel, newLabel] : oldToNew) {
-    auto &images = map[oldLabel];
+    auto &images = newLabelsOfPrefix[oldLabel];
     if (!llvm::is_contained(images, newLabel))
       images.push_back(newLabel);
   }
@@ -17,14 +17,14 @@ Relabelling::Relabelling(std::shared_ptr<LabelTable> labels, const std::vector<s
 
 void Relabelling::apply(LabelId label, llvm::SmallVectorImpl<LabelId> &images) const {
   images.clear();
-  auto exact = map.find(label);
-  if (label != LabelTable::Tau && exact != map.end()) {
+  auto exact = newLabelsOfPrefix.find(label);
+  if (label != LabelTable::Tau && exact != newLabelsOfPrefix.end()) {
     images.append(exact->second.begin(), exact->second.end());
     return;
   }
-  if (!map.empty())
+  if (!newLabelsOfPrefix.empty())
     for (LabelId prefix : table->prefixes(label))
-      if (auto entry = map.find(prefix); entry != map.end()) {
+      if (auto entry = newLabelsOfPrefix.find(prefix); entry != newLabelsOfPrefix.end()) {
         for (LabelId image : entry->second)
           images.push_back(table->extended(image, table->after(prefix, label)));
         return;

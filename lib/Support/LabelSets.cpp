@@ -71,14 +71,14 @@ std::string compact(ArrayRef<LabelPath> labels) {
 
 } // namespace
 
-std::string compactSet(ArrayRef<LabelPath> labels) {
+std::string formatLabelSet(ArrayRef<LabelPath> labels) {
   return labels.empty() ? "{}" : compact(labels);
 }
 
-std::string compactSet(ArrayRef<std::string> labels) {
+std::string formatLabelSet(ArrayRef<std::string> labels) {
   std::vector<PathBuffer> paths;
   append_range(paths, map_range(labels, readPath));
-  return compactSet(std::vector<LabelPath>(paths.begin(), paths.end()));
+  return formatLabelSet(std::vector<LabelPath>(paths.begin(), paths.end()));
 }
 
 std::string describeActions(llvm::ArrayRef<LabelId> actions, const LabelTable &labels) {
@@ -89,7 +89,7 @@ std::string describeActions(llvm::ArrayRef<LabelId> actions, const LabelTable &l
   llvm::sort(names, [](LabelPath a, LabelPath b) { return comparePaths(a, b) < 0; });
   names.erase(llvm::unique(names), names.end());
   for (size_t shown = names.size();; shown /= 2)
-    if (std::string text = compactSet(llvm::ArrayRef(names).take_front(shown)); text.size() <= Line || shown == 1)
+    if (std::string text = formatLabelSet(llvm::ArrayRef(names).take_front(shown)); text.size() <= Line || shown == 1)
       return shown == names.size() ? text : text + " and " + std::to_string(names.size() - shown) + " more";
 }
 

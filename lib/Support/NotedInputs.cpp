@@ -19,7 +19,8 @@ namespace tenon {
 namespace {
 
 struct NotedInputs {
-  /// Recursive, because a thread that runs out of memory while holding this mutex locks it again to write the final report.
+  /// Recursive, because a thread that runs out of memory while holding this mutex locks it again to write the final
+  /// report.
   std::recursive_mutex mutex;
   std::map<sys::fs::UniqueID, std::string> paths;
   /// The stamp of each input, keyed by real path, because an editor may save a file by replacing it.
@@ -55,14 +56,14 @@ static std::string realPathOfInput(StringRef path) {
   return realPathOf(path == "-" ? "/dev/stdin" : path);
 }
 
-void noteInput(StringRef path) {
+void recordInputFile(StringRef path) {
   std::scoped_lock lock(notedInputs().mutex);
   std::optional<sys::fs::UniqueID> identity = fileIdentity(path);
   if (identity && notedInputs().paths.try_emplace(*identity, path.str()).second)
     notedInputs().stamps.try_emplace(realPathOfInput(path), fileStamp(realPathOfInput(path)));
 }
 
-bool hasChangedSinceNoted(StringRef path) {
+bool hasChangedSinceRead(StringRef path) {
   std::scoped_lock lock(notedInputs().mutex);
   // Look the file up by identity first, since a hard link has a different real path from the one that was read.
   std::optional<sys::fs::UniqueID> identity = fileIdentity(path);

@@ -8,7 +8,7 @@
 namespace tenon {
 
 /// Whether `path` is a recorded input file that has been written or replaced since recordInputFile() first saw it.
-bool hasChangedSinceNoted(llvm::StringRef path);
+bool hasChangedSinceRead(llvm::StringRef path);
 
 } // namespace tenon
 

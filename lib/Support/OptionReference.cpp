@@ -48,7 +48,8 @@ void writeOptionReference(const ProgramEntry &program, raw_ostream &os) {
   os << "# Options\n\nThis page explains every option of `" << program.name << "`, in the words of `" << program.name
      << " COMMAND --help`.\n`" << program.name << " man --format=markdown` writes it, so do not edit it by hand.\n\n"
      << "The value of a long option follows `=` or a space: `--timeout=60` and `--timeout 60` are the same.\n";
-  // One option name can mean different things in different commands, so its help text and allowed values are part of the key.
+  // One option name can mean different things in different commands, so its help text and allowed values are part of
+  // the key.
   std::map<std::tuple<StringRef, StringRef, std::vector<OptionUse::Choice>>, StringRef> explainedUnder;
   for (const CommandEntry &entry : program.commands) {
     StringRef name = entry.command->getName();

@@ -215,7 +215,7 @@ static Error replaceFile(const WholeFile &file, StringRef path, function_ref<Err
   if (Error error = cannotWrite(path, draft.finish()))
     return error;
   // `write` may have read further files, and the user may have saved one meanwhile.
-  Error error = hasChangedSinceNoted(path)
+  Error error = hasChangedSinceRead(path)
                     ? problem("'" + path + "' has changed since it was read, so it is not replaced")
                     : checkPolicy();
   if (!error)

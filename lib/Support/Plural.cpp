@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string countOf(uint64_t count, StringRef noun, StringRef many) {
+std::string countWithNoun(uint64_t count, StringRef noun, StringRef many) {
   return std::to_string(count) + " " + (count == 1 ? noun.str() : many.empty() ? noun.str() + "s" : many.str());
 }
 

@@ -6,7 +6,7 @@ namespace tenon {
 
 char PrintedDiagnostics::ID;
 
-PrintedDiagnostics::PrintedDiagnostics(const DiagnosticEngine &engine) : diagnostics(placed(engine)) {
+PrintedDiagnostics::PrintedDiagnostics(const DiagnosticEngine &engine) : diagnostics(toPlacedDiagnostic(engine)) {
   llvm::raw_string_ostream os(text);
   engine.print(os);
   text.resize(llvm::StringRef(text).rtrim('\n').size());

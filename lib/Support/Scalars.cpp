@@ -41,7 +41,7 @@ Rational operator-(const Rational &a) {
 namespace {
 
 /// Reduces a value modulo 2^width if the sort is Bits.
-Rational inSort(const Sort &sort, Rational value) {
+Rational wrapToSort(const Sort &sort, Rational value) {
   if (sort.kind == SortKind::Bits)
     value = moduloPowerOfTwo(value.numerator, sort.width);
   return value;
@@ -66,13 +66,13 @@ Rational shift(TermOp op, const Sort &sort, const Rational &value, const Rationa
   return op == TermOp::ShiftLeft ? value.numerator * factor : floorDiv(value.numerator, factor);
 }
 
-Rational raised(const Sort &sort, Rational base, Integer exponent) {
+Rational raiseToPower(const Sort &sort, Rational base, Integer exponent) {
   Rational result = Integer(exponent < 0 ? 0 : 1);
   for (; exponent > 0; exponent /= 2) {
     if (exponent % 2 != 0)
-      result = inSort(sort, result * base);
+      result = wrapToSort(sort, result * base);
     if (exponent > 1)
-      base = inSort(sort, base * base);
+      base = wrapToSort(sort, base * base);
   }
   return result;
 }
@@ -101,7 +101,7 @@ Rational applyArithmetic(TermOp op, const Sort &sort, llvm::ArrayRef<const Ratio
   case TermOp::BitNot:
     return -a.numerator - 1;
   case TermOp::Power:
-    return raised(sort, a, operands[1]->numerator);
+    return raiseToPower(sort, a, operands[1]->numerator);
   case TermOp::ShiftLeft:
   case TermOp::ShiftRight:
     return shift(op, sort, a, *operands[1]);
@@ -147,7 +147,7 @@ Rational applyScalar(TermOp op, const Sort &result, llvm::ArrayRef<const Rationa
   default:
     if (!isComputable(op, result, operands))
       llvm::report_bad_alloc_error("no room for the result of a shift or a power");
-    return inSort(result, applyArithmetic(op, result, operands));
+    return wrapToSort(result, applyArithmetic(op, result, operands));
   }
 }
 

@@ -15,7 +15,7 @@ Components findComponents(uint32_t count, function_ref<std::optional<uint32_t>(u
     size_t next = 0;
   };
   Components result;
-  result.of.assign(count, None);
+  result.componentOfNode.assign(count, None);
   std::vector<uint32_t> index(count, None), low(count, 0), stack;
   std::vector<Frame> frames;
   uint32_t visited = 0;
@@ -36,9 +36,9 @@ Components findComponents(uint32_t count, function_ref<std::optional<uint32_t>(u
     do {
       member = stack.back();
       stack.pop_back();
-      result.of[member] = result.count();
+      result.componentOfNode[member] = result.count();
     } while (member != node);
-    result.trivial.push_back(trivial);
+    result.isTrivial.push_back(trivial);
   };
   for (uint32_t root = 0; root < count; ++root) {
     if (index[root] == None)
@@ -48,7 +48,7 @@ Components findComponents(uint32_t count, function_ref<std::optional<uint32_t>(u
       if (std::optional<uint32_t> target = edge(node, frames.back().next++)) {
         if (index[*target] == None)
           open(*target);
-        else if (result.of[*target] == None)
+        else if (result.componentOfNode[*target] == None)
           low[node] = std::min(low[node], index[*target]);
         continue;
       }

@@ -9,16 +9,17 @@
 namespace tenon {
 
 WorkMeter::WorkMeter(const Budget &budget, const MeterOptions &options)
-    : budget(budget), nextPoll(std::max<uint64_t>(std::min(options.firstBatch, options.most), 1)), options(options) {
+    : budget(budget), nextPoll(std::max<uint64_t>(std::min(options.firstBatch, options.maxUnits), 1)),
+      options(options) {
   assert(options.batchSize != 0 && "a meter without a portion would count as stopped");
 }
 
 WorkMeter::~WorkMeter() {
   if (options.chargesRemainder && total != chargedUnits)
-    budget.spend((total - chargedUnits) * options.unit);
+    budget.spend((total - chargedUnits) * options.workPerUnit);
 }
 
-void WorkMeter::note(uint64_t units) {
+void WorkMeter::countAlreadyCharged(uint64_t units) {
   total += units;
   chargedUnits += units;
   stop(budget.exceeded());
@@ -26,37 +27,37 @@ void WorkMeter::note(uint64_t units) {
 }
 
 bool WorkMeter::poll() {
-  if (reached == Budget::Limit::None) {
-    reached = chargeBatch();
-    options.chargesRemainder &= reached == Budget::Limit::None;
+  if (reachedLimit == Budget::Limit::None) {
+    reachedLimit = chargeBatch();
+    options.chargesRemainder &= reachedLimit == Budget::Limit::None;
   }
   scheduleNextPoll();
   return !isStopped();
 }
 
 void WorkMeter::stop(Budget::Limit limit) {
-  if (reached != Budget::Limit::None || limit == Budget::Limit::None)
+  if (reachedLimit != Budget::Limit::None || limit == Budget::Limit::None)
     return;
-  reached = limit;
+  reachedLimit = limit;
   nextPoll = 0;
 }
 
-void WorkMeter::allow(uint64_t share) {
-  pause = total + std::min(share, Endless - total);
+void WorkMeter::resumeFor(uint64_t share) {
+  pauseAtTotal = total + std::min(share, Unlimited - total);
   poll();
 }
 
 Budget::Limit WorkMeter::chargeBatch() {
   showProgress();
   uint64_t before = std::exchange(chargedUnits, total);
-  return budget.spend((total - before) * options.unit);
+  return budget.spend((total - before) * options.workPerUnit);
 }
 
 void WorkMeter::scheduleNextPoll() {
-  if (total >= options.most)
+  if (total >= options.maxUnits)
     stop(Budget::Limit::States);
-  bool mayGoOn = reached == Budget::Limit::None && total < pause;
-  nextPoll = mayGoOn ? std::min({chargedUnits + options.batchSize, pause, options.most}) : 0;
+  bool mayGoOn = reachedLimit == Budget::Limit::None && total < pauseAtTotal;
+  nextPoll = mayGoOn ? std::min({chargedUnits + options.batchSize, pauseAtTotal, options.maxUnits}) : 0;
 }
 
 } // namespace tenon

@@ -15,12 +15,12 @@ using namespace llvm;
 namespace tenon {
 
 size_t terminalWidth(StandardStream stream) {
-  constexpr size_t Narrowest = 40;
+  constexpr size_t MinTerminalWidth = 40;
   size_t width = 0;
   // Read COLUMNS here, because LLVM respects it only on a terminal.
   if (const char *given = std::getenv("COLUMNS"); !given || !to_integer(given, width, 10))
     width = stream == StandardStream::Output ? sys::Process::StandardOutColumns() : sys::Process::StandardErrColumns();
-  return width == 0 ? 0 : std::max(width, Narrowest);
+  return width == 0 ? 0 : std::max(width, MinTerminalWidth);
 }
 
 /// Returns the bytes of the first character of a nonempty text. A byte that is not valid UTF-8 counts as one character.
@@ -46,7 +46,7 @@ size_t columnsOf(StringRef text) {
 /// Returns the offset at which to break a text that has `room` columns: its end if it fits, and otherwise the best
 /// space. An overlong word is broken after its last bracket, comma or operator that fits. Without one, it overflows, so
 /// that paths stay whole.
-static size_t placeToBreak(StringRef text, size_t room) {
+static size_t lineBreakOffset(StringRef text, size_t room) {
   std::optional<size_t> best, withinWord;
   std::tuple<bool, bool, int, bool> leastCost;
   int depth = 0;
@@ -73,7 +73,7 @@ static size_t placeToBreak(StringRef text, size_t room) {
 
 void writeWrapped(StringRef text, size_t used, size_t indentation, size_t width, raw_ostream &os) {
   while (true) {
-    size_t end = width == 0 ? text.size() : placeToBreak(text, width - std::min(used, width));
+    size_t end = width == 0 ? text.size() : lineBreakOffset(text, width - std::min(used, width));
     os << text.take_front(end).rtrim(' ') << '\n';
     text = text.substr(end).ltrim(' ');
     if (text.empty())

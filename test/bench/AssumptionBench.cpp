@@ -89,8 +89,8 @@ Measurement verifyModel(const std::string &path, const char *property, unsigned 
   options.assume = method.about;
   options.learning.refineAlphabet = method.refineAlphabet;
   options.encoding = method.encoding;
-  CheckOptions check = test::optionsFor(method.rule ? ruleName(*method.rule) : "direct", {.rules = options});
-  check.method.isRequired = true;
+  CheckOptions check = test::optionsFor(method.rule ? ruleName(*method.rule) : "direct", {.assumeGuarantee = options});
+  check.method.isEngineRequired = true;
   Lowering lowering(*model, frontend.diagnosticEngine(), budget, {});
   std::vector<Answer> results = Checker(lowering, check).ask({check, "SYS", Goal::Kind::Satisfies, property});
   if (results.size() != 1 || results.front().verdict != Verdict::Holds)
@@ -101,7 +101,7 @@ Measurement verifyModel(const std::string &path, const char *property, unsigned 
   m.transitions = result.membershipQueries ? *result.membershipQueries : result.iterations.value_or(0);
   m.figures[Assumptions] = result.assumptions.size();
   for (size_t i = 0; i < result.assumptions.size(); ++i)
-    m.figures[i == 0 ? FirstStates : OtherStates] += result.assumptions[i].automaton.states;
+    m.figures[i == 0 ? FirstStates : OtherStates] += result.assumptions[i].automaton.stateCount;
   m.figures[Variables] = result.satVariables.value_or(0);
   m.figures[Clauses] = result.satClauses.value_or(0);
   return m;

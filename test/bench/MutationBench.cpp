@@ -181,7 +181,7 @@ Measurement repair(const std::string &text, const Setting &setting) {
   }
   seq::MutationRepairOptions options;
   options.mutations.level = setting.level;
-  options.mutations.fixedFunctions = fixedFunctions(frontend.program());
+  options.mutations.unmutatedFunctions = fixedFunctions(frontend.program());
   options.maxSize = setting.maxSize;
   options.maxRepairs = setting.maxRepairs;
   options.localization = setting.localization;
@@ -192,14 +192,14 @@ Measurement repair(const std::string &text, const Setting &setting) {
   Measurement m;
   m.figures[0] = result.repairs.size();
   m.figures[1] = result.repairs.empty() ? 0 : result.repairs.front().patch.size();
-  m.figures[2] = static_cast<uint64_t>(result.statistics.secondsToFirst * 1000);
+  m.figures[2] = static_cast<uint64_t>(result.statistics.secondsToFirstRepair * 1000);
   m.figures[3] = result.statistics.solverCalls;
   m.figures[4] = result.statistics.candidates;
   m.states = result.verdict == seq::MutationRepairResult::Verdict::Correct ? 100 : result.exhaustedSize;
   m.transitions = result.statistics.mutations;
   if (result.isComplete)
     m.states = 99;
-  m.storageBytes = result.statistics.undecided;
+  m.storageBytes = result.statistics.undecidedCount;
   return m;
 }
 

@@ -177,10 +177,10 @@ Measurement checkByRule(const Handshake &pair, const Specification &specificatio
   options.rule = Rule::Simulation;
   Measurement m;
   m.figures[Base] = Budget::residentBytes();
-  RuleEvidence result = llvm::cantFail(verify(pair.network, pair.operands, "S", s, options, budget));
+  AssumeGuaranteeEvidence result = llvm::cantFail(verify(pair.network, pair.operands, "S", s, options, budget));
   expect(result.verdict == (specification.isValid ? Verdict::Holds : Verdict::Violated));
   if (specification.isValid)
-    m.figures[States] = result.assumptions.front().automaton.states;
+    m.figures[States] = result.assumptions.front().automaton.stateCount;
   m.figures[Membership] = *result.membershipQueries;
   m.figures[Equivalence] = *result.equivalenceQueries;
   return m;

@@ -7,7 +7,7 @@ int main(int argc, char **argv) {
   tenon::Workspace workspace({}, budget);
   if (argc == 2 && workspace.load(argv[1]))
     for (const tenon::Answer &result : workspace.check())
-      llvm::outs() << result.system << ' ' << result.word() << ' ' << result.reason << '\n';
+      llvm::outs() << result.system << ' ' << result.verdictText() << ' ' << result.reason << '\n';
   workspace.diagnostics().print(llvm::errs());
   return argc != 2 || workspace.diagnostics().hasErrors() ? 2 : 0;
 }

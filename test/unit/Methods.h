@@ -16,8 +16,8 @@ inline CheckOptions optionsFor(llvm::StringRef method = "auto", const EngineOpti
 
 /// Whether an engine may answer Unknown where the others have a verdict.
 inline bool onlyRefutes(const EngineTable &table, const Engine *engine) {
-  return llvm::any_of(table.schedule().turns,
-                      [&](const Turn &turn) { return turn.engine == engine && turn.onlyRefutes; });
+  return llvm::any_of(table.schedule().turnPolicies,
+                      [&](const TurnPolicy &turn) { return turn.engine == engine && turn.onlyRefutes; });
 }
 
 } // namespace tenon::test

@@ -80,7 +80,7 @@ possibleMoves(const ProgramSystem &system, const ConcreteState &state,
     std::vector<ConcreteMove> partial{{movers, {}}};
     for (const StepInput &input : actionOf(movers.front()).inputs)
       for (const ConcreteMove &shorter : std::exchange(partial, {}))
-        for (const DataValue &value : valuesOf(input.type()))
+        for (const DataValue &value : valuesOf(input.asVariable()))
           partial.emplace_back(shorter).inputs.push_back(value);
     llvm::for_each(partial, tryMove);
   }

@@ -89,7 +89,7 @@ public:
     Automaton &read(llvm::StringRef from, llvm::StringRef channel, const SketchTerm &target, llvm::StringRef to) {
       return add(from,
                  ProgramAction::read(*target.terms, sketch.channel(program, channel),
-                                     StepInput{target.term, {}, {}}.type(), sketch.system.variables,
+                                     StepInput{target.term, {}, {}}.asVariable(), sketch.system.variables,
                                      target.term->variable()),
                  to);
     }
@@ -147,13 +147,13 @@ public:
   }
   Automaton observer(llvm::StringRef name) {
     system.monitor.emplace();
-    system.monitor->partial = true;
+    system.monitor->isObserver = true;
     system.monitor->program.name = name.str();
     return {*this, system.monitor->program};
   }
   Automaton property(llvm::StringRef name) {
     Automaton automaton = observer(name);
-    system.monitor->partial = false;
+    system.monitor->isObserver = false;
     return automaton;
   }
 

@@ -22,7 +22,7 @@ void addRandomFluents(RandomSystems &random, Model &model, const RandomFormulaOp
     fluent.name = "F" + std::to_string(i);
     for (const std::string &label : options.labelPool)
       if (unsigned choice = random.below(3); choice != 2)
-        (choice == 0 ? fluent.starting : fluent.ending).push_back(model.labels->intern(label));
+        (choice == 0 ? fluent.initiatingLabels : fluent.terminatingLabels).push_back(model.labels->intern(label));
     fluent.initially = random.chance(0.3);
     model.fluents.push_back(std::move(fluent));
   }
@@ -129,7 +129,7 @@ std::string describeFluents(const Model &model) {
     return result + " }";
   };
   for (const Fluent &fluent : model.fluents)
-    text += fluent.name + " = <" + list(fluent.starting) + ", " + list(fluent.ending) + ">" +
+    text += fluent.name + " = <" + list(fluent.initiatingLabels) + ", " + list(fluent.terminatingLabels) + ">" +
             (fluent.initially ? " initially 1; " : "; ");
   return text;
 }

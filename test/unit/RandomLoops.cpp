@@ -125,7 +125,7 @@ ProgramAction RandomLoops::action(ActionKind kind, LabelId label) {
   if (below(6) == 0)
     made.defined = terms.implies(isMember, condition(1));
   if (kind == ActionKind::Write)
-    made.sent.push_back(member());
+    made.sentValues.push_back(member());
   if (kind == ActionKind::Read) {
     made.inputs.push_back(
         {scope.emplace_back(terms.variable(FirstInput, Sort::integer())), Rational(), Rational(Integer(width - 1))});
@@ -169,7 +169,7 @@ void RandomLoops::addComponent(LabelId channel, LabelId event) {
 std::vector<DataValue> RandomLoops::valuation() {
   std::vector<DataValue> values;
   for (const ProgramVariable &one : system.variables)
-    for (Rational &element : values.emplace_back(leastValue(one)).elements.edit())
+    for (Rational &element : values.emplace_back(valueNearestZero(one)).elements.edit())
       element = one.low ? Rational(Integer(below(width))) : truth(below(width) < 2);
   return values;
 }

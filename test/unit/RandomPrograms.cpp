@@ -348,7 +348,7 @@ private:
     for (VariableId id = 0; id < system().variables.size(); ++id)
       scope.push_back(id);
     Monitor monitor;
-    monitor.partial = random.chance(options.observerShare);
+    monitor.isObserver = random.chance(options.observerShare);
     Program &program = monitor.program;
     program.name = "P";
     std::vector<LabelId> letters;
@@ -362,7 +362,7 @@ private:
     for (Location i = 0; i < count; ++i) {
       ProgramLocation location;
       location.name = "S" + std::to_string(i);
-      location.accepting = !random.chance(monitor.partial ? 0.25 : 0.1);
+      location.accepting = !random.chance(monitor.isObserver ? 0.25 : 0.1);
       program.locations.push_back(std::move(location));
       // The last state has no constraints, and those of the others lead forward: there is no cycle of them.
       if (i + 1 < count && !scope.empty() && random.chance(options.constraintShare))
@@ -398,7 +398,7 @@ private:
       monitor.program.transitions.push_back({from, action, to, {}, {}});
     };
     addTransition(first);
-    if (!monitor.partial || random.chance(0.7))
+    if (!monitor.isObserver || random.chance(0.7))
       addTransition(terms().notOf(first));
   }
 
@@ -410,7 +410,7 @@ private:
       action.label = letter;
       Location to = random.chance(0.08) ? ErrorLocation : random.below(count);
       monitor.program.transitions.push_back({from, action, to, {}, {}});
-      if (monitor.partial && random.chance(0.1)) // A choice.
+      if (monitor.isObserver && random.chance(0.1)) // A choice.
         monitor.program.transitions.push_back({from, action, random.below(count), {}, {}});
     }
   }
@@ -453,7 +453,7 @@ std::string RandomProgramSystem::describe() const {
   for (LabelId label : system.hidden)
     text += "\nhides " + system.labels->text(label).str();
   if (system.monitor) {
-    text += system.monitor->partial ? "\nobserver" : "\nproperty";
+    text += system.monitor->isObserver ? "\nobserver" : "\nproperty";
     add(system.monitor->program);
   }
   return text + "\n";

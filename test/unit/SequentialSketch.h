@@ -15,7 +15,7 @@ public:
   /// `integers` is the type of numbers and of variables.
   explicit SequentialSketch(bool isMath = false, seq::ScalarType integers = seq::ScalarType::integer())
       : type(integers) {
-    program.isMath = isMath;
+    program.usesUnboundedIntegers = isMath;
     program.functions.push_back({});
     program.functions[0].name = "main";
     program.entry = 0;
@@ -61,7 +61,7 @@ public:
     node.op = op;
     bool isTruth = op == seq::Op::And || op == seq::Op::Or || op == seq::Op::Not ||
                    (op >= seq::Op::Less && op <= seq::Op::NotEqual);
-    node.type = isTruth ? seq::ScalarType::truth() : program.exprs[operands.back()].type;
+    node.type = isTruth ? seq::ScalarType::truthValue() : program.exprs[operands.back()].type;
     node.operands.assign(operands.begin(), operands.end());
     return program.addExpr(node);
   }
@@ -73,21 +73,21 @@ public:
     return assignTo(array, {value, index}, isFixed);
   }
   seq::StmtId branch(seq::ExprId condition, seq::StmtId yes, seq::StmtId no = seq::None, bool isFixed = false) {
-    seq::StmtId id = statement(seq::StmtKind::If, condition, seq::UnitKind::Condition, isFixed);
+    seq::StmtId id = statement(seq::StmtKind::If, condition, seq::RepairUnitKind::Condition, isFixed);
     program.stmts[id].first = yes;
     program.stmts[id].second = no;
     return id;
   }
   seq::StmtId loop(seq::ExprId condition, seq::StmtId body, bool isFixed = false) {
-    seq::StmtId id = statement(seq::StmtKind::Loop, condition, seq::UnitKind::Condition, isFixed);
+    seq::StmtId id = statement(seq::StmtKind::Loop, condition, seq::RepairUnitKind::Condition, isFixed);
     program.stmts[id].first = body;
     return id;
   }
   seq::StmtId assume(seq::ExprId condition) {
-    return statement(seq::StmtKind::Assume, condition, seq::UnitKind::Condition, true);
+    return statement(seq::StmtKind::Assume, condition, seq::RepairUnitKind::Condition, true);
   }
   seq::StmtId assertThat(seq::ExprId condition) {
-    return statement(seq::StmtKind::Assert, condition, seq::UnitKind::Condition, true);
+    return statement(seq::StmtKind::Assert, condition, seq::RepairUnitKind::Condition, true);
   }
   seq::StmtId arbitrary(seq::VarId variable) {
     seq::Input input;
@@ -109,7 +109,7 @@ public:
   }
   void body(std::vector<seq::StmtId> items) { program.functions[0].body = block(std::move(items)); }
   /// The unit of a statement's expression.
-  seq::UnitId unitOf(seq::StmtId id) const { return program.exprs[program.stmts[id].expr].unit; }
+  seq::UnitId unitOf(seq::StmtId id) const { return program.exprs[program.stmts[id].expr].repairUnit; }
 
   seq::Program program;
 
@@ -120,9 +120,9 @@ private:
     program.stmts.push_back(std::move(statement));
     return static_cast<seq::StmtId>(program.stmts.size() - 1);
   }
-  seq::StmtId statement(seq::StmtKind kind, seq::ExprId expr, seq::UnitKind unitKind, bool isFixed) {
-    program.units.push_back({unitKind, 0, isFixed, {}});
-    setUnit(expr, static_cast<seq::UnitId>(program.units.size() - 1));
+  seq::StmtId statement(seq::StmtKind kind, seq::ExprId expr, seq::RepairUnitKind unitKind, bool isFixed) {
+    program.repairUnits.push_back({unitKind, 0, isFixed, {}});
+    setUnit(expr, static_cast<seq::UnitId>(program.repairUnits.size() - 1));
     seq::Stmt result;
     result.kind = kind;
     result.expr = expr;
@@ -134,10 +134,10 @@ private:
     node.type = program.variables[variable].type;
     node.variable = variable;
     node.operands.assign(operands.begin(), operands.end());
-    return statement(seq::StmtKind::Evaluate, program.addExpr(node), seq::UnitKind::Assignment, isFixed);
+    return statement(seq::StmtKind::Evaluate, program.addExpr(node), seq::RepairUnitKind::Assignment, isFixed);
   }
   void setUnit(seq::ExprId id, seq::UnitId unit) {
-    program.exprs[id].unit = unit;
+    program.exprs[id].repairUnit = unit;
     for (seq::ExprId operand : llvm::SmallVector<seq::ExprId, 2>(program.exprs[id].operands))
       setUnit(operand, unit);
   }

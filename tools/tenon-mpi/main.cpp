@@ -94,7 +94,7 @@ static double memoryOfRank(double givenGiB) {
     tellOfInterrupt();
     budget.cancel();
   });
-  while (serveSearch(*job.ranks, budget)) {
+  while (runNextSearchAsWorker(*job.ranks, budget)) {
   }
   job.ranks.reset();
   std::_Exit(0);
@@ -119,7 +119,7 @@ static void tellShares(const Session &session, ArrayRef<RankStatistics> rankStat
 }
 
 template <typename Search>
-static Search conclude(Session &session, ClusterSearch<Search> found, StringRef system, const Budget &budget) {
+static Search conclude(Session &session, ClusterSearchResult<Search> found, StringRef system, const Budget &budget) {
   job.isTogether = job.hasWarned = false;
   tellShares(session, found.rankStatistics, found.search.statistics.depth, system);
   if (is_contained(map_range(found.rankStatistics, std::mem_fn(&RankStatistics::limit)), Budget::Limit::Cancelled) &&
@@ -139,12 +139,13 @@ static SafetySearch searchTogether(Session &session, const Network &network, con
   return search;
 }
 
-static StepsSearch searchStepsTogether(Session &session, const ProgramSystem &system, const StepPasses &passes,
-                                       const SafetyOptions &options, const Budget &budget) {
+static StepSearchResult searchStepsTogether(Session &session, const ProgramSystem &system, const StepPasses &passes,
+                                            const SafetyOptions &options, const Budget &budget) {
   job.isTogether = true;
   SafetyOptions limited = options;
   limited.maxStates = budget.stateLimit();
-  StepsSearch search = conclude(session, searchOnCluster(*job.ranks, system, passes, limited, budget), "data", budget);
+  StepSearchResult search =
+      conclude(session, searchOnCluster(*job.ranks, system, passes, limited, budget), "data", budget);
   budget.allowsStates(search.statistics.states); // Called to record a shortage for the report.
   return search;
 }
@@ -158,7 +159,7 @@ static void watchSearch(const SearchProgress &progress) {
 }
 
 static void leaveJob() {
-  dismissRanks(*job.ranks);
+  stopWorkerRanks(*job.ranks);
   job.ranks.reset();
 }
 
@@ -183,7 +184,7 @@ static void lead(Options &options) {
     options.givenNames.erase(name);
   Session session(options);
   if (!countsAllStates)
-    options.engines.search.sharedSteps = std::bind_front(searchStepsTogether, std::ref(session));
+    options.engines.search.distributedProgramSearch = std::bind_front(searchStepsTogether, std::ref(session));
   options.engines.search.distributedSearch = std::bind_front(searchTogether, std::ref(session));
   job.session = &session;
   session.logProgress(watchSearch);
@@ -202,7 +203,7 @@ int main(int argc, char **argv) {
     sigaddset(&signals, signal);
   pthread_sigmask(SIG_BLOCK, &signals, nullptr); // Keep the threads of MPI from receiving these signals.
   job.ranks = std::make_unique<Ranks>();
-  job.rank = job.ranks->own();
+  job.rank = job.ranks->currentRank();
   if (job.rank != 0)
     serve(signals);
   // If rank 0 exits after the help or a usage error, it must still release the other ranks, which wait for their memory

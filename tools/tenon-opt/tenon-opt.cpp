@@ -68,7 +68,8 @@ struct StepPass {
 } // namespace
 
 static constexpr StepPass StepPassTable[] = {
-    {"reset-dead", "steps of a system: forget variables that are written before they are read", &StepPasses::resetDead},
+    {"reset-dead", "steps of a system: forget variables that are written before they are read",
+     &StepPasses::resetDeadVariables},
     {"drop-unused", "steps of a system: after reset-dead, forget variables that nothing depends on",
      &StepPasses::dropUnused},
     {"merge-local", "steps of a system: take those without a partner at once", &StepPasses::mergeLocal},
@@ -193,10 +194,10 @@ static std::string printChannels(const Model &model) {
     if (type.isArray() || type.isSet())
       use(type.element());
     if (type.kind() == DataType::Kind::Enum)
-      declare("set " + type.name() + " = {" + join(type.members(), ", ") + "}");
+      declare("set " + type.name() + " = {" + join(type.memberNames(), ", ") + "}");
     if (type.kind() == DataType::Kind::Record) {
       std::string members;
-      for (auto [name, member] : zip(type.members(), type.parts()))
+      for (auto [name, member] : zip(type.memberNames(), type.parts()))
         members += use(member) + " " + name + "; ";
       declare("struct " + type.name() + " { " + members + "}");
     }
@@ -265,7 +266,7 @@ static ExitCode runOnSystem(const Model &model, Frontend &frontend, StepPasses p
     return ExitCode::BadInput;
   return print([&](raw_ostream &os) {
     StepPlan plan = planWithExpansion(*system, passes, budget);
-    os << describePlan(plan.copies ? *plan.copies : *system, plan);
+    os << describePlan(plan.expandedSystem ? *plan.expandedSystem : *system, plan);
     return Error::success();
   });
 }
@@ -292,7 +293,7 @@ static ExitCode printIrOfProgram(StringRef wanted) {
     return ExitCode::BadInput;
   seq::Translation translation = seq::translate(*program, {}, Budget());
   if (translation.obstacle)
-    return fail("the IR cannot express " + translation.obstacle->what);
+    return fail("the IR cannot express " + translation.obstacle->description);
   auto channelName = [](uint32_t channel) { return "input" + std::to_string(channel); };
   return print([&](raw_ostream &os) {
     for (ir::Unit &unit : translation.units) {
@@ -340,7 +341,7 @@ static ExitCode printControlGraphs() {
     if (!only.empty() && component.declaredName != only)
       continue;
     ControlGraph graph = controlGraphOf(component);
-    if (std::string fault = findFault(graph); !fault.empty())
+    if (std::string fault = findInvariantViolation(graph); !fault.empty())
       return fail("the control graph of '" + component.name + "' is broken: " + fault);
     text += "component " + component.name + " {\n" + tenon::print(graph, {model->labels.get(), channelName}) + "}\n";
   }
@@ -364,11 +365,11 @@ static ExitCode printParametricSystem() {
   return print([&](raw_ostream &os) {
     if (const auto *system = std::get_if<ParametricSystem>(&result))
       os << tenon::print(*system);
-    if (const auto *obstacle = std::get_if<SizeObstacle>(&result)) {
+    if (const auto *obstacle = std::get_if<ParametricObstacle>(&result)) {
       os << "obstacle";
       if (obstacle->range.isValid())
         os << " in line " << sources.FindLineNumber(obstacle->range.Start);
-      os << ": " << obstacle->clause << '\n';
+      os << ": " << obstacle->reasonText << '\n';
     }
     return Error::success();
   });
@@ -395,7 +396,7 @@ static ExitCode run() {
   for (const std::string &text : splitPasses()) {
     if (const auto *pass = find_if(StepPassTable, [&](const StepPass &p) { return p.name == text; });
         pass != std::end(StepPassTable)) {
-      stepPasses = stepPasses.value_or(StepPasses{.resetDead = false});
+      stepPasses = stepPasses.value_or(StepPasses{.resetDeadVariables = false});
       *stepPasses.*pass->isOn = true;
       continue;
     }

@@ -203,12 +203,12 @@ void Console::showMoves() {
     os << "  " << violated << (done == plan.size() ? " is violated: " + howViolated : " is violated already") << '\n';
   if (animation->ending() != Run::Ending::Unfinished) {
     Run run = animation->run();
-    std::string outcome = run.ending == Run::Ending::Error      ? "ERROR of " + run.culprit
+    std::string outcome = run.ending == Run::Ending::Error      ? "ERROR of " + run.failingComponent
                           : run.ending == Run::Ending::Deadlock ? "deadlock"
                           : animation->hasEnd()                 ? "END"
                                                                 : "idle";
     os << "  " << outcome << '\n';
-    locate(&run, lowering);
+    addSourceInfo(&run, lowering);
     // The outcome has said as much as the heading of a deadlock, or as the sentence about a run that has ended.
     std::vector<std::string> lines = run.describeEnding(session.options().verbose);
     for (const std::string &line : drop_begin(lines, run.failure || lines.empty() ? 0 : 1))
@@ -233,14 +233,15 @@ void Console::nameValuesOf(Run::Step &step, size_t number) {
 }
 
 void Console::showStep(size_t number) {
-  reply.steps.push_back(number);
+  reply.stepIndices.push_back(number);
   Run::Step step = animation->trace()[number];
-  locate(step, lowering);
+  addSourceInfo(step, lowering);
   nameValuesOf(step, number);
   if (number < isWatched.size() && isWatched[number] && isOnPlan(number + 1))
     step.movers.push_back(watcher);
-  os << number + 1 << ": " << step.written() << "  " << shownNames(*animation, step.movers);
-  for (const std::string &part : {join(describeValues(step.values, session.options().verbose), ", "), step.lines()})
+  os << number + 1 << ": " << step.textWithoutReads() << "  " << shownNames(*animation, step.movers);
+  for (const std::string &part :
+       {join(describeValues(step.values, session.options().verbose), ", "), step.describeSourceLines()})
     os << (part.empty() ? "" : "  ") << part;
   os << '\n';
   for (Animation::Breach breach : animation->breaches())
@@ -254,8 +255,8 @@ void Console::showStep(size_t number) {
 void Console::showBreach(Animation::Breach breach, StringRef before, StringRef after) {
   os << "  " << before << breach.property << after;
   if (breach.condition) {
-    locate(breach.condition->source, lowering);
-    locate(breach.condition->partSource, lowering);
+    addSourceInfo(breach.condition->source, lowering);
+    addSourceInfo(breach.condition->decidingPartSource, lowering);
     os << ": " << breach.condition->describe();
   }
   os << '\n';
@@ -269,7 +270,7 @@ static StringMap<std::string> statementsAfter(const Run &run, StringRef system, 
     return statements;
   std::map<size_t, Location> arrivals;
   for (const Run::Step &step : run.trace)
-    for (auto [number, location] : step.arrivals)
+    for (auto [number, location] : step.newLocations)
       arrivals[number] = location;
   for (auto [number, program, leaf] :
        zip(llvm::seq<size_t>(0, source->leaves.size()), run.programs->components, source->leaves)) {
@@ -277,13 +278,13 @@ static StringMap<std::string> statementsAfter(const Run &run, StringRef system, 
     if (!leaf.component || location == ErrorLocation || program.locations[location].end)
       continue;
     const ProgramLocation &own = program.locations[location];
-    ArrayRef<ProgramTransition> next = program.from(location);
+    ArrayRef<ProgramTransition> next = program.transitionsFrom(location);
     SourcePlace place{own.range.isValid() || own.idle || next.empty() ? own.range : next.front().range};
-    locate(place, lowering);
+    addSourceInfo(place, lowering);
     bool isAtStatement = !leaf.component->isAutomaton && !(program.isSpawned && location == program.initial);
     statements[program.name] = isAtStatement && place.line != 0
                                    ? "at `" + shortSourceText(place.range) + "`, " + place.text()
-                                   : shownLocation(program, location);
+                                   : describeLocationForUser(program, location);
   }
   return statements;
 }
@@ -559,7 +560,7 @@ Error Console::execute(StringRef line) {
 
 void Console::sendReply() {
   if (session.options().json) {
-    reply.moves = offered(animation->moves());
+    reply.enabledMoveIndices = offered(animation->moves());
     for (const PlacedDiagnostic &diagnostic : session.outcome().diagnostics())
       if (!is_contained(sentDiagnostics, diagnostic))
         reply.diagnostics.push_back(diagnostic);
@@ -574,10 +575,10 @@ bool Console::answer(StringRef line) {
   size_t before = animation->trace().size();
   reply.command = line.str();
   if (Error problem = execute(line)) {
-    reply.refusal = toString(std::move(problem));
-    os << "  " << *reply.refusal << '\n';
+    reply.errorMessage = toString(std::move(problem));
+    os << "  " << *reply.errorMessage << '\n';
   }
-  bool isDone = !reply.refusal;
+  bool isDone = !reply.errorMessage;
   StringRef word = line.trim().split(' ').first;
   bool isElsewhere = isDone && (line.starts_with("menu ") || is_contained({"set", "violation", "load"}, word));
   if (!isOver && (isElsewhere || animation->trace().size() != before))
@@ -589,7 +590,7 @@ bool Console::answer(StringRef line) {
 bool Console::run() {
   bool isTerminal = sys::Process::StandardInIsUserInput();
   raw_ostream &prompts = session.options().json ? nulls() : out;
-  os << system << ", " << countOf(animation->states().size(), "component")
+  os << system << ", " << countWithNoun(animation->states().size(), "component")
      << (isTerminal ? "; 'help' lists the commands" : "") << '\n';
   showMoves();
   sendReply();
@@ -634,7 +635,7 @@ static std::string chosenSystem(const Options &options, const Model &model) {
 ExitCode runAnimate(Session &session) {
   const Options &options = session.options();
   WorkspaceOptions how = session.workspaceOptions();
-  how.check.review = false;
+  how.check.reviewsResults = false;
   how.sema.writesOutDecisions = true;
   std::unique_ptr<Workspace> workspace = session.open(options.arguments[0], how);
   if (!workspace)
@@ -648,7 +649,7 @@ ExitCode runAnimate(Session &session) {
     return ExitCode::BadInput;
   if (!animation)
     return session.undecided(animation.error().reason, name);
-  noteInput("-");
+  recordInputFile("-");
   session.outcome().beginInteractiveOutput();
   bool isGood = Console(session, *workspace, name, std::move(*animation), outs()).run();
   return isGood ? ExitCode::Success : ExitCode::BadInput;
@@ -662,9 +663,9 @@ ExitCode runAnimate(Session &session) {
 static std::string violationAtOtherSize(Workspace &workspace, StringRef system) {
   for (const Goal *goal : workspace.model().goalsAbout(system))
     for (const Answer &result : goal->every ? workspace.ask(workspace.question(*goal)) : std::vector<Answer>())
-      if (result.every->at)
-        return system.str() + " fails " + describeSizes(*result.every) + "; start again with -D " +
-               goal->every->constant + "=" + std::to_string(*result.every->at);
+      if (result.sizeReport->smallestViolatingSize)
+        return system.str() + " fails " + describeSizes(*result.sizeReport) + "; start again with -D " +
+               goal->every->constant + "=" + std::to_string(*result.sizeReport->smallestViolatingSize);
   return "";
 }
 
@@ -710,7 +711,7 @@ Error Console::follow(const Run &run) {
   namedSteps = 0;
   forgetPlan();
   Lowered<Network> network = run.network ? lowering.networkNamed(system) : notLowered();
-  if (network && run.partOf(*network).begin() != run.network->components.data())
+  if (network && run.componentsOfSystem(*network).begin() != run.network->components.data())
     watcher = run.network->components.front().name;
   else if (run.programs && run.programs->monitor)
     watcher = run.programs->monitor->program.name;
@@ -733,7 +734,7 @@ Error Console::loadViolation(StringRef text) {
     return found.takeError();
   const std::vector<Answer> &results = *found;
   if (*number == 0 || *number > results.size())
-    return problem((results.size() == 1 ? "there is " : "there are ") + countOf(results.size(), "violation"));
+    return problem((results.size() == 1 ? "there is " : "there are ") + countWithNoun(results.size(), "violation"));
   const Answer &result = results[*number - 1];
   os << checkKindName(result.kind) << (result.property.empty() ? "" : " " + result.property) << ", "
      << static_cast<uint64_t>(*number) << " of " << static_cast<uint64_t>(results.size()) << '\n';
@@ -742,14 +743,15 @@ Error Console::loadViolation(StringRef text) {
     return error;
   if (result.kind == CheckKind::Reachability)
     os << "  this run is no violation: it gets there\n";
-  if (result.kind == CheckKind::Ltl && (run.cycle.empty() || !run.starving.empty())) {
+  if (result.kind == CheckKind::Ltl && (run.cycle.empty() || !run.neverOccurringNames.empty())) {
     violated = result.property;
-    howViolated = run.cycle.empty() ? "however the run goes on" : compactSet(run.starving) + " starves";
-  } else if (!result.terminalSets().empty() && !result.terminalSets().front().missing.empty() && !run.cycle.empty()) {
+    howViolated = run.cycle.empty() ? "however the run goes on" : formatLabelSet(run.neverOccurringNames) + " starves";
+  } else if (!result.terminalSets().empty() && !result.terminalSets().front().missingActions.empty() &&
+             !run.cycle.empty()) {
     violated = result.property.empty() ? "progress" : result.property;
-    howViolated = compactSet(result.terminalSets().front().missing) + " starves";
-  } else if (!watcher.empty() && watcher == run.culprit) {
-    violated = run.culprit;
+    howViolated = formatLabelSet(result.terminalSets().front().missingActions) + " starves";
+  } else if (!watcher.empty() && watcher == run.failingComponent) {
+    violated = run.failingComponent;
     howViolated = "it is in ERROR";
   }
   showTrace();

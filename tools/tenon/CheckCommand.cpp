@@ -41,7 +41,7 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
   }
   auto keep = [&](const Question &question, std::vector<Answer> answers) {
     nameRepairs(workspace->model(), file, answers);
-    session.outcome().keep(file, question, answers);
+    session.outcome().storeForReport(file, question, answers);
   };
   auto storeProvisional = [&](const Question &question, ArrayRef<Answer> provisional) {
     session.outcome().storeProvisional(file, question, provisional);
@@ -54,11 +54,11 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
                                              .onDelay = print,
                                              .onQuestion = storeProvisional,
                                              .onViolation = storeProvisional,
-                                             .detail = Run::Detail::Ends});
+                                             .runDetail = Run::Detail::EndsOnly});
   nameRepairs(workspace->model(), file, report.results);
   // The report describes omitted steps from the source text.
   for (Answer &result : report.results)
-    if (any_of(result.runs(), [](const Run *run) { return hasOmissions(*run); }))
+    if (any_of(result.runs(), [](const Run *run) { return hasOmittedSteps(*run); }))
       session.outcome().keepAlive(workspace);
   session.outcome().matchPrintedOrder(report);
   if (session.options().coverage && !workspace->lowering().theDiagnostics().hasErrors())
@@ -82,14 +82,15 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
   }
   if (!program)
     return false;
-  SourcePlace entry = seq::locatedPlace(reader.diagnostics().sourceManager(), program->functions[program->entry].range);
-  session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "",
-                        program->hasThreads || program->clangBytecode ? "" : "bounded", entry);
+  SourcePlace entry =
+      seq::sourcePlaceOrUnknown(reader.diagnostics().sourceManager(), program->functions[program->entry].range);
+  session.outcome().setCurrentQuestion(CheckKind::Safety, program->functions[program->entry].name, "",
+                                       program->hasThreads || program->clangBytecode ? "" : "bounded", entry);
   seq::ProgramAnswers found =
       checkGoals(*program, reader.diagnostics().sourceManager(), session.programOptions(), session.budget());
   report.results = std::move(found.answers);
-  if (Answer &last = report.results.back(); !reader.note().empty())
-    (reader.isClangByDefault() ? last.verboseNotes : last.notes).push_back(reader.note());
+  if (Answer &last = report.results.back(); !reader.readerChoiceNote().empty())
+    (reader.isClangByDefault() ? last.verboseNotes : last.notes).push_back(reader.readerChoiceNote());
   for (Answer &result : report.results)
     result.source = entry;
   report.coverage = std::move(found.coverage);
@@ -105,7 +106,7 @@ ExitCode checkArgumentFiles(Session &session, std::vector<FileReport> &reports) 
       programFiles.push_back(file);
     } else {
       good &= checkFile(session, file, reports.emplace_back());
-      session.outcome().keep(reports.back());
+      session.outcome().storeForReport(reports.back());
     }
   if (!programFiles.empty())
     good &= checkProgram(session, programFiles, reports.emplace_back());

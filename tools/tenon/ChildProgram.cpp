@@ -16,12 +16,12 @@ using namespace llvm;
 namespace tenon::driver {
 
 /// The time that a program gets to clean up after the end of its input, and again after SIGTERM.
-static constexpr unsigned SecondsToEnd = 1;
-static constexpr double Moment = 0.001;
+static constexpr unsigned ShutdownGraceSeconds = 1;
+static constexpr double ExitPollSeconds = 0.001;
 
 Error ChildProgram::restart() {
   stop();
-  if (Error error = ChildProcess::start(command, {.graceSeconds = SecondsToEnd}).moveInto(child))
+  if (Error error = ChildProcess::start(command, {.graceSeconds = ShutdownGraceSeconds}).moveInto(child))
     return error;
   fcntl(child->pipe(STDIN_FILENO), F_SETFL, O_NONBLOCK);
   return Error::success();
@@ -34,12 +34,12 @@ bool ChildProgram::discardOutput() {
 }
 
 Expected<bool> ChildProgram::finish() {
-  constexpr double LongestWait = 30;
+  constexpr double MaxExitWaitSeconds = 30;
   child->closeInput();
-  for (Stopwatch watch; !child->waitForExit(discardOutput() ? 0 : Moment);) {
+  for (Stopwatch watch; !child->waitForExit(discardOutput() ? 0 : ExitPollSeconds);) {
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
       return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
-    if (watch.seconds() > std::clamp<double>(replyTimeout, SecondsToEnd, LongestWait))
+    if (watch.seconds() > std::clamp<double>(replyTimeout, ShutdownGraceSeconds, MaxExitWaitSeconds))
       return false;
   }
   if (child->exitCode() != 0)
@@ -48,44 +48,44 @@ Expected<bool> ChildProgram::finish() {
 }
 
 void ChildProgram::stop() {
-  constexpr double SecondsAfterInterrupt = 0.25;
+  constexpr double InterruptGraceSeconds = 0.25;
   if (!child)
     return;
   // Waits for the program to exit. With `ofAll`, also waits for its output to close, which its own child processes may
   // keep open.
   auto awaitEnd = [&](double seconds, bool ofAll) {
     for (Stopwatch watch; watch.seconds() < seconds;)
-      if (bool isOpen = discardOutput(); child->waitForExit(Moment) && !(ofAll && isOpen))
+      if (bool isOpen = discardOutput(); child->waitForExit(ExitPollSeconds) && !(ofAll && isOpen))
         return true;
     return false;
   };
   bool isInterrupted = budget.exceeded() == Budget::Limit::Cancelled;
   child->closeInput();
-  if (isInterrupted && !awaitEnd(SecondsAfterInterrupt, /*ofAll=*/true)) {
+  if (isInterrupted && !awaitEnd(InterruptGraceSeconds, /*ofAll=*/true)) {
     child->abandon(); // Do not delay the report after an interrupt.
   } else {
-    awaitEnd(SecondsToEnd, /*ofAll=*/false);
+    awaitEnd(ShutdownGraceSeconds, /*ofAll=*/false);
     child->terminate();
-    awaitEnd(SecondsToEnd, /*ofAll=*/true);
+    awaitEnd(ShutdownGraceSeconds, /*ofAll=*/true);
   }
   child.reset();
   pendingOutput.clear();
 }
 
 Error ChildProgram::exitError() {
-  if (!child->waitForExit(SecondsToEnd))
+  if (!child->waitForExit(ShutdownGraceSeconds))
     return problem("the program has closed its output");
   return problem("the program " + child->describeEnd());
 }
 
 Expected<std::string> ChildProgram::exchange(StringRef line) {
-  constexpr int PollMilliseconds = 50, ExchangesBetweenLooks = 16;
-  constexpr size_t LongestReply = size_t(1) << 24;
+  constexpr int PollMilliseconds = 50, ExchangesPerBudgetPoll = 16;
+  constexpr size_t MaxReplyBytes = size_t(1) << 24;
   int input = child->pipe(STDIN_FILENO), output = child->pipe(STDOUT_FILENO);
   std::string unsent = line.str() + "\n";
   Stopwatch watch;
   size_t end = pendingOutput.find('\n');
-  for (bool looks = ++exchanges % ExchangesBetweenLooks == 0; !unsent.empty() || end == std::string::npos;
+  for (bool looks = ++exchangeCount % ExchangesPerBudgetPoll == 0; !unsent.empty() || end == std::string::npos;
        looks = true) {
     if (Budget::Limit limit = looks ? budget.exceeded() : Budget::Limit::None; limit != Budget::Limit::None)
       return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
@@ -108,8 +108,8 @@ Expected<std::string> ChildProgram::exchange(StringRef line) {
     if (count <= 0)
       return exitError();
     pendingOutput.append(block, count);
-    end = std::min(end, pendingOutput.size() > LongestReply ? LongestReply
-                                                            : pendingOutput.find('\n', pendingOutput.size() - count));
+    end = std::min(end, pendingOutput.size() > MaxReplyBytes ? MaxReplyBytes
+                                                             : pendingOutput.find('\n', pendingOutput.size() - count));
   }
   std::string reply = pendingOutput.substr(0, end);
   pendingOutput.erase(0, end + 1);

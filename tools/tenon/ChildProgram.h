@@ -35,7 +35,7 @@ private:
   const Budget &budget;
   std::unique_ptr<ChildProcess> child;
   std::string pendingOutput; ///< Output that has been read, but not yet returned as a reply.
-  uint64_t exchanges = 0;
+  uint64_t exchangeCount = 0;
 };
 
 } // namespace tenon::driver

@@ -67,14 +67,14 @@ ArrayRef<CommandRow> commandTable() {
   return rows;
 }
 
-std::string CommandRow::exitStatus(bool hasStrict) const {
-  std::string text = "0 " + success.str();
-  if (!failure.empty())
-    text += "\n1 " + failure.str() + (hasStrict ? "; or --strict met a warning." : ".");
+std::string CommandRow::describeExitCodes(bool hasStrict) const {
+  std::string text = "0 " + successText.str();
+  if (!failureText.empty())
+    text += "\n1 " + failureText.str() + (hasStrict ? "; or --strict met a warning." : ".");
   else if (hasStrict)
     text += "\n1 --strict met a warning.";
   text += "\n2 The input or the usage is wrong, or the output cannot be written.";
-  return undecided.empty() ? text : text + "\n3 " + undecided.str();
+  return undecidedText.empty() ? text : text + "\n3 " + undecidedText.str();
 }
 
 const CommandRow *findCommand(StringRef name) {

@@ -12,14 +12,14 @@ struct CommandRow {
   Command command;
   ExitCode (*run)(Session &);
   llvm::StringRef name, summary;
-  llvm::StringRef arguments; ///< The positional arguments for the help, such as `FILE P Q`.
-  llvm::StringRef example;   ///< The arguments of a typical call. Its models are in the folder `examples`.
+  llvm::StringRef argumentSynopsis; ///< The positional arguments for the help, such as `FILE P Q`.
+  llvm::StringRef example;          ///< The arguments of a typical call. Its models are in the folder `examples`.
   /// The meanings of the exit codes 0, 1 and 3. An empty text means that the command never exits with that code.
-  llvm::StringRef success, failure;
-  llvm::StringRef undecided = "Undecided: a limit was reached, or the question cannot be decided.";
+  llvm::StringRef successText, failureText;
+  llvm::StringRef undecidedText = "Undecided: a limit was reached, or the question cannot be decided.";
 
   /// Returns one line for each exit code of the command.
-  std::string exitStatus(bool hasStrict) const;
+  std::string describeExitCodes(bool hasStrict) const;
 };
 
 /// Returns all commands, in the order of the manuals.

@@ -141,7 +141,7 @@ static Answer describe(const FailuresComparison &comparison, StringRef relation,
     return result;
   }
   result.reason = "only " + holder + " has this trace" + (comparison.endsInError ? " to ERROR" : "");
-  if (const std::optional<std::vector<std::string>> &refused = comparison.refused)
+  if (const std::optional<std::vector<std::string>> &refused = comparison.refusalSet)
     result.reason = "only " + holder +
                     (refused->empty() ? " can be stable" : " can refuse {" + join(*refused, ", ") + "}") +
                     (comparison.trace.empty() ? " at the start" : " after this trace") +
@@ -156,20 +156,21 @@ static constexpr const char *OnlySomeRuns = "only some runs were searched for wh
 static std::vector<std::string> costsOf(const Side &old, const Side &now, const Budget &budget) {
   if (old.file == now.file || budget.exceeded() != Budget::Limit::None)
     return {};
-  std::vector<Rational> numbers = numbersOf(old.name, old.file->workspace->lowering());
-  append_range(numbers, numbersOf(now.name, now.file->workspace->lowering()));
+  std::vector<Rational> numbers = numericConstantsOf(old.name, old.file->workspace->lowering());
+  append_range(numbers, numericConstantsOf(now.name, now.file->workspace->lowering()));
   std::vector<Behavior> behaviors;
   for (const Side *side : {&old, &now}) {
     std::unique_ptr<StateSpace> space =
-        spaceOf(side->name, side->file->workspace->lowering(), {.property = "", .numbers = numbers});
+        stateSpaceOf(side->name, side->file->workspace->lowering(), {.property = "", .sampleNumbers = numbers});
     if (!space)
       return {};
-    behaviors.push_back(behaviorOf(*space, side->isInfinite() ? ThoroughWork / 100 : ThoroughWork, budget));
+    behaviors.push_back(
+        behaviorOf(*space, side->isInfinite() ? ThoroughComparisonWork / 100 : ThoroughComparisonWork, budget));
   }
   BehaviorChange change = compare(behaviors[0], behaviors[1]);
-  change.withFewerPartners.clear(); // How a system is divided into processes is no part of an equivalence.
+  change.actionsWithFewerPartners.clear(); // How a system is divided into processes is no part of an equivalence.
   std::vector<std::string> costs = change.describe(*old.file->model().labels);
-  if (change.isExhaustive && !change.deadlock && behaviors[0].stuckThreads.empty() &&
+  if (change.isExhaustive && !change.newDeadlock && behaviors[0].stuckThreads.empty() &&
       !behaviors[1].stuckThreads.empty())
     costs.push_back("these can get stuck while others go on, as none could before: " +
                     join(behaviors[1].stuckThreads, ", "));
@@ -250,7 +251,7 @@ ExitCode runCompare(Session &session) {
     return result ? conclude(session, {join(paths, " "), {std::move(*result)}}) : ExitCode::BadInput;
   }
   StringRef relation = options.failures ? "failures" : equivalenceName(options.relation);
-  session.outcome().ask(CheckKind::Equivalence, left.title, right.title, relation);
+  session.outcome().setCurrentQuestion(CheckKind::Equivalence, left.title, right.title, relation);
   // There will be no verdict on unbounded data, but its runs can be compared.
   if (left.isInfinite() || right.isInfinite())
     for (const std::string &cost : costsOf(left, right, session.budget())) {
@@ -279,10 +280,9 @@ ExitCode runCompare(Session &session) {
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
     Lowering &lowering = side->file->workspace->lowering();
-    Lowered<LtsRef> lts = lowerBehavior(side->name, lowering);
+    Lowered<LtsRef> lts = lowerToLtsForComparison(side->name, lowering);
     if (!lts)
-      return printDiagnostics(session, files) ? ExitCode::BadInput
-                                              : session.undecided(lts.error().reason, side->title);
+      return printDiagnostics(session, files) ? ExitCode::BadInput : session.undecided(lts.error().reason, side->title);
     systems.push_back(*lts);
   }
   printDiagnostics(session, files);

@@ -11,7 +11,9 @@ namespace tenon::driver {
 /// assumptions of several goals.
 std::string assumptionPrefixOf(const Question &question);
 
-/// Reads the assumptions for a question. A single assumption is stored in `question`, and assumptions for the individual sides of a proof rule in `how`. If the file holds an assumption for the simulation rule and --method is not given, selects that rule in `how`. Prints any error itself.
+/// Reads the assumptions for a question. A single assumption is stored in `question`, and assumptions for the
+/// individual sides of a proof rule in `how`. If the file holds an assumption for the simulation rule and --method is
+/// not given, selects that rule in `how`. Prints any error itself.
 ExitCode readAssumptions(Session &session, const Model &model, Question &question, VerifyOptions &how);
 
 } // namespace tenon::driver

@@ -25,7 +25,7 @@ bool definesComponent(StringRef file) {
 }
 
 /// Returns the name and the printed IR of each part of the system, so that two analyses of the model can be compared.
-static std::vector<std::string> partsOf(StringRef name, const Model &model) {
+static std::vector<std::string> printedPartsOf(StringRef name, const Model &model) {
   std::vector<std::string> parts;
   const SystemModel *system = model.findSystem(name);
   if (!system)
@@ -71,7 +71,7 @@ static std::vector<StringRef> namesDefinedBy(const ast::Definition &definition) 
 /// Fails if the assumption's files define a name that the model mentions. Both are analyzed in one scope, so such a
 /// definition could shadow a built-in function, the library or a composition, and the proof would be about another
 /// system. The model's files come first in `frontend`.
-static Error checkNoNameIsHidden(const Frontend &frontend, size_t numModelFiles) {
+static Error checkNoNameIsShadowed(const Frontend &frontend, size_t numModelFiles) {
   std::vector<StringRef> mentioned;
   for (const ast::SourceFile &file : make_range(frontend.files().begin(), frontend.files().begin() + numModelFiles))
     appendNamesIn(frontend.sourceManager().getMemoryBuffer(file.bufferId)->getBuffer(), mentioned);
@@ -89,8 +89,9 @@ using Components = std::vector<const ComponentModel *>;
 
 /// Loads the model and the assumptions into `both`, and returns the assumptions. The list is empty if loading reported
 /// an error.
-static Expected<Components> readBesideModel(Workspace &both, const Session &session, const Workspace &workspace,
-                                            const Question &question, MemoryBufferRef given) {
+static Expected<Components> loadModelWithAssumptions(Workspace &both, const Session &session,
+                                                     const Workspace &workspace, const Question &question,
+                                                     MemoryBufferRef given) {
   Frontend &frontend = both.frontend();
   bool hasModel = frontend.parseText(workspace.text(), session.options().arguments[0]);
   size_t numModelFiles = frontend.files().size();
@@ -102,17 +103,18 @@ static Expected<Components> readBesideModel(Workspace &both, const Session &sess
       assumptions.push_back(&component);
   if (assumptions.empty())
     return problem("there is no component in the file of the assumption that the model does not have");
-  if (Error error = checkNoNameIsHidden(frontend, numModelFiles))
+  if (Error error = checkNoNameIsShadowed(frontend, numModelFiles))
     return error;
   // Even without a name clash, a new component can change the system, by joining DEFAULT or by making buffers shared.
-  if (partsOf(question.system, both.model()) != partsOf(question.system, workspace.model()))
+  if (printedPartsOf(question.system, both.model()) != printedPartsOf(question.system, workspace.model()))
     return problem("the definitions in '" + given.getBufferIdentifier() + "' would change '" + question.system +
                    "' itself; name a composition of the model, such as `||System = (A || B).`, and let "
                    "no step of the assumption use several unshared buffers");
   return assumptions;
 }
 
-/// Returns the message of the first error. An error in the assumption also quotes its source line, since that text is not in a file yet.
+/// Returns the message of the first error. An error in the assumption also quotes its source line, since that text is
+/// not in a file yet.
 static std::string firstErrorIn(const Workspace &both) {
   const SourceMgr &sources = both.frontend().sourceManager();
   for (const Diagnostic &diagnostic : both.diagnostics().all()) {
@@ -127,19 +129,19 @@ static std::string firstErrorIn(const Workspace &both) {
 }
 
 /// Returns why the emitted `source` does not prove the question when it is read back, or an empty string if it does.
-static std::string whyUnreadable(const Session &session, const Workspace &workspace, const Question &question,
-                                 StringRef source, VerifyOptions how) {
-  if (question.aim == Goal::Kind::Reaches)
+static std::string whyRoundTripFails(const Session &session, const Workspace &workspace, const Question &question,
+                                     StringRef source, VerifyOptions how) {
+  if (question.goalKind == Goal::Kind::Reaches)
     return "--assumption takes no component for a target";
   Workspace both(workspace.options(), session.budget());
   Expected<Components> assumptions =
-      readBesideModel(both, session, workspace, question, {source, session.options().emitAssumption});
+      loadModelWithAssumptions(both, session, workspace, question, {source, session.options().emitAssumption});
   if (!assumptions)
     return toString(assumptions.takeError());
   how.jobs = workspace.options().check.jobs;
   how.certify = false;
   SMRange unmatched;
-  std::optional<RuleEvidence> proof =
+  std::optional<AssumeGuaranteeEvidence> proof =
       assumptions->empty() ? std::nullopt : verifyWithData(question, both.lowering(), how, *assumptions, &unmatched);
   if (!proof)
     return firstErrorIn(both);
@@ -155,16 +157,17 @@ static std::string whyUnreadable(const Session &session, const Workspace &worksp
 
 void checkAssumptionRoundTrip(const Session &session, const Workspace &workspace, const Question &question,
                               StringRef source, const VerifyOptions &how) {
-  std::string why = whyUnreadable(session, workspace, question, source, how);
+  std::string why = whyRoundTripFails(session, workspace, question, source, how);
   if (!why.empty() && session.budget().exceeded() == Budget::Limit::None)
     session.remark(Warning::IgnoredConstruct, "the emitted assumption cannot be read back: " + why);
 }
 
-ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Question &question, Answer &answer) {
+ExitCode verifyWithComponentAssumption(Session &session, Workspace &workspace, const Question &question,
+                                       Answer &answer) {
   const Options &options = session.options();
   if (!options.emitContracts.empty())
     return session.fail(problem("--emit-contracts: an assumption that is a component cannot become a contract"));
-  if (question.aim == Goal::Kind::Reaches)
+  if (question.goalKind == Goal::Kind::Reaches)
     return session.fail(problem("--assumption: a component may do more than the one that it stands for, so it cannot "
                                 "show that a target is reached"));
   ErrorOr<std::unique_ptr<MemoryBuffer>> given = readInput(options.assumptionFile);
@@ -172,11 +175,12 @@ ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Qu
     return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
   Workspace both(workspace.options(), session.budget());
   Expected<Components> assumptions =
-      readBesideModel(both, session, workspace, question, {(*given)->getBuffer(), options.assumptionFile});
+      loadModelWithAssumptions(both, session, workspace, question, {(*given)->getBuffer(), options.assumptionFile});
   if (!assumptions)
     return session.fail(assumptions.takeError());
-  std::optional<Answer> result =
-      assumptions->empty() ? std::nullopt : both.askAssuming(question, *assumptions, options.engines.rules);
+  std::optional<Answer> result = assumptions->empty()
+                                     ? std::nullopt
+                                     : both.askWithAssumptions(question, *assumptions, options.engines.assumeGuarantee);
   if (!result) {
     session.printDiagnostics(both);
     return ExitCode::BadInput;

@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon::driver {
 
 /// Removes each `-D` of a macro from the words so far, since a later `-U` or `-Wp,-D` overrides it.
-static void dropDefinitions(StringRef name, std::vector<const char *> &words) {
+static void removeMacroDefinitions(StringRef name, std::vector<const char *> &words) {
   for (size_t next = 0; next < words.size();) {
     StringRef definition = words[next];
     bool isDefinition = definition.consume_front("-D");
@@ -34,21 +34,22 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, Options &
   auto passOn = [&](ArrayRef<std::string> flags) {
     for (StringRef flag : flags)
       if (flag.consume_front("-U") || flag.consume_front("-D"))
-        dropDefinitions(flag.take_front(flag.find_first_of("=(")), rest);
+        removeMacroDefinitions(flag.take_front(flag.find_first_of("=(")), rest);
     append_range(options.compilerFlags, flags);
   };
-  // Collect the flags passed with `-Wp,` and `-Xclang`, and handle them last. Compilers apply them after their own `-D` and `-U`, and one flag may span several such words.
+  // Collect the flags passed with `-Wp,` and `-Xclang`, and handle them last. Compilers apply them after their own `-D`
+  // and `-U`, and one flag may span several such words.
   SmallVector<StringRef> passedOn;
   for (size_t next = 0, length = 0; next < all.size(); next += length) {
     ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);
     const OptionRow *own = findOption(left.front(), options.command);
-    length = own || seq::isResponseFile(left.front()) ? 0 : seq::lengthOfCompilerFlag(left);
+    length = own || seq::isResponseFile(left.front()) ? 0 : seq::wordCountOfFirstFlag(left);
     if (length > 0 && (left.front().starts_with("-Wp,") || left.front() == "-Xclang")) {
       append_range(passedOn, left.take_front(length));
       continue;
     }
     if (length > 0) {
-      std::vector<std::string> kept = seq::meaningfulFlags(left.take_front(length), "");
+      std::vector<std::string> kept = seq::extractSemanticFlags(left.take_front(length), "");
       // Record the dropped flag for a remark, since it could be a misspelled option of Tenon.
       if (kept.empty() &&
           (left.front().starts_with("-f") || left.front().starts_with("-m") || left.front().starts_with("-i")))
@@ -56,11 +57,11 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, Options &
       passOn(kept);
       continue;
     }
-    bool takesNext = own && own->takesWordAfter(left.front());
+    bool takesNext = own && own->takesNextWordAsValue(left.front());
     length = left.front() == "--" ? left.size() : std::min<size_t>(1 + takesNext, left.size());
     append_range(rest, words.slice(next, length));
   }
-  passOn(seq::meaningfulFlags(passedOn, ""));
+  passOn(seq::extractSemanticFlags(passedOn, ""));
   return rest;
 }
 

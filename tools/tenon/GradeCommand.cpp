@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-/// Checks that the outputs can be written. The folder for the HTML pages is prepared first, because the report may go into it.
+/// Checks that the outputs can be written. The folder for the HTML pages is prepared first, because the report may go
+/// into it.
 static Error prepareGradeOutputs(const Options &options) {
   if (Error error = checkOutputFiles(options))
     return error;
@@ -24,17 +25,17 @@ static Error prepareGradeOutputs(const Options &options) {
 static GradeOptions gradeOptions(const Session &session) {
   const Options &options = session.options();
   GradeOptions how;
-  how.hints = static_cast<HintLevel>(options.hints);
+  how.hintLevel = static_cast<HintLevel>(options.hints);
   how.modes = {options.lenient, options.partialCredit, options.byStudent};
-  how.seconds = options.secondsEach;
-  how.memory = options.memoryEach;
-  how.maxStates = options.maxStates;
-  how.searchStates = options.searchStates;
+  how.secondsPerSubmission = options.secondsEach;
+  how.memoryLimitGiB = options.memoryEach;
+  how.maxComponentStates = options.maxStates;
+  how.maxSystemStates = options.searchStates;
   how.jobs = options.jobs;
   WorkspaceOptions asking = session.workspaceOptions();
   how.sema = asking.sema;
-  how.check = asking.check;
-  how.check.jobs = 1; // --jobs applies across submissions, not within one.
+  how.checkOptions = asking.check;
+  how.checkOptions.jobs = 1; // --jobs applies across submissions, not within one.
   how.beforeGrading = [&session, &options]() -> Error {
     std::unique_ptr<Workspace> exercise = session.open(options.arguments.front());
     if (!exercise || !exercise->rejectsGoals())
@@ -63,8 +64,8 @@ ExitCode runGrade(Session &session) {
     return ExitCode::BadInput;
   for (const std::string &note : book->notes)
     errs() << "tenon: " << note << '\n';
-  if (!book->stopped.empty())
-    errs() << "tenon: the grades are not complete: " << book->stopped << '\n';
+  if (!book->stopReason.empty())
+    errs() << "tenon: the grades are not complete: " << book->stopReason << '\n';
   Error error = session.outcome().print([&](raw_ostream &os) {
     if (options.json)
       writeGradeJson(*book, os);
@@ -78,16 +79,16 @@ ExitCode runGrade(Session &session) {
   // Write the pages last, so that a failure here cannot lose the grades.
   if (Error failure = options.pages.empty() ? Error::success() : writeGradePages(*book, options.pages))
     return session.fail(std::move(failure));
-  if (!book->stopped.empty())
+  if (!book->stopReason.empty())
     return ExitCode::Undecided;
   if (options.strict)
     warnAboutExercise(session);
   auto has = [&](Submission::Status status) {
-    return any_of(book->groups, [&](const auto &group) { return group.front().status == status; });
+    return any_of(book->submissionGroups, [&](const auto &group) { return group.front().status == status; });
   };
   if (has(Submission::Status::Failed) || has(Submission::Status::Error))
     return ExitCode::Failure;
-  bool mayLackOne = any_of(make_second_range(book->skipped), std::mem_fn(&SkippedFile::mayBeSubmission));
+  bool mayLackOne = any_of(make_second_range(book->skippedFiles), std::mem_fn(&SkippedFile::mayBeSubmission));
   return has(Submission::Status::Undecided) || mayLackOne ? ExitCode::Undecided : ExitCode::Success;
 }
 

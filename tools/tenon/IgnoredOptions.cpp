@@ -9,12 +9,12 @@ namespace tenon::driver {
 void remarkIfGiven(const Session &session, std::initializer_list<StringRef> names, const Twine &why) {
   for (StringRef name : names)
     if (session.options().isGiven(name))
-      session.remark(Warning::IgnoredOption, (spellingOf(name) + " has no effect here: " + why).str());
+      session.remark(Warning::IgnoredOption, (nameWithDashes(name) + " has no effect here: " + why).str());
 }
 
 void remarkOnIgnoredOptions(const Session &session, const Invocation &call) {
   for (const OptionRow &row : optionTable().rows)
-    if (const OptionCondition *condition = row.findCondition(OptionCondition::Response::Remark, call))
+    if (const InapplicableCase *condition = row.findInapplicableCase(InapplicableCase::Response::Remark, call))
       remarkIfGiven(session, {row.name}, condition->text);
   if (!call.options.droppedFlags.empty())
     session.remark(Warning::IgnoredOption, "the compiler's flag " + call.options.droppedFlags.front() +

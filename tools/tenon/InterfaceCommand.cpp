@@ -100,19 +100,19 @@ static void remarkOnOptionsOfMethods(const Session &session, StringRef method, b
 
 /// There are no answers after an error.
 static std::vector<Answer> answersTo(const InterfaceQuestion &question, const std::optional<SpawnedThreads> &threads,
-                                     InterfaceOptions how, const GivenInterfaces &given, Session &session,
+                                     InterfaceOptions how, const InterfaceLoader &given, Session &session,
                                      Workspace &workspace) {
   std::vector<Answer> answers;
   if (!threads) {
     LtsRef interface = given ? given(session.options().component + "Interface") : nullptr;
     if (given && !interface)
       return answers;
-    if (std::optional<Answer> answer = workspace.interface(question, how, interface.get()))
+    if (std::optional<Answer> answer = workspace.findOrCheckInterface(question, how, interface.get()))
       answers.push_back(std::move(*answer));
     return answers;
   }
   CheckOptions check = session.workspaceOptions().check;
-  how.reading = check.meaning.reading;
+  how.reading = check.semantics.constraintSemantics;
   how.certify = check.certify;
   double start = session.seconds();
   std::vector<ThreadInterface> all = interfacesOfThreads(*threads, workspace.lowering(), question, how, given);
@@ -154,7 +154,7 @@ ExitCode runInterface(Session &session) {
     if (Error error = explainMissingThread(model, options))
       return session.fail(std::move(error));
   Expected<InterfaceQuestion> question =
-      questionOf(model, options, threads ? threads->first().definition : options.component);
+      questionOf(model, options, threads ? threads->firstThread().definition : options.component);
   if (!question)
     return session.fail(question.takeError());
   InterfaceOptions how = options.engines.interface;
@@ -165,7 +165,7 @@ ExitCode runInterface(Session &session) {
     }
   std::optional<ExitCode> unloaded;
   std::unique_ptr<Workspace> givenFile;
-  GivenInterfaces given;
+  InterfaceLoader given;
   if (!options.given.empty())
     given = [&](StringRef name) {
       ExitCode code = ExitCode::BadInput;

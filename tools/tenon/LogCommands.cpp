@@ -10,6 +10,7 @@
 #include "tenon/Support/Activity.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/Support/Process.h"
 
@@ -25,7 +26,7 @@ template <typename Result> static TestCase testCaseOf(const std::string &name, c
   logs::writeResult(result, {}, details);
   test.seconds = seconds;
   if (!result.notes.empty())
-    test.output = test.details;
+    test.junitSystemOut = test.details;
   return test;
 }
 
@@ -33,23 +34,22 @@ static Error writeLogsAsJUnit(const Session &session, const logs::LogReport &rep
   std::vector<TestCase> tests;
   for (const logs::LogResult &log : report.logs)
     tests.push_back(testCaseOf(log.name, log, log.seconds));
-  if (report.tests)
-    tests.push_back(testCaseOf(report.model, *report.tests, session.seconds()));
+  if (report.driveResult)
+    tests.push_back(testCaseOf(report.modelPath, *report.driveResult, session.seconds()));
   writeJUnit(tests, session.seconds(), os);
   return Error::success();
 }
 
 static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report, raw_ostream &os) {
-  constexpr uint64_t SmallGraph = 2000; // The page is about runs, so it should not wait for a large state graph.
   std::vector<Answer> answers;
   append_range(answers, map_range(report.logs, logs::answerOf));
-  if (report.tests && report.tests->explanation)
-    answers.push_back(logs::answerOf(*report.tests->explanation));
+  if (report.driveResult && report.driveResult->explanation)
+    answers.push_back(logs::answerOf(*report.driveResult->explanation));
   ModelPageOptions how;
   how.withRepairs = false;
   how.rejections = rejectedEventsOf(report.logs);
-  how.maxComponentTransitions = how.maxStates = SmallGraph;
-  std::optional<Page> page = modelPage(workspace, report.model, answers, how);
+  how.maxComponentTransitions = how.maxStates = tuning::MaxLogPageGraphSize;
+  std::optional<Page> page = modelPage(workspace, report.modelPath, answers, how);
   if (!page)
     return problem("there is no HTML report, because the model has errors that `tenon view` shows");
   writePage(*page, os);
@@ -67,9 +67,9 @@ static ExitCode writeLogReport(const Session &session, Workspace *workspace, con
   writeFile(options.junit, FileKind::Report, [&](raw_ostream &os) { return writeLogsAsJUnit(session, report, os); });
   if (workspace)
     writeFile(options.page, FileKind::Report, [&](raw_ostream &os) { return writeLogsAsPage(*workspace, report, os); });
-  if (report.tests && !report.tests->test.empty())
+  if (report.driveResult && !report.driveResult->failingTestLog.empty())
     writeFile(options.save, FileKind::Log, [&](raw_ostream &os) {
-      os << report.tests->test;
+      os << report.driveResult->failingTestLog;
       return Error::success();
     });
   session.clearProgressLine();
@@ -77,7 +77,7 @@ static ExitCode writeLogReport(const Session &session, Workspace *workspace, con
     if (options.json)
       logs::writeLogJson(report, session.outcome().diagnostics(), session.seconds(), os);
     else
-      logs::writeLogText(report, session.outcome().style(), os);
+      logs::writeLogText(report, session.outcome().textReportOptions(), os);
   });
   return session.finish(std::move(written), code);
 }
@@ -86,39 +86,40 @@ static ExitCode writeLogReport(const Session &session, Workspace *workspace, con
 static struct {
   std::recursive_mutex mutex; ///< Recursive, since the out-of-memory handler may run in the thread that holds it.
   std::vector<logs::LogResult> results;
-} followedSoFar;
+} partialLogResults;
 
-static ExitCode writeLogsSoFar(const Session &session, const std::string &reason) {
-  followedSoFar.mutex.lock(); // Never unlocked, so that the command cannot write a second report.
-  if (followedSoFar.results.empty())
+static ExitCode writePartialLogReport(const Session &session, const std::string &reason) {
+  partialLogResults.mutex.lock(); // Never unlocked, so that the command cannot write a second report.
+  if (partialLogResults.results.empty())
     return session.undecided(reason);
   logs::LogReport report;
-  report.model = session.options().arguments.front();
-  report.logs = std::exchange(followedSoFar.results, {});
+  report.modelPath = session.options().arguments.front();
+  report.logs = std::exchange(partialLogResults.results, {});
   for (logs::LogResult &log : report.logs)
     if (log.answer == logs::LogResult::Answer::Unknown && log.reason.empty())
       log.reason = reason;
   return writeLogReport(session, nullptr, report);
 }
 
-static void setLogsSoFar(std::vector<logs::LogResult> results) {
-  std::scoped_lock lock(followedSoFar.mutex);
-  followedSoFar.results = std::move(results);
+static void setPartialLogResults(std::vector<logs::LogResult> results) {
+  std::scoped_lock lock(partialLogResults.mutex);
+  partialLogResults.results = std::move(results);
 }
 
-static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower &, logs::LogReport &)> work) {
+static ExitCode runWithLogFollower(Session &session, function_ref<Error(logs::Follower &, logs::LogReport &)> work) {
   const Options &options = session.options();
   logs::LogReport report;
-  report.model = options.arguments.front();
-  std::unique_ptr<Workspace> workspace = session.open(report.model);
+  report.modelPath = options.arguments.front();
+  std::unique_ptr<Workspace> workspace = session.open(report.modelPath);
   if (!workspace)
     return ExitCode::BadInput;
   logs::FollowOptions wanted = options.follow;
   if (options.command == Command::Follow)
-    if (Error error = logs::addOptionsOfModel(workspace->frontend(), wanted))
+    if (Error error = logs::addOptionsFromComments(workspace->frontend(), wanted))
       return session.fail(std::move(error));
   auto follower = logs::Follower::create(workspace->lowering(), wanted, options.command == Command::Drive);
-  // Drop the warnings about the model unless they make Tenon refuse its goals, since a model for logs deliberately has channels without a partner.
+  // Drop the warnings about the model unless they make Tenon refuse its goals, since a model for logs deliberately has
+  // channels without a partner.
   DiagnosticEngine &diagnostics = workspace->lowering().theDiagnostics();
   if (size_t mark = diagnostics.all().size();
       follower && options.command == Command::Follow && !workspace->rejectsGoals(wanted.system))
@@ -130,28 +131,28 @@ static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower
   if (Error error = follower ? work(**follower, report) : follower.takeError())
     return session.fail(std::move(error));
   report.coverage = (*follower)->coverage();
-  setLogsSoFar({});
+  setPartialLogResults({});
   return writeLogReport(session, workspace.get(), report);
 }
 
 ExitCode runFollow(Session &session) {
-  return withFollower(session, [&](logs::Follower &follower, logs::LogReport &report) {
+  return runWithLogFollower(session, [&](logs::Follower &follower, logs::LogReport &report) {
     std::vector<logs::LogSource> sources;
     for (const std::string &file : drop_begin(session.options().arguments))
       sources.push_back({file});
-    setLogsSoFar(logs::placeholderResults(sources, follower.options()));
-    session.onGiveUp = writeLogsSoFar;
+    setPartialLogResults(logs::placeholderResults(sources, follower.options()));
+    session.onGiveUp = writePartialLogReport;
     // Show no progress line while the user types events at the terminal, since it would erase them.
     std::optional<Activity> activity;
     if (!is_contained(session.options().arguments, "-") || !sys::Process::StandardInIsUserInput())
       activity.emplace("following a log");
     report.logs = follower.followAll(sources, [&](size_t position, const logs::LogResult &result) {
-      std::scoped_lock lock(followedSoFar.mutex);
-      followedSoFar.results[position] = result;
+      std::scoped_lock lock(partialLogResults.mutex);
+      partialLogResults.results[position] = result;
       if (result.error) {
         session.clearProgressLine();
         errs() << logs::errorText(*result.error);
-        session.outcome().keep(*result.error);
+        session.outcome().storeForReport(*result.error);
       }
     });
     return Error::success();
@@ -160,14 +161,14 @@ ExitCode runFollow(Session &session) {
 
 ExitCode runDrive(Session &session) {
   const Options &options = session.options();
-  return withFollower(session, [&](logs::Follower &follower, logs::LogReport &report) -> Error {
+  return runWithLogFollower(session, [&](logs::Follower &follower, logs::LogReport &report) -> Error {
     ChildProgram program(ArrayRef(options.arguments).drop_front(), options.replySeconds, session.budget());
-    if (Error error = logs::drive(follower, program, options.drive).moveInto(report.tests))
+    if (Error error = logs::drive(follower, program, options.drive).moveInto(report.driveResult))
       return error;
-    if (!report.tests->test.empty() && options.drive.repeat.empty())
-      report.tests->notes.push_back(options.save.empty()
-                                        ? "--save=FILE writes the test to a file, and --repeat=FILE runs it again"
-                                        : "--repeat=" + options.save + " runs the test again");
+    if (!report.driveResult->failingTestLog.empty() && options.drive.repeatFile.empty())
+      report.driveResult->notes.push_back(options.save.empty()
+                                              ? "--save=FILE writes the test to a file, and --repeat=FILE runs it again"
+                                              : "--repeat=" + options.save + " runs the test again");
     return Error::success();
   });
 }

@@ -17,11 +17,11 @@ ExitCode runLsp(Session &session) {
   lsp::ServerOptions server;
   server.workspace = session.workspaceOptions();
   if (options.timeout > 0)
-    server.checkSeconds = options.timeout;
+    server.checkTimeoutSeconds = options.timeout;
   if (options.maxMemory > 0)
     server.maxMemory = options.maxMemory;
 
-  server.searchStates = options.searchStates;
+  server.maxSearchStates = options.searchStates;
   bool isShutDown = lsp::serve(stdin, llvm::sys::fs::getStdoutHandle(), server);
   return isShutDown ? ExitCode::Success : ExitCode::Failure;
 }

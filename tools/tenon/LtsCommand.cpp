@@ -14,6 +14,7 @@
 #include "tenon/Services/Report/Drawing.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -55,7 +56,6 @@ static bool mayBeLarge(const Network &network) {
 /// Unless it is the last resort, saturation gives up once it has done more work than composing is known to need.
 static bool countBySaturation(DefinitionStatistics &row, const Network &network, bool isLastResort,
                               const Budget &outer) {
-  constexpr double FreeWork = 50 * WorkPerMillisecond, WorkPerState = 200;
   Budget budget;
   budget.inherit(outer);
   double reachable = 0, work = 0;
@@ -64,7 +64,8 @@ static bool countBySaturation(DefinitionStatistics &row, const Network &network,
     outer.progress(progress);
   };
   budget.onWork = [&](Work more) {
-    return isLastResort || (work += double(more)) < FreeWork + WorkPerState * reachable;
+    return isLastResort || (work += double(more)) <
+                               tuning::LtsCountBaseSaturationWork + tuning::LtsCountSaturationWorkPerState * reachable;
   };
   std::optional<CompositionSize> size = expectedToOptional(countComposition(network, budget));
   if (!size)
@@ -72,10 +73,10 @@ static bool countBySaturation(DefinitionStatistics &row, const Network &network,
   auto digits = [](const APInt &count) { return toString(count, 10, /*Signed=*/false); };
   row.states = digits(size->states);
   row.transitions = digits(size->transitions);
-  row.alphabet = network.visibleAlphabet().size();
+  row.alphabetSize = network.visibleAlphabet().size();
   row.deadlockStates = digits(size->deadlocks);
   row.errorTransitions = digits(size->errorTransitions);
-  return row.known = true;
+  return row.isComputed = true;
 }
 
 static DefinitionStatistics statisticsOf(Lowering &lowering, std::optional<DefinitionRef> definition, bool &undecided) {
@@ -86,19 +87,19 @@ static DefinitionStatistics statisticsOf(Lowering &lowering, std::optional<Defin
   if (product && mayBeLarge(*product) && countBySaturation(row, *product, /*isLastResort=*/false, lowering.theBudget()))
     return row;
   Lowered<LtsRef> lts = !product && product.error().isLimit() ? std::unexpected(product.error())
-                   : definition                ? lowering.lts(*definition)
-                                               : lowering.ltsNamed(row.name);
-  lts = orExploreWhole(std::move(lts), row.name, lowering);
+                        : definition                          ? lowering.lts(*definition)
+                                                              : lowering.ltsNamed(row.name);
+  lts = fallBackToWholeSystemLts(std::move(lts), row.name, lowering);
   if (!lts) {
-    row.reason = lts.error().isLimit() ? lts.error().reason : "it has errors";
+    row.failureReason = lts.error().isLimit() ? lts.error().reason : "it has errors";
     if (lts.error().isLimit())
       undecided |= !product || !countBySaturation(row, *product, /*isLastResort=*/true, lowering.theBudget());
     return row;
   }
-  row.known = true;
+  row.isComputed = true;
   row.states = utostr((*lts)->stateCount());
   row.transitions = utostr((*lts)->transitionCount());
-  row.alphabet = (*lts)->alphabet().size();
+  row.alphabetSize = (*lts)->alphabet().size();
   row.deadlockStates = utostr((*lts)->deadlockCount());
   row.errorTransitions = utostr((*lts)->errorTransitionCount());
   return row;
@@ -184,7 +185,7 @@ static ExitCode emitPromela(Session &session, Workspace &workspace, StringRef na
     return ExitCode::BadInput;
   if (!network)
     return session.undecided(network.error().reason, name);
-  Network named = ActionNames(*network, lowering).namedNetwork();
+  Network named = ActionNames(*network, lowering).networkWithReadableLabels();
   return session.finish(session.outcome().write([&](raw_ostream &os) { return writePromela(named, os); }));
 }
 
@@ -231,7 +232,7 @@ ExitCode runLts(Session &session) {
   if (!options.json && options.emit == EmitFormat::Promela)
     return emitPromela(session, *workspace, name);
   Lowering &lowering = workspace->lowering();
-  Lowered<LtsRef> lts = orExploreWhole(lowering.ltsNamed(name), name, lowering);
+  Lowered<LtsRef> lts = fallBackToWholeSystemLts(lowering.ltsNamed(name), name, lowering);
   if (lts)
     reportLeftOut(lowering, name);
   if (session.printDiagnostics(*workspace))

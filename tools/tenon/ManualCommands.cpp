@@ -31,8 +31,9 @@ ExitCode runGuide(Session &session) {
 
 ExitCode runHelp(Session &session) {
   const std::vector<std::string> &names = session.options().arguments;
-  const CommandEntry *command = names.empty() ? nullptr : programEntry().find(names.front());
-  return print(session, session.options().output, [&](raw_ostream &os) { writeHelp(programEntry(), command, os); });
+  const CommandEntry *command = names.empty() ? nullptr : programHelpDescription().find(names.front());
+  return print(session, session.options().output,
+               [&](raw_ostream &os) { writeHelp(programHelpDescription(), command, os); });
 }
 
 ExitCode runCompletion(Session &session) {
@@ -40,16 +41,17 @@ ExitCode runCompletion(Session &session) {
                     .Case("zsh", Shell::Zsh)
                     .Case("fish", Shell::Fish)
                     .Default(Shell::Bash);
-  return print(session, session.options().output, [&](raw_ostream &os) { writeCompletion(programEntry(), shell, os); });
+  return print(session, session.options().output,
+               [&](raw_ostream &os) { writeCompletion(programHelpDescription(), shell, os); });
 }
 
 static ExitCode printManPage(const Session &session, const CommandEntry *command, StringRef path) {
-  return print(session, path, [&](raw_ostream &os) { writeManPage(programEntry(), command, os); });
+  return print(session, path, [&](raw_ostream &os) { writeManPage(programHelpDescription(), command, os); });
 }
 
 /// Into a folder go all pages, under the names that man looks for.
 static ExitCode printManPages(const Session &session, StringRef folder) {
-  const ProgramEntry &program = programEntry();
+  const ProgramEntry &program = programHelpDescription();
   ExitCode code = printManPage(session, nullptr, (folder + "/" + manPageName(program, nullptr)).str());
   for (const CommandEntry &command : program.commands)
     if (code == ExitCode::Success)
@@ -61,10 +63,10 @@ ExitCode runMan(Session &session) {
   const std::vector<std::string> &names = session.options().arguments;
   StringRef output = session.options().output;
   if (session.options().markdown)
-    return print(session, output, [](raw_ostream &os) { writeOptionReference(programEntry(), os); });
+    return print(session, output, [](raw_ostream &os) { writeOptionReference(programHelpDescription(), os); });
   if (names.empty() && sys::fs::is_directory(output))
     return printManPages(session, output);
-  return printManPage(session, names.empty() ? nullptr : programEntry().find(names.front()), output);
+  return printManPage(session, names.empty() ? nullptr : programHelpDescription().find(names.front()), output);
 }
 
 } // namespace tenon::driver

@@ -38,12 +38,12 @@ static bool checkOutput(const Options &options) {
   if (options.command == Command::Test) // It finds its files first.
     return true;
   // A run that ends early has not read these yet, and still writes a report.
-  for_each(options.arguments, noteInput);
-  noteInput(options.assumptionFile);
-  noteInput(options.given);
-  noteInput(options.tried.value_or(""));
-  noteInput(options.drive.repeat);
-  noteInput(options.reference.value_or(""));
+  for_each(options.arguments, recordInputFile);
+  recordInputFile(options.assumptionFile);
+  recordInputFile(options.given);
+  recordInputFile(options.tried.value_or(""));
+  recordInputFile(options.drive.repeatFile);
+  recordInputFile(options.reference.value_or(""));
   if (options.writesDocument()) // The session refuses the call instead, so that the document tells why.
     return true;
   Error error = checkOutputFiles(options);
@@ -178,8 +178,8 @@ static bool needsOutputFile(const Options &options) {
 
 bool checkConditions(const Invocation &call) {
   for (const OptionRow &row : optionTable().rows)
-    if (const OptionCondition *condition = row.findCondition(OptionCondition::Response::Refusal, call)) {
-      std::string spelling = spellingOf(row.name);
+    if (const InapplicableCase *condition = row.findInapplicableCase(InapplicableCase::Response::Refusal, call)) {
+      std::string spelling = nameWithDashes(row.name);
       return usageError(std::vformat(condition->text, std::make_format_args(spelling)));
     }
   return true;

@@ -22,10 +22,10 @@ namespace tenon::driver {
 namespace {
 
 /// The objects that register the commands and options with LLVM's parser.
-struct Registration {
+struct OptionRegistration {
   /// A registered option. `givenValues` returns one string for each value on the command line, and an empty string for
   /// a flag that is set.
-  struct Entry {
+  struct RegisteredOption {
     const OptionRow *row;
     std::unique_ptr<cl::Option> option;
     std::function<std::vector<std::string>()> givenValues;
@@ -34,7 +34,7 @@ struct Registration {
   /// A modifier for the constructor of an LLVM option, which configures the option from a row.
   struct RowModifier {
     const OptionRow &row;
-    Registration &owner;
+    OptionRegistration &owner;
 
     void apply(cl::Option &option) const {
       option.setArgStr(row.name);
@@ -58,12 +58,12 @@ struct Registration {
     return all;
   }
 
-  Registration() {
+  OptionRegistration() {
     for (const OptionRow &row : optionTable().rows)
       entries.push_back(registerOption(row));
   }
 
-  Entry registerOption(const OptionRow &row) {
+  RegisteredOption registerOption(const OptionRow &row) {
     RowModifier modifier{row, *this};
     if (row.value.arity == OptionValue::Arity::Flag) {
       auto flag = std::make_unique<cl::opt<bool>>(modifier);
@@ -92,13 +92,13 @@ struct Registration {
   /// Must follow `subcommands`, since LLVM adds a positional option only to existing subcommands.
   cl::list<std::string> arguments{cl::Positional, cl::desc("FILE..."), cl::sub(cl::SubCommand::getAll()),
                                   cl::cat(category)};
-  std::vector<Entry> entries;
+  std::vector<RegisteredOption> entries;
 };
 
 } // namespace
 
-static Registration &registration() {
-  static Registration instance;
+static OptionRegistration &registration() {
+  static OptionRegistration instance;
   return instance;
 }
 
@@ -107,8 +107,8 @@ static Registration &registration() {
 //===----------------------------------------------------------------------===//
 
 static CommandEntry describeCommand(const CommandRow &command, cl::SubCommand &subcommand) {
-  CommandEntry entry{&subcommand, command.arguments, "", command.example,
-                     command.exitStatus(findOption("--strict", command.command) != nullptr)};
+  CommandEntry entry{&subcommand, command.argumentSynopsis, "", command.example,
+                     command.describeExitCodes(findOption("--strict", command.command) != nullptr)};
   if (command.command == Command::Completion)
     entry.words = "bash zsh fish";
   if (command.command == Command::Help || command.command == Command::Man)
@@ -121,7 +121,8 @@ static CommandEntry describeCommand(const CommandRow &command, cl::SubCommand &s
   return entry;
 }
 
-/// Returns the option groups of the help. A heading with a prefix, such as "Repair by mutation: ", selects the options whose descriptions start with it. Any other heading lists its options by name.
+/// Returns the option groups of the help. A heading with a prefix, such as "Repair by mutation: ", selects the options
+/// whose descriptions start with it. Any other heading lists its options by name.
 static std::vector<OptionGroup> describeHeadings() {
   static std::map<StringRef, std::string> names;
   MapVector<StringRef, StringRef> prefixes;
@@ -137,7 +138,7 @@ static std::vector<OptionGroup> describeHeadings() {
   return groups;
 }
 
-const ProgramEntry &programEntry() {
+const ProgramEntry &programHelpDescription() {
   static const ProgramEntry program = [] {
     ProgramEntry entry = {"tenon",
                           TENON_VERSION_STRING,
@@ -162,19 +163,19 @@ const ProgramEntry &programEntry() {
 //===----------------------------------------------------------------------===//
 
 /// Returns a phrase such as "a file name" if the option takes a name, or else an empty string.
-static StringRef expectedName(const OptionRow &row) {
+static StringRef expectedNamePhrase(const OptionRow &row) {
   StringRef kind = row.value.placeholder;
   return kind == "file" ? "a file name" : kind == "folder" ? "a folder name" : kind == "name" ? "a name" : "";
 }
 
 /// Returns the error message if the word is an option of other commands only, or else an empty string.
-static std::string foreignOptionMessage(StringRef word, const CommandRow &command) {
+static std::string otherCommandsOptionMessage(StringRef word, const CommandRow &command) {
   CommandSet owners;
   std::string spelling;
   for (const OptionRow &row : optionTable().rows)
     if (row.matches(word)) {
       owners = owners | row.commands;
-      spelling = spellingOf(row.name);
+      spelling = nameWithDashes(row.name);
     }
   if (owners.empty())
     return "";
@@ -184,7 +185,7 @@ static std::string foreignOptionMessage(StringRef word, const CommandRow &comman
 /// Handles `--help`, and reports the mistakes that LLVM's parser would miss or explain badly. `words` follow the
 /// program's name, and `command` is null if they do not begin with a command. Returns an exit code if the run ends
 /// here.
-static std::optional<ExitCode> answerBeforeParsing(ArrayRef<char *> words, const CommandRow *command) {
+static std::optional<ExitCode> handleHelpAndEarlyErrors(ArrayRef<char *> words, const CommandRow *command) {
   std::string mistake;
   for (size_t i = 0; i < words.size() && StringRef(words[i]) != "--"; ++i) {
     StringRef word = words[i], name = word.split('=').first.ltrim('-');
@@ -193,16 +194,16 @@ static std::optional<ExitCode> answerBeforeParsing(ArrayRef<char *> words, const
         mistake = (word.split('=').first + " takes no value").str();
         break;
       }
-      writeHelp(programEntry(), command ? programEntry().find(command->name) : nullptr, outs());
+      writeHelp(programHelpDescription(), command ? programHelpDescription().find(command->name) : nullptr, outs());
       return ExitCode::Success;
     }
     const OptionRow *row = command ? findOption(word, command->command) : nullptr;
-    if (row && row->takesWordAfter(word) && i + 1 < words.size()) {
+    if (row && row->takesNextWordAsValue(word) && i + 1 < words.size()) {
       StringRef value = words[++i];
-      if (mistake.empty() && !expectedName(*row).empty() && value.starts_with("-") && value != "-")
-        mistake = (word + " takes " + expectedName(*row) + ", but '" + value + "' looks like an option").str();
+      if (mistake.empty() && !expectedNamePhrase(*row).empty() && value.starts_with("-") && value != "-")
+        mistake = (word + " takes " + expectedNamePhrase(*row) + ", but '" + value + "' looks like an option").str();
     } else if (!row && command && mistake.empty()) {
-      mistake = foreignOptionMessage(word, *command);
+      mistake = otherCommandsOptionMessage(word, *command);
     }
   }
   if (StringRef first = words.empty() ? "" : words.front(); !command && first != "--version")
@@ -225,15 +226,15 @@ static CommandSet commandsWithChoice(const OptionRow &row, StringRef choice) {
 
 /// Stores the values of one option, or the command's default if there are none. Returns false after a usage error.
 static bool storeValues(const OptionRow &row, std::vector<std::string> given, Command command) {
-  std::string spelling = spellingOf(row.name);
+  std::string spelling = nameWithDashes(row.name);
   if (given.size() > 1 && row.value.arity == OptionValue::Arity::Single)
     return usageError(spelling + " takes one value, but is given more than once: '" + join(given, "', '") + "'");
   if (const OptionVariant *variant = row.variantFor(command);
       given.empty() && variant && !variant->defaultValue.empty())
     given.push_back(variant->defaultValue);
   for (StringRef value : given) {
-    if (value.empty() && !expectedName(row).empty())
-      return usageError(spelling + " takes " + expectedName(row));
+    if (value.empty() && !expectedNamePhrase(row).empty())
+      return usageError(spelling + " takes " + expectedNamePhrase(row));
     if (CommandSet owners = commandsWithChoice(row, value); !owners.contains(command))
       return usageError(spelling + "=" + value + " is for " + commandNames("and", owners));
     if (Error error = row.value.store(value))
@@ -242,31 +243,31 @@ static bool storeValues(const OptionRow &row, std::vector<std::string> given, Co
   return true;
 }
 
-std::expected<Options, ExitCode> parseWords(ArrayRef<char *> words) {
-  Registration &registered = registration();
+std::expected<Options, ExitCode> parseCommandWords(ArrayRef<char *> words) {
+  OptionRegistration &registered = registration();
   acceptOnly(registered.category, to_vector(make_pointer_range(registered.subcommands)));
   cl::SetVersionPrinter(printVersion);
   const CommandRow *command = words.size() > 1 ? findCommand(words[1]) : nullptr;
-  if (std::optional<ExitCode> answer = answerBeforeParsing(words.drop_front(), command))
+  if (std::optional<ExitCode> answer = handleHelpAndEarlyErrors(words.drop_front(), command))
     return std::unexpected(*answer);
   if (!command) { // Without a command, the only valid argument is --version.
     printVersion(outs());
     return std::unexpected(ExitCode::Success);
   }
 
-  Options &options = optionTable().parsed;
+  Options &options = optionTable().parsedOptions;
   options.command = command->command;
   options.run = command->run;
   std::vector<const char *> own = withoutCompilerFlags(words, options);
   if (!cl::ParseCommandLineOptions(static_cast<int>(own.size()), own.data(), "", &errs()))
     return std::unexpected(ExitCode::BadInput);
-  if (hasShortHelp()) { // answerBeforeParsing() has already handled a lone -h.
+  if (hasShortHelp()) { // handleHelpAndEarlyErrors() has already handled a lone -h.
     usageError("-h cannot be combined with other letters");
     return std::unexpected(ExitCode::BadInput);
   }
   options.words.assign(own.begin(), own.end());
   options.arguments.assign(registered.arguments.begin(), registered.arguments.end());
-  for (const Registration::Entry &entry : registered.entries) {
+  for (const OptionRegistration::RegisteredOption &entry : registered.entries) {
     std::vector<std::string> given = entry.givenValues();
     if (!given.empty())
       options.givenNames.insert(entry.row->name.str());

@@ -17,10 +17,10 @@ namespace tenon::driver {
 
 /// Returns the command, the arguments and the values of the options. If the command line asks for help or is
 /// malformed, it prints the help or the mistake, and returns the exit code. A process can call it only once.
-std::expected<Options, ExitCode> parseWords(llvm::ArrayRef<char *> words);
+std::expected<Options, ExitCode> parseCommandWords(llvm::ArrayRef<char *> words);
 
 /// Returns the commands and options in the form from which the help, the manuals and the completions are generated.
-const ProgramEntry &programEntry();
+const ProgramEntry &programHelpDescription();
 
 } // namespace tenon::driver
 

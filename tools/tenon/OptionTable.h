@@ -25,15 +25,16 @@ struct Invocation {
 };
 
 /// A situation in which an option does not apply.
-struct OptionCondition {
+struct InapplicableCase {
   enum class Response {
     Remark,  ///< The command runs, and a remark says that the option has no effect.
     Refusal, ///< The command does not run, and exits with 2.
   };
 
   Response response;
-  bool (*holds)(const Invocation &);
-  std::string text; ///< The reason for a remark, or the message of a refusal. `{}` in the message is replaced by the option's name.
+  bool (*appliesTo)(const Invocation &);
+  std::string text; ///< The reason for a remark, or the message of a refusal. `{}` in the message is replaced by the
+                    ///< option's name.
 };
 
 /// How an option differs in some of its commands. An empty member inherits the row's value.
@@ -57,14 +58,14 @@ struct OptionRow {
   llvm::StringRef help; ///< The description. If it is empty, the option is accepted but not listed.
   OptionHeading heading;
   std::vector<OptionVariant> variants = {};
-  std::vector<OptionCondition> conditions = {};
+  std::vector<InapplicableCase> inapplicableCases = {};
 
-  OptionRow &except(OptionVariant variant) {
+  OptionRow &withVariant(OptionVariant variant) {
     variants.push_back(std::move(variant));
     return *this;
   }
-  OptionRow &unless(OptionCondition condition) {
-    conditions.push_back(std::move(condition));
+  OptionRow &inapplicableWhen(InapplicableCase condition) {
+    inapplicableCases.push_back(std::move(condition));
     return *this;
   }
 
@@ -72,18 +73,19 @@ struct OptionRow {
   const OptionVariant *variantFor(Command command) const;
   bool isGiven(const Options &options) const;
   /// Returns true if `word` is just the option's name, so that the next word of the command line is its value.
-  bool takesWordAfter(llvm::StringRef word) const {
+  bool takesNextWordAsValue(llvm::StringRef word) const {
     return value.arity != OptionValue::Arity::Flag && word.ltrim('-') == name;
   }
   /// Returns true if a word of the command line gives this option, as `--jobs`, `--jobs=2` and `-DN=3` do.
   bool matches(llvm::StringRef word) const;
-  /// Returns the first of `inapplicableCases` that has this response and applies to the invocation. Returns null if there is none, or if the option is not given.
-  const OptionCondition *findCondition(OptionCondition::Response response, const Invocation &call) const;
+  /// Returns the first of `inapplicableCases` that has this response and applies to the invocation. Returns null if
+  /// there is none, or if the option is not given.
+  const InapplicableCase *findInapplicableCase(InapplicableCase::Response response, const Invocation &call) const;
 };
 
 struct OptionTable {
   /// The variables into which the rows store their values. Holds the defaults until the command line is parsed.
-  Options parsed;
+  Options parsedOptions;
   /// All options. Their order determines the order of the help's headings, and the order in which values are stored.
   std::deque<OptionRow> rows;
 };
@@ -97,7 +99,7 @@ OptionTable &optionTable();
 const OptionRow *findOption(llvm::StringRef word, Command command);
 
 /// Returns the name of an option with its dashes, as in `-o` and `--quiet`.
-std::string spellingOf(llvm::StringRef name);
+std::string nameWithDashes(llvm::StringRef name);
 
 /// Returns the Invocation with the input files that the command line names directly.
 Invocation invocationOf(const Options &options);

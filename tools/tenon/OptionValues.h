@@ -36,7 +36,8 @@ struct OptionValue {
 
   Arity arity;
   llvm::StringRef placeholder; ///< The value's name in the help, as in `--timeout=SECONDS`.
-  /// Parses and stores one value. An error message is printed after the option's name, so it reads like "takes a positive number".
+  /// Parses and stores one value. An error message is printed after the option's name, so it reads like "takes a
+  /// positive number".
   std::function<llvm::Error(llvm::StringRef)> store;
   std::vector<OptionChoice> choices = {}; ///< If not empty, the only values that the parser accepts.
 };
@@ -90,14 +91,14 @@ OptionValue number(T &target, std::type_identity_t<T> initial, Bounds bounds = {
 }
 
 /// Stores a positive amount of `unit`, which may have a fraction.
-inline OptionValue amount(double &target, double initial, llvm::StringRef unit) {
+inline OptionValue positiveAmount(double &target, double initial, llvm::StringRef unit) {
   target = initial;
   return {OptionValue::Arity::Single, unit, [&target, unit](llvm::StringRef word) -> llvm::Error {
             if (!llvm::to_float(word, target) || !(target > 0))
               return problem("takes a positive number of " + unit + ", and not '" + word + "'");
             // Cap the amount, since a larger one is effectively unlimited and would overflow the clock or a byte count.
-            constexpr double Largest = 1e9;
-            target = std::min(target, Largest);
+            constexpr double MaxAmount = 1e9;
+            target = std::min(target, MaxAmount);
             return llvm::Error::success();
           }};
 }
@@ -110,8 +111,8 @@ template <typename T> struct NamedValue {
 
 /// Returns an option value that accepts one of the names in `named`, and passes the corresponding value to `store`.
 template <typename T>
-OptionValue choiceFor(std::function<void(T)> store, const std::vector<NamedValue<T>> &named,
-                      OptionValue::Arity arity = OptionValue::Arity::Single) {
+OptionValue choiceWithCallback(std::function<void(T)> store, const std::vector<NamedValue<T>> &named,
+                               OptionValue::Arity arity = OptionValue::Arity::Single) {
   OptionValue result{arity, "", [store = std::move(store), named](llvm::StringRef word) {
                        store(std::ranges::find(named, word, &NamedValue<T>::name)->value);
                        return llvm::Error::success();
@@ -126,7 +127,7 @@ template <typename T>
 OptionValue choice(T &target, std::type_identity_t<T> initial,
                    const std::vector<NamedValue<std::type_identity_t<T>>> &named) {
   target = initial;
-  return choiceFor<T>([&target](T value) { target = value; }, named);
+  return choiceWithCallback<T>([&target](T value) { target = value; }, named);
 }
 
 } // namespace values

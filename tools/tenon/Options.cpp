@@ -14,6 +14,7 @@
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -32,13 +33,12 @@ static void deriveJobs(Options &options) {
   constexpr unsigned MaxJobs = 64;
   // A repair has thousands of edits to try, but few enough at a time that more jobs than these would wait.
   constexpr unsigned JobsOfRepair = 8;
-  constexpr size_t BytesForJob = size_t(64) << 20;
   if (!options.isGiven("jobs") && options.command == Command::Repair)
     options.jobs = std::min(processorCount(), JobsOfRepair);
   else if (!options.isGiven("jobs") && (Command::Check | Command::Verify).contains(options.command))
     options.jobs = std::min(processorCount(), MaxJobs);
-  size_t mostJobs =
-      std::clamp<size_t>(systemLimits().reservationLimit() / BytesForJob, 1, std::max(MaxJobs, processorCount()));
+  size_t mostJobs = std::clamp<size_t>(systemLimits().reservationLimit() / tuning::MinReservableBytesPerJob, 1,
+                                       std::max(MaxJobs, processorCount()));
   options.jobs = std::clamp<size_t>(options.jobs, 1, mostJobs);
 }
 
@@ -60,7 +60,7 @@ static void deriveSearchSettings(Options &options) {
   if (options.isGiven("max-states"))
     options.searchStates = options.maxStates;
   options.isUnwindGiven = options.isGiven("unwind");
-  options.engines.interface.learner = options.engines.rules.learning.learner;
+  options.engines.interface.learner = options.engines.assumeGuarantee.learning.learner;
   // An option about assumptions selects a rule that has one.
   if (options.command == Command::Verify && !options.isGiven("method") &&
       (options.isGiven("assume") || options.isGiven("assumption") || options.isGiven("emit-assumption")))
@@ -71,9 +71,9 @@ static void deriveRepairSettings(Options &options) {
   RepairSettings &repair = options.repair;
   repair.needsAssumption = !options.emitAssumption.empty();
   repair.showsAssumption = options.json || options.verbose || options.command != Command::Repair;
-  repair.learner = options.engines.rules.learning.learner;
+  repair.learner = options.engines.assumeGuarantee.learning.learner;
   if (options.isGiven("alternatives"))
-    options.alternatives = repair.guesses = repair.alternatives;
+    options.alternatives = repair.maxGuesses = repair.maxAlternatives;
   options.diff |= options.editIncludes;
 
   seq::MutationRepairOptions &mutation = options.mutation;
@@ -87,7 +87,7 @@ static void deriveRepairSettings(Options &options) {
   mutation.maxRepairs = options.stopsAtFirstRepair ? 1 : options.alternatives.value_or(0);
   for (const OptionRow &row : optionTable().rows)
     if (row.heading.title == MutationHeading.title && row.isGiven(options) && options.forMutations.empty())
-      options.forMutations = spellingOf(row.name);
+      options.forMutations = nameWithDashes(row.name);
 }
 
 static void deriveLogSettings(Options &options) {
@@ -125,7 +125,7 @@ static void readProgramArguments(ArrayRef<char *> words, Options &options) {
 
 std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
   ArrayRef<char *> words(argv, argc);
-  std::expected<Options, ExitCode> options = parseWords(words);
+  std::expected<Options, ExitCode> options = parseCommandWords(words);
   exitCode = static_cast<int>(options.error_or(ExitCode::BadInput));
   if (!options)
     return std::nullopt;

@@ -20,8 +20,8 @@ void Outcome::beginInput(StringRef file, const DiagnosticEngine &engine) {
   inputs.push_back({file.str(), &engine});
 }
 
-void Outcome::keep(const DiagnosticEngine &engine) {
-  std::vector<PlacedDiagnostic> all = placed(engine);
+void Outcome::storeForReport(const DiagnosticEngine &engine) {
+  std::vector<PlacedDiagnostic> all = toPlacedDiagnostic(engine);
   std::scoped_lock lock(mutex);
   auto input = find_if(reverse(inputs), [&](const Input &known) { return known.engine == &engine; });
   if (input == inputs.rend())
@@ -31,30 +31,31 @@ void Outcome::keep(const DiagnosticEngine &engine) {
   input->diagnostics = std::move(all);
 }
 
-void Outcome::keep(PlacedDiagnostic diagnostic) {
+void Outcome::storeForReport(PlacedDiagnostic diagnostic) {
   std::scoped_lock lock(mutex);
-  // Attribute the diagnostic to the current input for `check`, which handles its files in turn. Other commands attribute it to their first file.
+  // Attribute the diagnostic to the current input for `check`, which handles its files in turn. Other commands
+  // attribute it to their first file.
   if (!inputs.empty()) {
     const Input &input = options.command == Command::Check ? inputs.back() : inputs.front();
     diagnostic.input = input.file;
     if (is_contained(input.diagnostics, diagnostic))
       return;
   }
-  if (question && diagnostic.severity == PlacedDiagnostic::Undecided)
-    question->reason = diagnostic.message;
-  ownDiagnostics.push_back(std::move(diagnostic));
+  if (currentQuestionAnswer && diagnostic.severity == PlacedDiagnostic::Undecided)
+    currentQuestionAnswer->reason = diagnostic.message;
+  commandDiagnostics.push_back(std::move(diagnostic));
 }
 
-void Outcome::keep(const FileReport &report) {
+void Outcome::storeForReport(const FileReport &report) {
   std::scoped_lock lock(mutex);
   if (std::exchange(isLastReportPartial, false))
     reports.pop_back();
   reports.push_back(report);
-  question.reset();
+  currentQuestionAnswer.reset();
   provisionalAnswers.clear();
 }
 
-void Outcome::keep(StringRef file, const Question &asked, ArrayRef<Answer> answers) {
+void Outcome::storeForReport(StringRef file, const Question &asked, ArrayRef<Answer> answers) {
   std::scoped_lock lock(mutex);
   if (!std::exchange(isLastReportPartial, true))
     reports.push_back({file.str(), {}});
@@ -68,7 +69,7 @@ void Outcome::storeProvisional(StringRef file, const Question &asked, ArrayRef<A
   provisionalAnswers[&asked] = provisional;
 }
 
-bool Outcome::abandon(const std::string &reason) {
+bool Outcome::finalizeProvisionalAnswers(const std::string &reason) {
   std::scoped_lock lock(mutex);
   for (auto &[asked, provisional] : provisionalAnswers) {
     std::vector<Answer> answers = std::move(provisional);
@@ -78,7 +79,7 @@ bool Outcome::abandon(const std::string &reason) {
       else if (answer.reason.empty() && answer.verdict == Verdict::Violated && !answer.counterexample)
         answer.reason = remarkOnMissingRun(reason);
     if (!answers.empty())
-      keep(provisionalFile, *asked, answers);
+      storeForReport(provisionalFile, *asked, answers);
   }
   return any_of(reports, [](const FileReport &report) { return exitCodeOf(report.results) == ExitCode::Failure; });
 }
@@ -88,9 +89,9 @@ void Outcome::printResultsSoFar(ArrayRef<Answer> open) {
   if (options.command != Command::Check || options.writesDocument() || options.output != "-" || !isLastReportPartial)
     return;
 
-  if (std::vector<Answer> &layoutAnswers = reports.back().layoutAnswers; layoutAnswers.empty())
+  if (std::vector<Answer> &layoutAnswers = reports.back().answersForColumnWidths; layoutAnswers.empty())
     append_range(layoutAnswers, concat<const Answer>(reports.back().results, open));
-  ReportOptions how = style();
+  ReportOptions how = textReportOptions();
   how.hasSummary = false;
   // Ignore a write error here, since it recurs when the rest is written.
   consumeError(writeOutput("-", [&](raw_ostream &os) {
@@ -101,12 +102,13 @@ void Outcome::printResultsSoFar(ArrayRef<Answer> open) {
 
 void Outcome::matchPrintedOrder(FileReport &report) {
   std::scoped_lock lock(mutex);
-  if (!isLastReportPartial || reports.back().layoutAnswers.empty())
+  if (!isLastReportPartial || reports.back().answersForColumnWidths.empty())
     return;
-  // The results that were not stored earlier are the verdicts on controllers, at the front of the report. Move them after the printed results.
+  // The results that were not stored earlier are the verdicts on controllers, at the front of the report. Move them
+  // after the printed results.
   report.results.resize(report.results.size() - reports.back().results.size());
   report.results.insert(report.results.begin(), reports.back().results.begin(), reports.back().results.end());
-  report.layoutAnswers = reports.back().layoutAnswers;
+  report.answersForColumnWidths = reports.back().answersForColumnWidths;
 }
 
 void Outcome::writeUnprinted(ArrayRef<FileReport> all, ReportOptions how, double seconds, raw_ostream &os) {
@@ -125,9 +127,10 @@ void Outcome::writeUnprinted(ArrayRef<FileReport> all, ReportOptions how, double
   os << StringRef(text).substr(std::exchange(printedBytes, text.size()));
 }
 
-void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRef method, SourcePlace source) {
+void Outcome::setCurrentQuestion(CheckKind kind, StringRef system, StringRef property, StringRef method,
+                                 SourcePlace source) {
   std::scoped_lock lock(mutex);
-  Answer &result = question.emplace();
+  Answer &result = currentQuestionAnswer.emplace();
   result.kind = kind;
   result.system = system;
   result.property = property;
@@ -135,9 +138,9 @@ void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRe
   result.source = std::move(source);
 }
 
-bool Outcome::hasOwnDiagnostics() {
+bool Outcome::hasCommandDiagnostics() {
   std::scoped_lock lock(mutex);
-  return !ownDiagnostics.empty();
+  return !commandDiagnostics.empty();
 }
 
 size_t Outcome::warningCount() {
@@ -149,7 +152,7 @@ std::vector<PlacedDiagnostic> Outcome::diagnostics() {
   std::vector<PlacedDiagnostic> all;
   for (const Input &input : inputs)
     append_range(all, input.diagnostics);
-  append_range(all, ownDiagnostics);
+  append_range(all, commandDiagnostics);
   return all;
 }
 
@@ -166,30 +169,30 @@ std::vector<Alert> Outcome::alerts(ArrayRef<FileReport> all) {
   return alertsOf(all, diagnostics(), fileOf);
 }
 
-ReportOptions Outcome::style(bool asSource) {
+ReportOptions Outcome::textReportOptions(bool asSource) {
   return {.quiet = options.quiet,
           .verbose = options.verbose,
-          .asSource = asSource,
-          .warnings = warningCount(),
+          .writesFspSource = asSource,
+          .warningCount = warningCount(),
           .width = options.output == "-" && !asSource ? terminalWidth(StandardStream::Output) : 0};
 }
 
 void Outcome::redirectToStdout() {
   std::scoped_lock lock(mutex);
-  isRedirected = true;
+  isRedirectedToStdout = true;
 }
 
 Error Outcome::write(function_ref<Error(raw_ostream &)> content) {
   std::unique_lock lock(mutex);
-  isWritten = true;
-  std::string path = isRedirected ? "-" : options.output;
+  isOutputWritten = true;
+  std::string path = isRedirectedToStdout ? "-" : options.output;
   lock.unlock();
   return writeOutput(path, content, kindOfOutput(options));
 }
 
 void Outcome::beginInteractiveOutput() {
   std::scoped_lock lock(mutex);
-  isWritten = true;
+  isOutputWritten = true;
 }
 
 Error Outcome::print(function_ref<void(raw_ostream &)> content) {
@@ -200,7 +203,7 @@ Error Outcome::print(function_ref<void(raw_ostream &)> content) {
 }
 
 /// Returns one report for each input, with the results so far and the name that the command would give it.
-std::vector<FileReport> Outcome::knownReports() const {
+std::vector<FileReport> Outcome::reportsSoFar() const {
   std::vector<FileReport> all;
   std::vector<std::string> together;
   bool hasNames = options.command == Command::Lts || options.command == Command::Synthesize ||
@@ -215,12 +218,13 @@ std::vector<FileReport> Outcome::knownReports() const {
     all.push_back({join(together, " "), {}});
   for (auto [number, report] : enumerate(reports))
     append_range(all[std::min(number, all.size() - 1)].results, report.results);
-  if (question && !question->reason.empty())
-    all.back().results.push_back(*question);
+  if (currentQuestionAnswer && !currentQuestionAnswer->reason.empty())
+    all.back().results.push_back(*currentQuestionAnswer);
   return all;
 }
 
-/// Returns true if an aborted run may overwrite the file of -o. Such a run may not know all files that its model includes, so it overwrites only an earlier JSON report. A report begins with `{`, and a model never does.
+/// Returns true if an aborted run may overwrite the file of -o. Such a run may not know all files that its model
+/// includes, so it overwrites only an earlier JSON report. A report begins with `{`, and a model never does.
 bool Outcome::mayReplaceOutput() const {
   if (errorToBool(checkMainOutput(options)))
     return false;
@@ -230,23 +234,23 @@ bool Outcome::mayReplaceOutput() const {
   return old && (*old)->getBuffer().starts_with('{');
 }
 
-Error Outcome::close(double seconds) {
+Error Outcome::writePartialResultsAndLock(double seconds) {
   mutex.lock();
   bool hasText = options.command == Command::Check &&
                  any_of(reports, [](const FileReport &report) { return !report.results.empty(); });
-  if (isWritten || !(options.writesDocument() || hasText))
+  if (isOutputWritten || !(options.writesDocument() || hasText))
     return Error::success();
   if (!mayReplaceOutput())
     redirectToStdout();
   return print([&](raw_ostream &os) {
     if (options.sarif)
-      writeSarif(alerts(knownReports()), os);
+      writeSarif(alerts(reportsSoFar()), os);
     else if (!options.json)
-      writeUnprinted(reports, style(), seconds, os);
+      writeUnprinted(reports, textReportOptions(), seconds, os);
     else if (options.stats)
       writeStatisticsJson(options.arguments.front(), {}, diagnostics(), os);
     else
-      writeJson(knownReports(), diagnostics(), seconds, os);
+      writeJson(reportsSoFar(), diagnostics(), seconds, os);
   });
 }
 

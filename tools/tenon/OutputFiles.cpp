@@ -21,16 +21,16 @@ namespace {
 struct OutputFile {
   StringRef option, path;
   FileKind kind = FileKind::Report;
-  bool isNewVersion = false;      ///< True if the file receives the repaired or formatted source of the first argument.
-  StringRef markup = StringRef(); ///< "XML" or "HTML" for a report in that format, and otherwise empty.
+  bool isRewrittenSource = false; ///< True if the file receives the repaired or formatted source of the first argument.
+  StringRef markupFormat = StringRef(); ///< "XML" or "HTML" for a report in that format, and otherwise empty.
 
-  bool isReport() const { return kind == FileKind::Report && !isNewVersion; }
+  bool isReport() const { return kind == FileKind::Report && !isRewrittenSource; }
 };
 
 } // namespace
 
 /// Returns true if -o receives a new version of the model, rather than a report about it.
-static bool writesNewVersion(const Options &options) {
+static bool writesRewrittenSource(const Options &options) {
   bool isReport = options.diff || options.json || options.isMutation() || options.isProgramRepair();
   return options.command == Command::Fmt || (options.command == Command::Repair && !isReport);
 }
@@ -60,18 +60,18 @@ FileKind kindOfOutput(const Options &options) {
 }
 
 static OutputFile mainOutputOf(const Options &options) {
-  return {"-o", options.output, kindOfOutput(options), writesNewVersion(options)};
+  return {"-o", options.output, kindOfOutput(options), writesRewrittenSource(options)};
 }
 
 /// Returns all output files of the call, starting with that of -o.
 static std::vector<OutputFile> outputsOf(const Options &options) {
   std::vector<OutputFile> files = {
       mainOutputOf(options),
-      {.option = "--emit-source", .path = options.emitSource, .isNewVersion = true},
+      {.option = "--emit-source", .path = options.emitSource, .isRewrittenSource = true},
       {.option = "--emit-assumption", .path = options.emitAssumption, .kind = FileKind::Model},
       {.option = "--emit-contracts", .path = options.emitContracts, .kind = FileKind::Model},
-      {.option = "--junit", .path = options.junit, .markup = "XML"},
-      {.option = "--page", .path = options.page, .markup = "HTML"},
+      {.option = "--junit", .path = options.junit, .markupFormat = "XML"},
+      {.option = "--page", .path = options.page, .markupFormat = "HTML"},
       {.option = "--save", .path = options.save, .kind = FileKind::Log},
   };
   erase_if(files, [](const OutputFile &file) { return file.option != "-o" && file.path.empty(); });
@@ -88,7 +88,8 @@ static bool isSameFile(StringRef a, StringRef b) {
 Error checkOutputsDiffer(const Options &options) {
   std::vector<OutputFile> files = outputsOf(options);
   for (auto [position, later] : enumerate(files)) {
-    if (later.path == "-" && later.kind == FileKind::Model) // An emitted model may follow the report on standard output.
+    if (later.path == "-" &&
+        later.kind == FileKind::Model) // An emitted model may follow the report on standard output.
       continue;
     for (const OutputFile &earlier : ArrayRef(files).take_front(position))
       if (isSameFile(earlier.path, later.path))
@@ -100,21 +101,22 @@ Error checkOutputsDiffer(const Options &options) {
 }
 
 /// Returns true if the command's inputs are logs or submissions, which may have any file name.
-static bool readsAnyName(const Options &options) {
+static bool inputsMayHaveAnyName(const Options &options) {
   return options.command == Command::Follow || options.command == Command::Grade;
 }
 
 /// Returns the input file that directly follows an output on the command line, as happens when the shell expands `-o
 /// *.log`.
-static std::optional<StringRef> argumentBehind(const Options &options, StringRef path) {
+static std::optional<StringRef> inputArgumentAfter(const Options &options, StringRef path) {
   for (auto [word, next] : zip(options.words, drop_begin(options.words)))
     if (word == path && is_contained(options.arguments, next) && sys::fs::exists(next))
       return next;
   return std::nullopt;
 }
 
-/// Returns true if every file with this ending in the folder of the output `path` is named on the command line, as after the expansion of `*.fsp`.
-static bool namesAllFiles(const Options &options, StringRef path, StringRef ending) {
+/// Returns true if every file with this ending in the folder of the output `path` is named on the command line, as
+/// after the expansion of `*.fsp`.
+static bool namesAllFilesWithExtension(const Options &options, StringRef path, StringRef ending) {
   std::error_code error;
   StringRef folder = sys::path::has_parent_path(path) ? sys::path::parent_path(path) : ".";
   for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
@@ -128,23 +130,23 @@ static bool namesAllFiles(const Options &options, StringRef path, StringRef endi
 
 /// Returns true if the output seems to be the first match of a shell pattern, as in `-o *.txt`. This needs more
 /// evidence for a model than for a report, since models are often written beside other models.
-static bool beginsPattern(const Options &options, const OutputFile &file) {
-  std::optional<StringRef> next = argumentBehind(options, file.path);
+static bool looksLikeFirstGlobMatch(const Options &options, const OutputFile &file) {
+  std::optional<StringRef> next = inputArgumentAfter(options, file.path);
   StringRef extension = sys::path::extension(file.path);
   if (!next || extension != sys::path::extension(*next) || file.path.count('/') != next->count('/') ||
       (file.path > *next && file.path.compare_insensitive(*next) > 0))
     return false;
   return file.isReport() || (sys::path::parent_path(file.path) == sys::path::parent_path(*next) &&
-                             namesAllFiles(options, file.path, extension));
+                             namesAllFilesWithExtension(options, file.path, extension));
 }
 
 /// Returns true if a text begins like a report of `check`, `follow` or `grade`, in JSON, CSV or text.
 static bool beginsLikeReport(StringRef text) {
-  constexpr size_t LongestFirstLine = 1 << 16;
+  constexpr size_t MaxInspectedBytes = 1 << 16;
   static const Regex Beginning(
       "^([{]\n  \"tool\": \"tenon\",|(name,id,)?submission,group,status,points,|group +points |coverage: |"
       "[^\n]+  [a-z]+  [^\n]+ explains [0-9]+ event|[^\n]+  (holds|violated|vacuous)(  |\n))");
-  return Beginning.match(text.take_front(LongestFirstLine));
+  return Beginning.match(text.take_front(MaxInspectedBytes));
 }
 
 static Error refuseLikelyInput(const OutputFile &file, StringRef evidence) {
@@ -152,34 +154,35 @@ static Error refuseLikelyInput(const OutputFile &file, StringRef evidence) {
                  "; if it is the output, write " + file.option + "=" + file.path);
 }
 
-/// Fails if an existing file that a report would replace does not look like an earlier report. Logs and submissions may have any name, so only the content distinguishes them from reports.
+/// Fails if an existing file that a report would replace does not look like an earlier report. Logs and submissions may
+/// have any name, so only the content distinguishes them from reports.
 static Error checkIsEarlierReport(const Options &options, const OutputFile &file) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFile(file.path);
   StringRef text = old ? (*old)->getBuffer() : "";
-  if (!file.markup.empty() && (text.starts_with("<?xml") || text.starts_with_insensitive("<!doctype html")))
+  if (!file.markupFormat.empty() && (text.starts_with("<?xml") || text.starts_with_insensitive("<!doctype html")))
     return Error::success();
-  if (!file.markup.empty() && !file.path.ends_with_insensitive("." + file.markup.str()))
-    return problem(file.option + " would replace '" + file.path + "', which is not " + file.markup);
-  if (readsAnyName(options) && is_contained(options.words, file.path) && !beginsLikeReport(text))
+  if (!file.markupFormat.empty() && !file.path.ends_with_insensitive("." + file.markupFormat.str()))
+    return problem(file.option + " would replace '" + file.path + "', which is not " + file.markupFormat);
+  if (inputsMayHaveAnyName(options) && is_contained(options.words, file.path) && !beginsLikeReport(text))
     return refuseLikelyInput(file, "since it is no earlier report");
   return Error::success();
 }
 
 static Error checkOutputFile(const Options &options, const OutputFile &file) {
   StringRef source = options.arguments.empty() ? StringRef() : options.arguments.front();
-  if (Error error =
-          file.isNewVersion ? checkReplaceableByVersion(file.path, source) : checkReplaceable(file.path, file.kind))
+  if (Error error = file.isRewrittenSource ? checkReplaceableByVersion(file.path, source)
+                                           : checkReplaceable(file.path, file.kind))
     return error;
   if (!discardsContent(file.path) || isInput(file.path))
     return Error::success();
-  if (!readsAnyName(options) && beginsPattern(options, file))
+  if (!inputsMayHaveAnyName(options) && looksLikeFirstGlobMatch(options, file))
     return refuseLikelyInput(file, "as in a pattern");
   return file.isReport() ? checkIsEarlierReport(options, file) : Error::success();
 }
 
 Error checkMainOutput(const Options &options) {
   Error error = checkOutputFile(options, mainOutputOf(options));
-  if (error && options.command == Command::Repair && !writesNewVersion(options))
+  if (error && options.command == Command::Repair && !writesRewrittenSource(options))
     return problem(toString(std::move(error)) + "; --emit-source writes the repaired source");
   return error;
 }

@@ -13,7 +13,7 @@ namespace tenon::driver {
 /// Adds the log's lines around the event. Reads line by line, since a log may have gigabytes.
 static void addLinesAround(RejectedEvent &event) {
   constexpr uint64_t LinesBefore = 5, LinesAfter = 2;
-  constexpr size_t MaxLength = 1000;
+  constexpr size_t MaxShownLineLength = 1000;
   if (event.file == "-" || !sys::fs::is_regular_file(event.file))
     return;
   event.firstLine = event.line > LinesBefore ? event.line - LinesBefore : 1;
@@ -25,10 +25,11 @@ static void addLinesAround(RejectedEvent &event) {
     if (StringRef(line).contains('\0'))
       return;
     if (number >= event.firstLine)
-      lines.push_back(line.size() > MaxLength ? line.substr(0, MaxLength) + " ..." : StringRef(line).rtrim('\r').str());
+      lines.push_back(line.size() > MaxShownLineLength ? line.substr(0, MaxShownLineLength) + " ..."
+                                                       : StringRef(line).rtrim('\r').str());
   }
   if (event.firstLine + lines.size() > event.line)
-    event.lines = std::move(lines);
+    event.surroundingLines = std::move(lines);
 }
 
 std::vector<RejectedEvent> rejectedEventsOf(ArrayRef<logs::LogResult> logs) {
@@ -36,13 +37,13 @@ std::vector<RejectedEvent> rejectedEventsOf(ArrayRef<logs::LogResult> logs) {
   for (auto [number, log] : enumerate(logs)) {
     if (log.exitCode() != ExitCode::Failure || log.line == 0)
       continue;
-    addLinesAround(events.emplace_back(RejectedEvent{.result = number,
+    addLinesAround(events.emplace_back(RejectedEvent{.resultIndex = number,
                                                      .file = log.file,
                                                      .line = log.line,
                                                      .reason = log.reason,
                                                      .allowedEvents = log.allowedEvents,
-                                                     .refusal = log.refusal,
-                                                     .statement = log.statement}));
+                                                     .blockingReason = log.blockingReason,
+                                                     .blockingStatement = log.blockingStatement}));
   }
   return events;
 }

@@ -57,11 +57,11 @@ static void readAssumptionsBack(const Session &session, const Workspace &origina
   for (const Answer &result : results)
     for (const AssumptionReport &assumption : result.assumptions) {
       const SystemModel *system = repaired.model().findSystem(result.system);
-      auto isSubject = [&](const SystemLeaf &leaf) { return leaf.component && leaf.name == assumption.about; };
+      auto isSubject = [&](const SystemLeaf &leaf) { return leaf.component && leaf.name == assumption.satisfyingPart; };
       if (!system || none_of(system->leaves, isSubject))
         continue;
       VerifyOptions how;
-      how.assume = assumption.about;
+      how.assume = assumption.satisfyingPart;
       Question question = namedQuestion(repaired, result.system, result.property);
       checkAssumptionRoundTrip(session, repaired, question, source, how);
     }
@@ -79,7 +79,7 @@ static Error writeAssumptions(const Session &session, const Workspace &workspace
   for (const Answer &result : results)
     for (const AssumptionReport &assumption : result.assumptions)
       if (assumption.automaton.source.empty())
-        return problem("the assumption about " + assumption.about + " has no words in the language");
+        return problem("the assumption about " + assumption.satisfyingPart + " has no words in the language");
   bool isProved = all_of(results, [](const Answer &result) { return result.verdict == Verdict::Holds; });
   bool isEmpty = all_of(results, [](const Answer &result) { return result.assumptions.empty(); });
   if (isEmpty && !isProved)
@@ -98,14 +98,14 @@ static Error writeAssumptions(const Session &session, const Workspace &workspace
     for (const AssumptionReport &assumption : result.assumptions) {
       Kept &kept = byName[assumption.automaton.name];
       if (!kept.source.empty() && kept.source != assumption.automaton.source)
-        return problem("--emit-assumption: the goals have different assumptions about " + assumption.about +
+        return problem("--emit-assumption: the goals have different assumptions about " + assumption.satisfyingPart +
                        "; --system and --property choose one");
       kept.source = assumption.automaton.source;
-      raw_string_ostream(kept.comments) << "// What " << result.system << " needs of " << assumption.about
+      raw_string_ostream(kept.comments) << "// What " << result.system << " needs of " << assumption.satisfyingPart
                                         << " to satisfy " << result.property
                                         << ".\n// Another version is checked by: tenon verify " << model << " --system "
                                         << shellQuoted(result.system) << " --property " << shellQuoted(result.property)
-                                        << " --assume " << shellQuoted(assumption.about) << " --assumption "
+                                        << " --assume " << shellQuoted(assumption.satisfyingPart) << " --assumption "
                                         << (file == "-" ? "FILE" : shellQuoted(file)) << "\n";
     }
   std::string source = join(
@@ -117,7 +117,7 @@ static Error writeAssumptions(const Session &session, const Workspace &workspace
 /// The report; then the diff, or the source. Where the source is the only output, the report goes beside it.
 static Error writeAll(const Session &session, const FileReport &report, const RepairedFiles &files) {
   const Options &options = session.options();
-  ReportOptions style = session.outcome().style();
+  ReportOptions style = session.outcome().textReportOptions();
   if (options.json)
     return writeReport(session, report);
   bool isRepaired =
@@ -171,8 +171,9 @@ static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<Re
   remarkIfGiven(session, {"learner"}, "mutations are proved without an assumption");
   std::vector<MutationReport> reports;
   for (const RepairTask &task : tasks) {
-    session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), "mutation");
-    if (Error error = workspace.mutate(task, options.repair, options.mutation).moveInto(reports.emplace_back()))
+    session.outcome().setCurrentQuestion(CheckKind::Repair, task.question.system, task.question.goalText(), "mutation");
+    if (Error error =
+            workspace.listMutationRepairs(task, options.repair, options.mutation).moveInto(reports.emplace_back()))
       return session.fail(std::move(error));
   }
   return session.printDiagnostics(workspace) ? ExitCode::BadInput : writeMutations(session, reports);
@@ -180,11 +181,11 @@ static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<Re
 
 static RepairListener listenerOf(Session &session) {
   return {[&](const RepairTask &task) {
-            session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(),
-                                  repairMethodName(*task.method));
+            session.outcome().setCurrentQuestion(CheckKind::Repair, task.question.system, task.question.goalText(),
+                                                 repairMethodName(*task.method));
           },
           [&](const Answer &result) {
-            session.outcome().keep(FileReport{session.options().arguments[0], {result}});
+            session.outcome().storeForReport(FileReport{session.options().arguments[0], {result}});
           }};
 }
 
@@ -228,8 +229,9 @@ static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<Repai
   if (session.printDiagnostics(workspace))
     return ExitCode::BadInput;
   if (joined)
-    return writeRepairs(session, workspace, report,
-                        {joined->mainOf(text), joined->diff(joined->text(), text), joined->changedIncludes(text)});
+    return writeRepairs(
+        session, workspace, report,
+        {joined->mainFileTextOf(text), joined->diff(joined->text(), text), joined->changedIncludes(text)});
   return writeRepairs(session, workspace, report,
                       {text, diffOfFiles(FileChange{options.arguments[0], workspace.text(), text})});
 }

@@ -48,7 +48,7 @@ static bool spoilsDiff(StringRef earlier, StringRef later) {
 static Error writeFirstAsDiff(const Session &session, ArrayRef<MutationReport> reports) {
   const Options &options = session.options();
   for (const MutationReport &report : reports)
-    writeTextOfFirst(report, session.outcome().style(), outs());
+    writeFirstRepairWithoutDiff(report, session.outcome().textReportOptions(), outs());
   outs().flush();
   SetVector<StringRef> diffs;
   for (const MutationReport &report : reports)
@@ -72,7 +72,7 @@ static Error writeAll(const Session &session, ArrayRef<MutationReport> reports) 
     if (options.json)
       return writeJson(reports, session.outcome().diagnostics(), session.seconds(), os);
     for (const MutationReport &report : reports)
-      writeText(report, session.outcome().style(), os);
+      writeText(report, session.outcome().textReportOptions(), os);
   });
 }
 
@@ -130,42 +130,42 @@ static Expected<std::string> findChangedFile(ArrayRef<seq::SourceFile> files, co
   return names.front().str();
 }
 
-static seq::SyncOptions syncOptionsOf(const Session &session, ArrayRef<std::string> testFiles) {
+static seq::SyncRepairOptions syncOptionsOf(const Session &session, ArrayRef<std::string> testFiles) {
   const Options &options = session.options();
-  return {.check = session.programOptions().threads,
-          .alternatives = std::max<size_t>(options.mutation.maxRepairs, 1),
-          .maxSize = options.givenNames.contains("max-size") ? options.mutation.maxSize : 0,
-          .fixedFunctions = options.mutation.mutations.fixedFunctions,
+  return {.checkOptions = session.programOptions().threads,
+          .maxAlternatives = std::max<size_t>(options.mutation.maxRepairs, 1),
+          .maxEditsPerPatch = options.givenNames.contains("max-size") ? options.mutation.maxSize : 0,
+          .protectedFunctions = options.mutation.mutations.unmutatedFunctions,
           .testFiles = testFiles,
-          .allowsTrivial = options.repair.allowTrivial,
-          .allowsGuess = options.repair.allowsGuess,
+          .allowsTrivialPatch = options.repair.allowTrivial,
+          .allowsUnverifiedPatch = options.repair.allowsGuess,
           .hasTimeLimit = options.timeout > 0};
 }
 
 /// The new text is read in the place of its file, so that it gets the flags and the headers of that file.
 static ExitCode tryFix(Session &session, seq::ProgramReader &faulty, ArrayRef<std::string> testFiles) {
   const Options &options = session.options();
-  seq::TrialOptions trial{.check = session.programOptions(),
-                          .files = options.arguments,
-                          .testFiles = testFiles,
-                          .allowsTrivial = options.repair.allowTrivial,
-                          .allowsGuess = options.repair.allowsGuess};
-  if (Error error = findChangedFile(seq::sourceFilesOf(faulty), *options.tried).moveInto(trial.changed.name))
+  seq::FixTrialOptions trial{.checkOptions = session.programOptions(),
+                             .files = options.arguments,
+                             .testFiles = testFiles,
+                             .allowsTrivialFix = options.repair.allowTrivial,
+                             .allowsUnverifiedFix = options.repair.allowsGuess};
+  if (Error error = findChangedFile(seq::sourceFilesOf(faulty), *options.tried).moveInto(trial.changedFile.name))
     return session.fail(std::move(error));
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(*options.tried);
   if (!buffer)
     return session.fail(problem("cannot read '" + *options.tried + "': " + buffer.getError().message()));
-  trial.changed.text = (*buffer)->getBuffer();
+  trial.changedFile.text = (*buffer)->getBuffer();
   seq::ReaderOptions asCheck = faulty.options;
-  asCheck.needsTrees = options.isUnwindGiven;
-  seq::ProgramReader fixed(seq::withText(std::move(asCheck), trial.changed));
+  asCheck.needsSyntaxTrees = options.isUnwindGiven;
+  seq::ProgramReader fixed(seq::withFileOverlay(std::move(asCheck), trial.changedFile));
   if (session.load(fixed, options.arguments))
     return writeMutations(session, seq::tryFix(faulty, fixed, trial, session.budget()));
   if (session.limitOfLoad(fixed))
     return session.failToLoad(fixed);
   // The new text may be right, and meant for another file than the first.
   return session.fail(problem("these errors are in the program with the text of '" + *options.tried + "' in place of " +
-                              (isCFile(*options.tried) ? "the first file, '" : "'") + trial.changed.name + "'"));
+                              (isCFile(*options.tried) ? "the first file, '" : "'") + trial.changedFile.name + "'"));
 }
 
 static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, ArrayRef<std::string> testFiles) {
@@ -176,13 +176,14 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
           problem(Twine("--") + name +
                   " is for repair by mutation; in a program with threads, the synchronization is repaired"));
   const seq::Program &program = reader.program();
-  session.outcome().ask(CheckKind::Repair, program.functions[program.entry].name, "", "synchronization");
+  session.outcome().setCurrentQuestion(CheckKind::Repair, program.functions[program.entry].name, "", "synchronization");
   if (options.tried)
     return tryFix(session, reader, testFiles);
-  MutationReport report = seq::repairSynchronization(program, reader.diagnostics().sourceManager(), reader.builtIn(),
-                                                     syncOptionsOf(session, testFiles), session.budget());
-  if (!reader.builtIn())
-    report.notes.insert(report.notes.begin(), reader.note());
+  MutationReport report =
+      seq::repairSynchronization(program, reader.diagnostics().sourceManager(), reader.builtInFrontendIfChosen(),
+                                 syncOptionsOf(session, testFiles), session.budget());
+  if (!reader.builtInFrontendIfChosen())
+    report.notes.insert(report.notes.begin(), reader.readerChoiceNote());
   return writeMutations(session, report);
 }
 
@@ -197,15 +198,15 @@ static ExitCode refuseMutations(const Session &session, const seq::ProgramReader
   return session.fail(problem("a program without threads is repaired only if the built-in reader reads it"));
 }
 
-/// A repair is about the program as it has been read, so `check` may leave the repaired one unknown.
+/// A repair is about the program as it has been read, so `checkOptions` may leave the repaired one unknown.
 static void remarkOnDoubts(const Session &session, seq::ProgramReader &reader) {
   const seq::Program &program = reader.program();
   DiagnosticEngine remarks(reader.diagnostics().sourceManager());
   for (const seq::Doubt &doubt : program.doubts)
-    if (doubt.kind != Warning::IgnoredConstruct)
-      remarks.remark(doubt.kind, doubt.range, doubt.reason + ", so the repair may be about other code");
-  if (program.weakOrder.isValid() && program.startsThreads)
-    remarks.remark(Warning::WeakMemoryOrder, program.weakOrder,
+    if (doubt.warning != Warning::IgnoredConstruct)
+      remarks.remark(doubt.warning, doubt.range, doubt.reason + ", so the repair may be about other code");
+  if (program.firstWeakMemoryOrder.isValid() && program.startsThreads)
+    remarks.remark(Warning::WeakMemoryOrder, program.firstWeakMemoryOrder,
                    "this memory order is checked as if it were `memory_order_seq_cst`, and so are all others");
   session.printRemarks(remarks);
 }
@@ -222,24 +223,24 @@ ExitCode runRepairProgram(Session &session) {
   seq::ProgramReader reader(how);
   if (!session.load(reader, options.arguments))
     return session.failToLoad(reader);
-  if (!reader.builtIn() && !reader.program().hasThreads)
+  if (!reader.builtInFrontendIfChosen() && !reader.program().hasThreads)
     return refuseMutations(session, reader);
   remarkOnDoubts(session, reader);
   how.reader = seq::Reader::BuiltIn;
   seq::ProgramReader referenceReader(how);
   if (options.reference && !session.load(referenceReader, *options.reference))
     return ExitCode::BadInput;
-  CFrontend &reference = *referenceReader.builtIn();
-  if (Error unknown = checkNames(reader.program(), "--mutate", options.mutation.mutations.freeFunctions))
+  CFrontend &reference = *referenceReader.builtInFrontendIfChosen();
+  if (Error unknown = checkNames(reader.program(), "--mutate", options.mutation.mutations.nonReferenceFunctions))
     return session.fail(std::move(unknown));
-  if (Error unknown = checkNames(reader.program(), "--no-mutate", options.mutation.mutations.fixedFunctions))
+  if (Error unknown = checkNames(reader.program(), "--no-mutate", options.mutation.mutations.unmutatedFunctions))
     return session.fail(std::move(unknown));
   std::vector<seq::SourceFile> files = seq::sourceFilesOf(reader);
   if (Error wrong = seq::findTestFiles(files, options.testFiles).moveInto(reading.testFiles))
     return session.fail(problem("--test-file: " + toString(std::move(wrong))));
   if (reader.program().hasThreads)
     return repairThreads(session, reader, reading.testFiles);
-  CFrontend &frontend = *reader.builtIn();
+  CFrontend &frontend = *reader.builtInFrontendIfChosen();
   seq::Program &program = frontend.program();
   if (options.tried)
     return session.fail(
@@ -254,7 +255,7 @@ ExitCode runRepairProgram(Session &session) {
   search.write = [&](ArrayRef<seq::Mutation> mutations, const seq::ProgramRepair &repair) {
     return seq::writeRepair(program, mutations, repair, files, reading, session.budget());
   };
-  session.outcome().ask(CheckKind::Repair, program.functions[program.entry].name, "", "mutation");
+  session.outcome().setCurrentQuestion(CheckKind::Repair, program.functions[program.entry].name, "", "mutation");
   if (options.tests) {
     Expected<std::vector<seq::ProgramTest>> tests = seq::readTests(*options.tests);
     if (!tests)

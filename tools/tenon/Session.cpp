@@ -72,7 +72,7 @@ public:
     if (!lock || sinceHeard.seconds() < 1)
       return;
     Stopwatch silence = sinceHeard;
-    if (std::string activity = Activity::latest(); !activity.empty() && isDue())
+    if (std::string activity = Activity::describeLatest(); !activity.empty() && isDue())
       print(activity);
     sinceHeard = silence;
   }
@@ -160,7 +160,7 @@ std::function<std::string()> Session::rememberProgress() {
     if (!lock || (last.text.empty() && last.states == 0))
       return "";
     return "; in the last search, " +
-           (last.text.empty() ? countOf(last.states, "state") : join(split(last.text, '\n'), "; "));
+           (last.text.empty() ? countWithNoun(last.states, "state") : join(split(last.text, '\n'), "; "));
   };
 }
 
@@ -177,7 +177,7 @@ Session::Session(const Options &options, raw_ostream &messages)
 
 void Session::exit(ExitCode code) const {
   Activity::logTotals();
-  if (Error error = known.close(seconds()))
+  if (Error error = known.writePartialResultsAndLock(seconds()))
     fail(std::move(error));
   // Freeing a large model piece by piece would take longer than some checks.
   std::_Exit(static_cast<int>(code));
@@ -204,17 +204,17 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
   std::atomic<bool> hasFailed = false;
   auto giveUp = [&](const std::string &limit) {
     std::string reason = limit;
-    if (std::string activity = Activity::latest(); !activity.empty())
+    if (std::string activity = Activity::describeLatest(); !activity.empty())
       reason += "; it was " + activity;
     if (auto *report = session.onGiveUp.load())
       session.exit(report(session, reason));
-    hasFailed = options.command == Command::Check && session.outcome().abandon(limit);
+    hasFailed = options.command == Command::Check && session.outcome().finalizeProvisionalAnswers(limit);
     ExitCode undecided = session.undecided(progress ? reason + progress() : reason);
     session.exit(hasFailed ? ExitCode::Failure : undecided);
   };
   auto fail = [&](const std::string &cause) {
     if (options.command == Command::Check)
-      session.outcome().abandon(cause);
+      session.outcome().finalizeProvisionalAnswers(cause);
     session.exit(session.fail(problem(cause)));
   };
   // A server has nothing to tell before its end, and its limits are those of each check.
@@ -226,7 +226,7 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
 
 void Session::tell(PlacedDiagnostic::Level severity, Warning kind, const std::string &message) const {
   messages << "tenon: " << severityName(severity) << ": " << message << " [" << warningName(kind) << "]\n";
-  known.keep(PlacedDiagnostic{.severity = severity, .message = message, .name = warningName(kind).str()});
+  known.storeForReport(PlacedDiagnostic{.severity = severity, .message = message, .name = warningName(kind).str()});
 }
 
 void Session::warn(Warning kind, const std::string &message) const {
@@ -241,17 +241,17 @@ ExitCode Session::withWarnings(ExitCode code) const {
   size_t count = settings.strict && code != ExitCode::BadInput && code != ExitCode::Failure ? known.warningCount() : 0;
   if (count == 0)
     return code;
-  messages << "tenon: --strict: the run fails because of " << countOf(count, "warning") << '\n';
+  messages << "tenon: --strict: the run fails because of " << countWithNoun(count, "warning") << '\n';
   return ExitCode::Failure;
 }
 
 WorkspaceOptions Session::workspaceOptions() const {
   WorkspaceOptions how{
       .check = {.engines = standardEngines(settings.engines),
-                .meaning = settings.meaning,
+                .semantics = settings.meaning,
                 .jobs = settings.jobs,
                 .certify = settings.certify,
-                .each = settings.each,
+                .checksEachDefinition = settings.each,
                 .showsInvariants = settings.verbose || settings.json || settings.command != Command::Check},
       .maxStates = settings.maxStates};
   if (settings.method)
@@ -259,7 +259,7 @@ WorkspaceOptions Session::workspaceOptions() const {
   how.sema.language = {settings.ltsa};
   for (const auto &[name, value] : settings.definitions)
     how.sema.overrides[canonicalName(name)] = value;
-  how.check.every = settings.every;
+  how.check.defaultSizes = settings.every;
   return how;
 }
 
@@ -269,9 +269,9 @@ seq::ProgramOptions Session::programOptions() const {
            .checkBounds = settings.checkBounds,
            .maxThreads = settings.maxThreads,
            .maxBlocks = settings.maxBlocks,
-           .hasSpurious = settings.hasSpurious,
+           .allowsSpuriousSteps = settings.hasSpurious,
            .wantsCoverage = settings.coverage,
-           .listsStuck = settings.stuckfree},
+           .alwaysReportsStuckGoal = settings.stuckfree},
           settings.timeout > 0};
 }
 
@@ -288,7 +288,7 @@ std::unique_ptr<Workspace> Session::open(StringRef file, WorkspaceOptions how) c
   // A small C program can also be read as a model, which then has only functions.
   bool isGood = workspace->load(file) && !(isCFile(file) && workspace->model().definitions.empty());
   if (isGood)
-    known.keep(workspace->diagnostics());
+    known.storeForReport(workspace->diagnostics());
   else if (settings.command == Command::Repair && hasHoles(workspace->frontend()))
     isGood = true;
   else
@@ -309,12 +309,12 @@ bool Session::checkOutputs() const {
 seq::ReaderOptions Session::readerOptions() const {
   return {.reader = settings.reader,
           .macros = settings.definitions,
-          .folders = settings.headerFolders,
+          .includeFolders = settings.headerFolders,
           .flags = settings.compilerFlags,
           .database = settings.database,
           .arguments = settings.programArguments,
-          .isMath = settings.isMath,
-          .needsTrees = settings.command == Command::Repair || settings.isUnwindGiven};
+          .usesMathIntegers = settings.isMath,
+          .needsSyntaxTrees = settings.command == Command::Repair || settings.isUnwindGiven};
 }
 
 const seq::Program *Session::load(seq::ProgramReader &reader, ArrayRef<std::string> files) const {
@@ -323,19 +323,19 @@ const seq::Program *Session::load(seq::ProgramReader &reader, ArrayRef<std::stri
   known.beginInput(join(files, " "), diagnostics);
   if (program && settings.command != Command::Test)
     remarkOnOptionsOfProgram(*this, *program);
-  if (program && !program->hasThreads && !settings.tests && settings.command == Command::Repair && reader.builtIn() &&
-      seq::refuseFloating(*program, diagnostics))
+  if (program && !program->hasThreads && !settings.tests && settings.command == Command::Repair &&
+      reader.builtInFrontendIfChosen() && seq::rejectFloatingPoint(*program, diagnostics))
     program = nullptr;
   // Every construct outside the subset is shown, in files of any sensible size.
   constexpr unsigned MaxErrors = 2000;
   diagnostics.print(messages, MaxErrors);
-  known.keep(diagnostics);
+  known.storeForReport(diagnostics);
   return checkOutputs() ? program : nullptr;
 }
 
 std::optional<std::string> Session::limitOfLoad(seq::ProgramReader &reader) const {
   Budget::Limit limit = limits.exceeded();
-  if (limit == Budget::Limit::None || reader.diagnostics().hasErrors() || known.hasOwnDiagnostics())
+  if (limit == Budget::Limit::None || reader.diagnostics().hasErrors() || known.hasCommandDiagnostics())
     return std::nullopt;
   return limits.describe(limit) + "; it was reading the program with Clang";
 }
@@ -348,7 +348,7 @@ ExitCode Session::failToLoad(seq::ProgramReader &reader) const {
 bool Session::printDiagnostics(const Workspace &workspace) const {
   clearProgressLine();
   workspace.diagnostics().print(messages);
-  known.keep(workspace.diagnostics());
+  known.storeForReport(workspace.diagnostics());
   return workspace.diagnostics().hasErrors();
 }
 
@@ -357,8 +357,8 @@ void Session::printRemarks(const DiagnosticEngine &remarks) const {
     return;
   clearProgressLine();
   remarks.print(messages);
-  for (const PlacedDiagnostic &remark : placed(remarks))
-    known.keep(remark);
+  for (const PlacedDiagnostic &remark : toPlacedDiagnostic(remarks))
+    known.storeForReport(remark);
 }
 
 ExitCode Session::fail(Error error, ExitCode code) const {
@@ -368,14 +368,14 @@ ExitCode Session::fail(Error error, ExitCode code) const {
       [&](const PrintedDiagnostics &e) {
         messages << e.message() << '\n';
         for (const PlacedDiagnostic &diagnostic : e.all())
-          known.keep(diagnostic);
+          known.storeForReport(diagnostic);
       },
       [&](const ErrorInfoBase &e) {
         messages << "tenon: " << e.message() << '\n';
         if (e.convertToErrorCode() == std::errc::operation_canceled) // A limit is no mistake in the input.
           code = ExitCode::Undecided;
-        known.keep(PlacedDiagnostic{code == ExitCode::Undecided ? PlacedDiagnostic::Undecided : PlacedDiagnostic::Error,
-                                    e.message()});
+        known.storeForReport(PlacedDiagnostic{
+            code == ExitCode::Undecided ? PlacedDiagnostic::Undecided : PlacedDiagnostic::Error, e.message()});
       });
   return code;
 }
@@ -383,7 +383,7 @@ ExitCode Session::fail(Error error, ExitCode code) const {
 ExitCode Session::undecided(const std::string &reason, StringRef what) const {
   clearProgressLine();
   messages << "tenon: " << what << (what.empty() ? "" : " is ") << "undecided: " << reason << '\n';
-  known.keep(PlacedDiagnostic{PlacedDiagnostic::Undecided, reason});
+  known.storeForReport(PlacedDiagnostic{PlacedDiagnostic::Undecided, reason});
   return ExitCode::Undecided;
 }
 
@@ -409,7 +409,7 @@ Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asS
     else if (options.sarif)
       writeSarif(session.outcome().alerts(reports), os);
     else
-      session.outcome().writeUnprinted(reports, session.outcome().style(asSource), session.seconds(), os);
+      session.outcome().writeUnprinted(reports, session.outcome().textReportOptions(asSource), session.seconds(), os);
   });
 }
 

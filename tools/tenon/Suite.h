@@ -23,13 +23,13 @@ struct TestCase {
 
   std::string path;
   Status status = Status::Unchecked;
-  std::string summary = {}; ///< One line: the number of goals with each verdict, or the reason for the status.
-  std::string details = {};  ///< The messages, and the results that are not as expected.
-  std::string report = {};   ///< The JSON of `tenon check`, if it was requested and the check finished.
-  std::string includer = {}; ///< A file of the suite that includes this one, and is not included itself.
+  std::string summary = {};       ///< One line: the number of goals with each verdict, or the reason for the status.
+  std::string details = {};       ///< The messages, and the results that are not as expected.
+  std::string jsonReport = {};    ///< The JSON of `tenon check`, if it was requested and the check finished.
+  std::string includingFile = {}; ///< A file of the suite that includes this one, and is not included itself.
   double seconds = 0;
-  std::string output = {};        ///< The `system-out` text of a passed case in the JUnit report.
-  std::vector<Alert> alerts = {}; ///< The SARIF alerts, if they were requested and the check finished.
+  std::string junitSystemOut = {}; ///< The `system-out` text of a passed case in the JUnit report.
+  std::vector<Alert> alerts = {};  ///< The SARIF alerts, if they were requested and the check finished.
 };
 
 /// Returns the files among `paths`, and the models and C programs below the folders, sorted by name. Each appears once,

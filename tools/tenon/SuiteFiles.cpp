@@ -21,13 +21,14 @@ namespace {
 
 class TestFinder {
 public:
-  std::vector<std::pair<StringRef, GlobPattern>> excluded; ///< The patterns of --exclude, each with its text.
-  bool takesCxx = false;
-  std::vector<TestCase> found;
+  std::vector<std::pair<StringRef, GlobPattern>> excludePatterns; ///< The patterns of --exclude, each with its text.
+  bool includesCxxFiles = false;
+  std::vector<TestCase> foundTests;
 
-  /// Adds `otherFormatFiles` as skipped tests. Call this last, because a later argument may name one of them explicitly.
-  void addOtherInputs() {
-    for (const std::string &path : otherInputs)
+  /// Adds `otherFormatFiles` as skipped tests. Call this last, because a later argument may name one of them
+  /// explicitly.
+  void addOtherFormatsAsSkipped() {
+    for (const std::string &path : otherFormatFiles)
       add({path, TestCase::Status::Skipped,
            ("a " + sys::path::extension(path) + " file is checked only if you name it" +
             (isCxxFile(path) ? ", or with -p" : ""))
@@ -35,20 +36,20 @@ public:
   }
 
   /// Adds a path from the command line. A file is checked whatever its extension and type are.
-  void addNamed(const std::string &path) {
+  void addCommandLinePath(const std::string &path) {
     if (isExcluded(path) || isInExcludedFolder(path))
       return;
-    size_t before = candidates;
+    size_t before = candidateCount;
     if (sys::fs::is_directory(path))
       addFolder(path);
     else
       add({path});
-    if (candidates == before)
+    if (candidateCount == before)
       add({path, TestCase::Status::Error, "this folder has no file that ends in .fsp, .lts or .c"});
   }
 
 private:
-  static bool beginsHidden(StringRef path) {
+  static bool startsWithHiddenName(StringRef path) {
     StringRef name = path.split('/').first;
     return name.starts_with(".") && name != "." && name != "..";
   }
@@ -57,8 +58,8 @@ private:
   /// `.*`, does not match `.` and `..`.
   bool isExcluded(StringRef path) const {
     for (path = path.rtrim('/'); !path.empty(); path = path.split('/').second) {
-      for (const auto &[text, pattern] : excluded)
-        if (pattern.match(path) && (!beginsHidden(text) || beginsHidden(path)))
+      for (const auto &[text, pattern] : excludePatterns)
+        if (pattern.match(path) && (!startsWithHiddenName(text) || startsWithHiddenName(path)))
           return true;
     }
     return false;
@@ -76,11 +77,11 @@ private:
   /// Adds a test unless it is a duplicate. A link in another folder is a separate test, because it resolves its
   /// includes there.
   void add(TestCase test) {
-    ++candidates;
+    ++candidateCount;
     std::string folder = realPathOf(sys::path::has_parent_path(test.path) ? sys::path::parent_path(test.path) : ".");
     std::string real = sys::fs::is_regular_file(test.path) ? realPathOf(test.path) : "";
-    if (seen.emplace(folder, real.empty() ? sys::path::filename(test.path).str() : real).second)
-      found.push_back(std::move(test));
+    if (seenFolderAndFile.emplace(folder, real.empty() ? sys::path::filename(test.path).str() : real).second)
+      foundTests.push_back(std::move(test));
   }
 
   void addFolder(const std::string &folder) {
@@ -99,21 +100,21 @@ private:
 
   /// Records a file in another format that `check` reads, such as `.i` or `.dot`. These are usually generated, so they
   /// are not tests, but they are listed as skipped so that nobody assumes they passed.
-  void noteOtherInput(const std::string &path) {
+  void recordOtherFormatFile(const std::string &path) {
     if ((isCFile(path) || inputFormatOf(path, "") != InputFormat::Source) && !isExcluded(path))
-      otherInputs.push_back(path);
+      otherFormatFiles.push_back(path);
   }
 
   void addEntry(const std::string &path) {
     sys::fs::file_status status;
     std::error_code error = sys::fs::status(path, status);
-    bool isTest =
-        is_contained({".c", ".fsp", ".lts"}, sys::path::extension(path).lower()) || (takesCxx && isCxxFile(path));
+    bool isTest = is_contained({".c", ".fsp", ".lts"}, sys::path::extension(path).lower()) ||
+                  (includesCxxFiles && isCxxFile(path));
     // An entry without read permission may be a folder of models, so it is reported below.
     if (!isTest && !is_directory(status) && error != std::errc::permission_denied)
-      return noteOtherInput(path);
+      return recordOtherFormatFile(path);
     if (isExcluded(path))
-      ++candidates;
+      ++candidateCount;
     else if (error)
       add({path, TestCase::Status::Error, "cannot read it: " + error.message()});
     else if (is_regular_file(status))
@@ -126,27 +127,27 @@ private:
       addFolder(path);
   }
 
-  std::vector<std::string> otherInputs;
-  std::set<std::pair<std::string, std::string>> seen;
-  size_t candidates = 0; ///< The number of tests seen, including excluded ones and duplicates.
+  std::vector<std::string> otherFormatFiles;
+  std::set<std::pair<std::string, std::string>> seenFolderAndFile;
+  size_t candidateCount = 0; ///< The number of tests seen, including excluded ones and duplicates.
 };
 
 } // namespace
 
 Expected<std::vector<TestCase>> findTests(ArrayRef<std::string> paths, ArrayRef<std::string> excluded, bool takesCxx) {
   TestFinder finder;
-  finder.takesCxx = takesCxx;
+  finder.includesCxxFiles = takesCxx;
   for (StringRef text : excluded) {
     StringRef written = sys::path::remove_leading_dotslash(text).rtrim('/');
     Expected<GlobPattern> pattern = GlobPattern::create(written);
     if (!pattern)
       return problem("--exclude '" + text + "': " + toString(pattern.takeError()));
-    finder.excluded.emplace_back(written, std::move(*pattern));
+    finder.excludePatterns.emplace_back(written, std::move(*pattern));
   }
   for (const std::string &path : paths)
-    finder.addNamed(path);
-  finder.addOtherInputs();
-  return std::move(finder.found);
+    finder.addCommandLinePath(path);
+  finder.addOtherFormatsAsSkipped();
+  return std::move(finder.foundTests);
 }
 
 } // namespace tenon::driver

@@ -3,8 +3,8 @@
 #include "Suite.h"
 
 #include "tenon/Services/Report/Report.h"
-#include "tenon/Support/Printable.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Printable.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -23,17 +23,18 @@ static StringRef nameOf(TestCase::Status status) {
   return StatusNames[static_cast<size_t>(status)];
 }
 
-static size_t countWith(ArrayRef<TestCase> tests, TestCase::Status status) {
+static size_t countTestsWithStatus(ArrayRef<TestCase> tests, TestCase::Status status) {
   return count_if(tests, [&](const TestCase &test) { return test.status == status; });
 }
 
 ExitCode exitCodeOf(ArrayRef<TestCase> tests) {
   using enum TestCase::Status;
-  if (countWith(tests, Error) != 0)
+  if (countTestsWithStatus(tests, Error) != 0)
     return ExitCode::BadInput;
-  if (countWith(tests, Failed) != 0)
+  if (countTestsWithStatus(tests, Failed) != 0)
     return ExitCode::Failure;
-  return countWith(tests, Undecided) + countWith(tests, Unchecked) != 0 ? ExitCode::Undecided : ExitCode::Success;
+  return countTestsWithStatus(tests, Undecided) + countTestsWithStatus(tests, Unchecked) != 0 ? ExitCode::Undecided
+                                                                                              : ExitCode::Success;
 }
 
 void writeTestText(const TestCase &test, bool withTime, raw_ostream &os) {
@@ -50,11 +51,11 @@ void writeTestText(const TestCase &test, bool withTime, raw_ostream &os) {
 }
 
 void writeSuiteSummary(ArrayRef<TestCase> tests, raw_ostream &os) {
-  os << countOf(tests.size(), "file") << ": ";
+  os << countWithNoun(tests.size(), "file") << ": ";
   ListSeparator separator;
   for (size_t number = 0; number < std::size(StatusNames); ++number) {
     auto status = static_cast<TestCase::Status>(number);
-    if (size_t count = countWith(tests, status); count != 0)
+    if (size_t count = countTestsWithStatus(tests, status); count != 0)
       os << separator << count << ' ' << (status == TestCase::Status::Error ? "with errors" : nameOf(status));
   }
   os << '\n';
@@ -66,10 +67,10 @@ void writeSuiteJson(ArrayRef<TestCase> tests, ArrayRef<PlacedDiagnostic> diagnos
       json.attribute("file", toValidUtf8(test.path));
       json.attribute("status", nameOf(test.status));
       json.attribute("summary", toValidUtf8(test.summary));
-      if (test.report.empty())
+      if (test.jsonReport.empty())
         return;
       json.attributeBegin("report");
-      json.rawValue(join(split(StringRef(test.report).rtrim(), '\n'), "\n      "));
+      json.rawValue(join(split(StringRef(test.jsonReport).rtrim(), '\n'), "\n      "));
       json.attributeEnd();
     });
     writeDiagnostics(diagnostics, json);
@@ -106,7 +107,7 @@ static std::string xmlAttribute(StringRef name, StringRef value) {
 
 /// Returns the JUnit class name for a path's folder. JUnit tools group cases by class, and treat dots as package
 /// separators.
-static std::string classOfTest(StringRef path) {
+static std::string junitClassNameOf(StringRef path) {
   std::string name = "tenon";
   for (StringRef folder : split(sys::path::parent_path(path), '/'))
     if (!folder.trim('.').empty())
@@ -115,18 +116,18 @@ static std::string classOfTest(StringRef path) {
 }
 
 static void writeJUnitCase(const TestCase &test, raw_ostream &os) {
-  constexpr size_t MaxDetails = size_t(1) << 20; // libxml2 refuses texts of ten megabytes.
+  constexpr size_t MaxDetailBytes = size_t(1) << 20; // libxml2 refuses texts of ten megabytes.
   // The XML element for each TestCase::Status. An undecided test is an error, so that it cannot look like a pass.
-  constexpr StringRef Elements[] = {"", "failure", "error", "error", "skipped", "skipped"};
-  StringRef element = Elements[static_cast<size_t>(test.status)];
-  os << "    <testcase" << xmlAttribute("classname", classOfTest(test.path)) << xmlAttribute("name", test.path)
+  constexpr StringRef JUnitElementOfStatus[] = {"", "failure", "error", "error", "skipped", "skipped"};
+  StringRef element = JUnitElementOfStatus[static_cast<size_t>(test.status)];
+  os << "    <testcase" << xmlAttribute("classname", junitClassNameOf(test.path)) << xmlAttribute("name", test.path)
      << xmlAttribute("file", sys::path::remove_leading_dotslash(test.path))
      << formatv(" time=\"{0:F3}\"", test.seconds);
   if (element.empty()) {
-    if (test.output.empty())
+    if (test.junitSystemOut.empty())
       os << "/>\n";
     else
-      os << ">\n      <system-out>" << xmlText(test.output) << "</system-out>\n    </testcase>\n";
+      os << ">\n      <system-out>" << xmlText(test.junitSystemOut) << "</system-out>\n    </testcase>\n";
     return;
   }
   os << ">\n      <" << element << xmlAttribute("message", test.summary);
@@ -134,18 +135,18 @@ static void writeJUnitCase(const TestCase &test, raw_ostream &os) {
     os << xmlAttribute("type", nameOf(test.status));
   // Always give the element a text, since some JUnit tools do not show its message.
   StringRef text = test.details.empty() ? test.summary : test.details;
-  os << '>' << xmlText(text.take_front(MaxDetails))
-     << (text.size() > MaxDetails ? "\n(The rest is cut off; `tenon check` prints all of it.)" : "") << "</" << element
-     << ">\n    </testcase>\n";
+  os << '>' << xmlText(text.take_front(MaxDetailBytes))
+     << (text.size() > MaxDetailBytes ? "\n(The rest is cut off; `tenon check` prints all of it.)" : "") << "</"
+     << element << ">\n    </testcase>\n";
 }
 
 void writeJUnit(ArrayRef<TestCase> tests, double seconds, raw_ostream &os) {
   using enum TestCase::Status;
-  std::string totals =
-      formatv(R"( name="tenon" tests="{0}" failures="{1}" errors="{2}" time="{3:F3}")", tests.size(),
-              countWith(tests, Failed), countWith(tests, Error) + countWith(tests, Undecided), seconds);
+  std::string totals = formatv(R"( name="tenon" tests="{0}" failures="{1}" errors="{2}" time="{3:F3}")", tests.size(),
+                               countTestsWithStatus(tests, Failed),
+                               countTestsWithStatus(tests, Error) + countTestsWithStatus(tests, Undecided), seconds);
   os << "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" << totals << ">\n  <testsuite" << totals
-     << " skipped=\"" << countWith(tests, Skipped) + countWith(tests, Unchecked) << "\">\n";
+     << " skipped=\"" << countTestsWithStatus(tests, Skipped) + countTestsWithStatus(tests, Unchecked) << "\">\n";
   for (const TestCase &test : tests)
     writeJUnitCase(test, os);
   os << "  </testsuite>\n</testsuites>\n";

@@ -11,8 +11,8 @@ namespace tenon::driver {
 
 /// Returns the named controller. Without a name, returns all controllers, or all compatibility checks if there is no
 /// controller.
-static Expected<std::vector<const CompositeModel *>> wantedControllers(const Model &model,
-                                                                       ArrayRef<std::string> names) {
+static Expected<std::vector<const CompositeModel *>> selectedControllers(const Model &model,
+                                                                         ArrayRef<std::string> names) {
   bool hasController = any_of(model.composites, [](const CompositeModel &one) { return one.isController(); });
   std::vector<const CompositeModel *> wanted;
   std::vector<StringRef> known;
@@ -36,7 +36,7 @@ ExitCode runSynthesize(Session &session) {
   if (!workspace)
     return ExitCode::BadInput;
   const Model &model = workspace->model();
-  auto wanted = wantedControllers(model, ArrayRef(options.arguments).drop_front());
+  auto wanted = selectedControllers(model, ArrayRef(options.arguments).drop_front());
   if (!wanted) {
     session.printDiagnostics(*workspace);
     return session.fail(wanted.takeError());
@@ -47,11 +47,11 @@ ExitCode runSynthesize(Session &session) {
   FileReport file{options.arguments[0], {}};
   bool hasSource = false;
   for (const CompositeModel *composite : *wanted) {
-    session.outcome().ask(composite->isController() ? CheckKind::Controller : CheckKind::Compatibility,
-                          composite->name.text, composite->spec.text, "");
-    if (std::optional<Answer> result = workspace->synthesize(*composite)) {
+    session.outcome().setCurrentQuestion(composite->isController() ? CheckKind::Controller : CheckKind::Compatibility,
+                                         composite->name.text, composite->spec.text, "");
+    if (std::optional<Answer> result = workspace->synthesizeController(*composite)) {
       hasSource |= result->control() && result->control()->automaton;
-      session.outcome().keep(FileReport{file.file, {*result}});
+      session.outcome().storeForReport(FileReport{file.file, {*result}});
       file.results.push_back(std::move(*result));
     }
   }
@@ -60,7 +60,7 @@ ExitCode runSynthesize(Session &session) {
     return ExitCode::BadInput;
   // Print a failure to standard output, so that it does not overwrite an earlier controller in the file of -o.
   if (!hasSource && !options.json && options.output != "-") {
-    writeText(file, session.outcome().style(), session.seconds(), outs());
+    writeText(file, session.outcome().textReportOptions(), session.seconds(), outs());
     outs().flush();
     return exitCodeOf(file.results);
   }

@@ -34,7 +34,7 @@ static void readIncludes(Session &session, TestCase &test) {
 }
 
 /// Returns true if an included file is also a test by itself: it compiles alone, and has goals or defines `main`.
-static bool standsAlone(const Session &session, const std::string &path) {
+static bool isStandaloneTest(const Session &session, const std::string &path) {
   if (!isCFile(path)) {
     Workspace workspace(session.workspaceOptions(), session.budget());
     return workspace.load(path) && !workspace.model().goals.empty();
@@ -50,7 +50,7 @@ static bool standsAlone(const Session &session, const std::string &path) {
 static std::string reportText(const Session &session, ArrayRef<FileReport> reports, bool quiet, bool verbose) {
   std::string text;
   raw_string_ostream os(text);
-  ReportOptions style = session.outcome().style();
+  ReportOptions style = session.outcome().textReportOptions();
   style.quiet = quiet;
   style.verbose = verbose;
   writeText(reports, style, session.seconds(), os);
@@ -58,9 +58,9 @@ static std::string reportText(const Session &session, ArrayRef<FileReport> repor
 }
 
 static void checkTest(Session &session, TestCase &test) {
-  if (!test.includer.empty() && !standsAlone(session, test.path)) {
+  if (!test.includingFile.empty() && !isStandaloneTest(session, test.path)) {
     test.status = TestCase::Status::Skipped;
-    test.summary = "it is a part of " + test.includer;
+    test.summary = "it is a part of " + test.includingFile;
     return;
   }
   std::vector<FileReport> reports;
@@ -75,17 +75,17 @@ static void checkTest(Session &session, TestCase &test) {
     return;
   }
   ArrayRef<Answer> results = reports.front().results;
-  test.summary =
-      errors.empty() ? summaryLine(reports, {.warnings = session.outcome().warningCount()}) : errors.front()->message;
+  test.summary = errors.empty() ? summaryLine(reports, {.warningCount = session.outcome().warningCount()})
+                                : errors.front()->message;
   // Write the full report if a certificate is wrong, since a quiet one would omit a verdict that is as expected.
   bool isWhole = session.options().verbose || any_of(results, [](const Answer &one) { return one.certified == false; });
   if (!results.empty())
     test.details += reportText(session, reports, !isWhole, session.options().verbose);
   // Drop the details if they only repeat the summary, which is a single input error without a location.
   if (results.empty() && diagnostics.size() == 1 && !errors.empty() && errors.front()->file.empty() &&
-      errors.front()->notes.empty() && !session.outcome().hasOwnDiagnostics())
+      errors.front()->notes.empty() && !session.outcome().hasCommandDiagnostics())
     test.details.clear();
-  if (raw_string_ostream os(test.report); session.options().json)
+  if (raw_string_ostream os(test.jsonReport); session.options().json)
     writeJson(reports, diagnostics, session.seconds(), os);
   if (session.options().sarif)
     test.alerts = session.outcome().alerts(reports);
@@ -95,11 +95,12 @@ static void checkTest(Session &session, TestCase &test) {
 // Outputs
 //===----------------------------------------------------------------------===//
 
-/// Registers a file that a worker has read as an input, if an output would overwrite it. Other files are not registered, because each later worker would inherit them and report them as its own inputs.
+/// Registers a file that a worker has read as an input, if an output would overwrite it. Other files are not
+/// registered, because each later worker would inherit them and report them as its own inputs.
 static void protectFromOutputs(const Options &options, const std::string &input) {
   for (const std::string *output : {&options.output, &options.junit})
     if (*output != "-" && !output->empty() && sys::fs::equivalent(input, *output))
-      noteInput(input);
+      recordInputFile(input);
 }
 
 //===----------------------------------------------------------------------===//
@@ -108,7 +109,7 @@ static void protectFromOutputs(const Options &options, const std::string &input)
 
 /// Warms up the parsers, so that forked workers inherit their tables. Building these takes longer than checking a small
 /// model.
-static void prepareParsers(ArrayRef<TestCase> tests) {
+static void warmUpParsers(ArrayRef<TestCase> tests) {
   Frontend().parseText(
       "const N = 2 range R = 1..N P = Q[0], Q[i:0..N] = (when (i < N) a[i] -> b -> Q[i + 1] | c -> P) + {d, e}. "
       "property A = (p[i:R].b -> p[i].c -> A). ||S = (p[R]:P || p[1..N]::P) / {x/y}. "
@@ -120,7 +121,7 @@ static void prepareParsers(ArrayRef<TestCase> tests) {
 
 /// Returns true if the test is a regular file that contains the word "include". A pipe is not examined, since it can be
 /// read only once.
-static bool mayInclude(const TestCase &test) {
+static bool mayHaveIncludeDirective(const TestCase &test) {
   if (test.status != TestCase::Status::Unchecked || !sys::fs::is_regular_file(test.path))
     return false;
   // Avoid readInput(), which would record the file, so that each worker would report it among its includes.
@@ -129,12 +130,12 @@ static bool mayInclude(const TestCase &test) {
   return decoded && decoded->text.contains("include");
 }
 
-/// Sets TestCase::includingFile for each test that another includes. Only a file that is not included itself counts as an
-/// includer, so that files that include each other are not all skipped.
+/// Sets TestCase::includingFile for each test that another includes. Only a file that is not included itself counts as
+/// an includer, so that files that include each other are not all skipped.
 static void findIncluders(const Session &session, MutableArrayRef<TestCase> tests) {
   std::vector<size_t> numbers;
   for (size_t number = 0; number < tests.size(); ++number)
-    if (mayInclude(tests[number]))
+    if (mayHaveIncludeDirective(tests[number]))
       numbers.push_back(number);
   std::map<std::string, std::set<size_t>> includers; // The tests that include each file, by its real path.
   runWorkers(session, tests, numbers, readIncludes, "reading", [&](size_t number, const TestResult &result) {
@@ -147,8 +148,8 @@ static void findIncluders(const Session &session, MutableArrayRef<TestCase> test
   });
   for (TestCase &test : tests)
     for (size_t number : includers[realPathOf(test.path)])
-      if (test.includer.empty() && includers[realPathOf(tests[number].path)].empty())
-        test.includer = tests[number].path;
+      if (test.includingFile.empty() && includers[realPathOf(tests[number].path)].empty())
+        test.includingFile = tests[number].path;
 }
 
 static void writeTestLines(const Options &options, ArrayRef<TestCase> tests, raw_ostream &os) {
@@ -200,7 +201,7 @@ ExitCode runTest(Session &session) {
   remarkOnIgnoredOptions(session, {options, files});
   if (!session.checkOutputs())
     return ExitCode::BadInput;
-  prepareParsers(tests);
+  warmUpParsers(tests);
   findIncluders(session, tests);
   if (!session.checkOutputs())
     return ExitCode::BadInput;

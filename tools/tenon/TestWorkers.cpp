@@ -22,8 +22,9 @@ namespace tenon::driver {
 namespace {
 
 /// The state of one file's check. The checking thread shares ownership of it, since that thread may be abandoned.
-struct FileRun {
-  FileRun(const Options &ofSuite, const TestCase &start) : options(optionsFor(ofSuite, start.path)), test(start) {}
+struct FileCheckState {
+  FileCheckState(const Options &ofSuite, const TestCase &start)
+      : options(optionsFor(ofSuite, start.path)), test(start) {}
 
   static Options optionsFor(Options options, const std::string &path) {
     options.command = Command::Check;
@@ -40,7 +41,7 @@ struct FileRun {
   TestCase test;
   raw_string_ostream messages{test.details};
   Session session{options, messages};
-  std::promise<void> end;
+  std::promise<void> finishedPromise;
 };
 
 } // namespace
@@ -53,7 +54,7 @@ static TestCase undecidedTest(const TestCase &test, const std::string &reason) {
 /// otherwise Undecided.
 static TestCase abandonedTest(const TestCase &test, const Session &session, Budget::Limit limit) {
   std::string reason = session.budget().describe(limit);
-  if (!session.outcome().abandon(reason))
+  if (!session.outcome().finalizeProvisionalAnswers(reason))
     return undecidedTest(test, reason);
   return {test.path, TestCase::Status::Failed, "a goal is violated; " + remarkOnMissingRun(reason)};
 }
@@ -61,17 +62,18 @@ static TestCase abandonedTest(const TestCase &test, const Session &session, Budg
 /// Runs `work` in a thread. A check that polls its budget stops by itself at a limit, and keeps its verdicts. Any other
 /// is abandoned once it exceeds a limit by a margin.
 static TestCase workWithinLimits(const Options &options, const TestCase &test, TestWork work) {
-  constexpr double BytesInGiB = 1 << 30, SpareBytes = 64 << 20;
-  auto run = std::make_shared<FileRun>(options, test);
-  std::future<void> end = run->end.get_future();
+  constexpr double BytesInGiB = 1 << 30, MemoryMarginBytes = 64 << 20;
+  auto run = std::make_shared<FileCheckState>(options, test);
+  std::future<void> end = run->finishedPromise.get_future();
   if (!startWithLargeStack([run, work] {
         work(run->session, run->test);
-        run->end.set_value();
+        run->finishedPromise.set_value();
       }))
     reportSystemFailure("cannot start a thread", std::make_error_code(std::errc::resource_unavailable_try_again));
   while (end.wait_for(std::chrono::milliseconds(20)) != std::future_status::ready) {
     bool isLate = run->session.seconds() > options.secondsEach * 1.1 + 3;
-    if (isLate || static_cast<double>(Budget::residentBytes()) > options.memoryEach * BytesInGiB * 1.1 + SpareBytes)
+    if (isLate ||
+        static_cast<double>(Budget::residentBytes()) > options.memoryEach * BytesInGiB * 1.1 + MemoryMarginBytes)
       return abandonedTest(test, run->session, isLate ? Budget::Limit::Time : Budget::Limit::Memory);
   }
   return run->test;
@@ -79,10 +81,10 @@ static TestCase workWithinLimits(const Options &options, const TestCase &test, T
 
 static void serializeMembers(Parcel &parcel, TestResult &result) {
   TestCase &test = result.test;
-  parcel.serialize(test.path, test.status, test.summary, test.details, test.report, test.alerts, result.inputs);
+  parcel.serialize(test.path, test.status, test.summary, test.details, test.jsonReport, test.alerts, result.inputs);
 }
 
-static std::string whyUnanswered(EndedJob::Status status, const Budget &budget) {
+static std::string whyWorkerGaveNoResult(EndedJob::Status status, const Budget &budget) {
   if (status == EndedJob::Status::Abandoned)
     return budget.describe(Budget::Limit::Cancelled);
   return "its check crashed, was killed or got no more memory; `tenon check` may say more";
@@ -96,12 +98,13 @@ void runWorkers(const Session &session, ArrayRef<TestCase> tests, ArrayRef<size_
     return packParcel(std::move(result));
   };
   BitVector left(numbers.size(), true);
-  // The worker pool calls this function often, so it also reports progress. Jobs start in order, so the first unfinished one has run longest.
+  // The worker pool calls this function often, so it also reports progress. Jobs start in order, so the first
+  // unfinished one has run longest.
   auto isCancelled = [&] {
     if (int oldest = left.find_first(); oldest >= 0 && session.budget().onProgress)
       session.budget().progress(
-          {.text = formatv("{0} of {1} done, {2} {3}", left.size() - left.count(), countOf(left.size(), "file"), doing,
-                           printable(tests[numbers[oldest]].path))});
+          {.text = formatv("{0} of {1} done, {2} {3}", left.size() - left.count(), countWithNoun(left.size(), "file"),
+                           doing, printable(tests[numbers[oldest]].path))});
     return session.isCancelled();
   };
   runJobs(numbers.size(), session.options().jobs, check, isCancelled, [&](const EndedJob &ended) {
@@ -109,7 +112,7 @@ void runWorkers(const Session &session, ArrayRef<TestCase> tests, ArrayRef<size_
     size_t number = numbers[ended.job];
     std::optional<TestResult> result = unpackParcel<TestResult>(ended.answer);
     if (!result)
-      result = TestResult{undecidedTest(tests[number], whyUnanswered(ended.status, session.budget()))};
+      result = TestResult{undecidedTest(tests[number], whyWorkerGaveNoResult(ended.status, session.budget()))};
     result->test.seconds = ended.seconds;
     onResult(number, std::move(*result));
   });

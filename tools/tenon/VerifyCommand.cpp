@@ -60,9 +60,9 @@ Verification::Verification(Session &session, Workspace &workspace, std::vector<Q
     items.push_back({std::move(question)});
   for (Item &item : items)
     for (const Item &other : items)
-      if (item.hasOwnProof() && item.question.aim == Goal::Kind::ErrorFree && other.hasOwnProof() &&
+      if (item.hasOwnProof() && item.question.goalKind == Goal::Kind::ErrorFree && other.hasOwnProof() &&
           other.question.system == item.question.system && isInvariant(other.question.property, model) &&
-          model.hasData(item.question.system) && !model.findSystem(item.question.system)->hasBound())
+          model.hasData(item.question.system) && !model.findSystem(item.question.system)->hasBoundRestriction())
         item.stronger = &other;
   hasSeveralProofs = count_if(items, std::mem_fn(&Item::hasOwnProof)) > 1;
 }
@@ -102,7 +102,7 @@ static bool isComponent(const AssumptionReport &assumption, const Options &optio
 /// Whether the proof of an invariant has only met ERROR, for which the file has a goal of its own.
 bool Verification::endsInError(const Item &item) const {
   auto asksForError = [&](const Item &other) {
-    return other.question.aim == Goal::Kind::ErrorFree && other.question.system == item.question.system;
+    return other.question.goalKind == Goal::Kind::ErrorFree && other.question.system == item.question.system;
   };
   if (!item.hasOwnProof() || !isInvariant(item.question.property, model) || none_of(items, asksForError))
     return false;
@@ -127,10 +127,10 @@ ExitCode Verification::answer(Item &item) {
   bool isGiven = item.hasOwnProof() && !options.assumptionFile.empty();
   if (isGiven && (options.uses(Rule::AsymLearn) || options.uses(Rule::AsymSat)) && model.findSystem(question.system) &&
       definesComponent(options.assumptionFile))
-    return verifyByGivenComponent(session, workspace, question, item.answers.emplace_back());
+    return verifyWithComponentAssumption(session, workspace, question, item.answers.emplace_back());
 
   if (item.hasOwnProof() && options.usesRule()) {
-    VerifyOptions how = options.engines.rules;
+    VerifyOptions how = options.engines.assumeGuarantee;
     how.rule = ruleOf(options);
     if (!options.emitAssumption.empty())
       how.savedAs = hasSeveralProofs ? assumptionPrefixOf(question) : "";
@@ -140,12 +140,13 @@ ExitCode Verification::answer(Item &item) {
     question.method.engine = rules.emplace_back(ruleEngine(how.rule, how)).get();
   }
   bool takesSplit = question.isAboutClosedSystem() && (item.hasOwnProof() || !wantsCompositionalProof(options));
-  if (question.method.engine || !takesSplit || resolveSplit(question, workspace.lowering(), options.engines.rules))
+  if (question.method.engine || !takesSplit ||
+      resolveSplit(question, workspace.lowering(), options.engines.assumeGuarantee))
     item.answers = workspace.ask(question);
   // Nothing is learned where the assumptions are given.
   if (isGiven)
     for_each(item.answers, dropEmptyEffort);
-  if (takesSplit && !question.method.engine && question.sides.empty() && &item == &items.back() &&
+  if (takesSplit && !question.method.engine && question.componentPartition.empty() && &item == &items.back() &&
       !workspace.diagnostics().hasErrors())
     remarkIfGiven(session, {"split"}, "the default method does not divide this goal; name a rule with --method");
   // The first part of `check S expect violated;` answers for all.
@@ -194,18 +195,18 @@ Expected<std::string> Verification::assumptionSource() const {
                 (hasSeveralProofs ? assumptionPrefixOf(item.question) : "") + AssumptionName.str() + "1 = STOP.\n";
     for (const AssumptionReport &assumption : item.answers.front().assumptions) {
       if (assumption.automaton.source.empty())
-        return problem("the assumption about " + assumption.about + " has an action that FSP cannot spell");
+        return problem("the assumption about " + assumption.satisfyingPart + " has an action that FSP cannot spell");
       if (isComponent(assumption, options))
         byComponents = &item.question;
       if (hasSeveralProofs && byComponents)
-        return problem("the assumption about " + assumption.about +
+        return problem("the assumption about " + assumption.satisfyingPart +
                        " is a component, and a file can have those of only one goal; name it with --property");
-      source += (source.empty() ? "// What " : "\n// What ") + item.question.system + " needs of " + assumption.about +
-                ".\n" + assumption.automaton.source;
+      source += (source.empty() ? "// What " : "\n// What ") + item.question.system + " needs of " +
+                assumption.satisfyingPart + ".\n" + assumption.automaton.source;
     }
   }
   if (byComponents)
-    checkAssumptionRoundTrip(session, workspace, *byComponents, source, options.engines.rules);
+    checkAssumptionRoundTrip(session, workspace, *byComponents, source, options.engines.assumeGuarantee);
   return source;
 }
 
@@ -231,7 +232,8 @@ ExitCode Verification::run() {
   if (session.printDiagnostics(workspace) || report.results.empty())
     return ExitCode::BadInput;
   if (skipped > 0)
-    report.results.back().notes.push_back("`tenon check` decides " + countOf(skipped, "more goal") + " of the file");
+    report.results.back().notes.push_back("`tenon check` decides " + countWithNoun(skipped, "more goal") +
+                                          " of the file");
 
   auto writeFiles = [&]() -> Error {
     if (!failure.empty())

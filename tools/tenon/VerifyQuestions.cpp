@@ -45,7 +45,7 @@ Question namedQuestion(const Workspace &workspace, StringRef system, StringRef p
   std::optional<Goal::Kind> named = goalKindNamed(property);
   Goal::Kind aim = isTarget(property) ? Goal::Kind::Reaches : named.value_or(Goal::Kind::Satisfies);
   Question question = workspace.question(system, aim, named ? "" : property);
-  question.method.isRequired = question.method.engine != nullptr;
+  question.method.isEngineRequired = question.method.engine != nullptr;
   question.method.isExplicitAuto = question.method.engine == nullptr;
   if (expectsVacuous(workspace.model(), system, property))
     question.expectation = Expectation::Vacuous;
@@ -56,7 +56,7 @@ Question namedQuestion(const Workspace &workspace, StringRef system, StringRef p
   const auto *toHold =
       find_if(goals, [](const Goal *goal) { return goal->expectation != Goal::Expectation::Violated; });
   if (!goals.empty())
-    question.meaning = workspace.question(toHold == goals.end() ? *goals.front() : **toHold).meaning;
+    question.semantics = workspace.question(toHold == goals.end() ? *goals.front() : **toHold).semantics;
   return question;
 }
 
@@ -70,8 +70,8 @@ static bool hasCompositionalProof(const Goal &goal, const Model &model, const Op
 }
 
 /// Adds the questions for a goal. A goal that has no compositional proof is checked as by `tenon check`.
-static void addGoal(std::vector<Question> &questions, const Goal &goal, const Workspace &workspace,
-                    const Options &options) {
+static void addQuestionsForGoal(std::vector<Question> &questions, const Goal &goal, const Workspace &workspace,
+                                const Options &options) {
   Question question = workspace.question(goal);
   if (!wantsCompositionalProof(options)) {
     questions.push_back(std::move(question));
@@ -117,7 +117,7 @@ Expected<std::vector<Question>> questionsToVerify(Workspace &workspace, const Op
       continue;
     canDivide |= hasCompositionalProof(goal, model, options) && !hasSinglePart(system, model);
     if (options.property.empty())
-      addGoal(questions, goal, workspace, options);
+      addQuestionsForGoal(questions, goal, workspace, options);
     if (system.empty())
       continue;
     systems.insert(system);

@@ -27,7 +27,7 @@ static ModelPageOptions optionsOf(const Options &options) {
     page.maxStates = *options.searchStates;
   page.system = options.system;
 
-  page.repair.alternatives = options.alternatives.value_or(3);
+  page.repair.maxAlternatives = options.alternatives.value_or(3);
   page.mutation = options.mutation;
   return page;
 }
@@ -54,7 +54,8 @@ ExitCode runView(Session &session) {
 
   std::optional<Page> page = modelPage(
       *workspace, options.arguments[0],
-      workspace->check(options.system, {.onAnswers = {}, .onDelay = {}, .onQuestion = {}, .detail = Run::Detail::Ends}),
+      workspace->check(options.system,
+                       {.onAnswers = {}, .onDelay = {}, .onQuestion = {}, .runDetail = Run::Detail::EndsOnly}),
       optionsOf(options));
   if (session.printDiagnostics(*workspace) || !page)
     return ExitCode::BadInput;

@@ -9,22 +9,22 @@
 namespace tenon {
 
 /// Converts the result of expandBinders() to a lowering result, whose failure reason names the source line.
-inline Lowered<void> asLowered(const std::optional<ExpansionFailure> &failure, Lowering &lowering) {
+inline Lowered<void> toLoweringResult(const std::optional<ExpansionFailure> &failure, Lowering &lowering) {
   if (!failure)
     return {};
-  return std::unexpected(LoweringFailure{failure->limit,
-                         failure->describe(&lowering.theDiagnostics().sourceManager(), lowering.theBudget())});
+  return std::unexpected(LoweringFailure{
+      failure->limit, failure->describe(&lowering.theDiagnostics().sourceManager(), lowering.theBudget())});
 }
 
 /// Runs expandBinders() under the budget of the lowering.
-inline Lowered<void> expandWithinBudget(ProgramSystem &system, Lowering &lowering,
-                                         const ExpansionOptions &options = {}) {
-  return asLowered(expandBinders(system, lowering.theBudget(), options), lowering);
+inline Lowered<void> expandBindersWithinBudget(ProgramSystem &system, Lowering &lowering,
+                                               const ExpansionOptions &options = {}) {
+  return toLoweringResult(expandBinders(system, lowering.theBudget(), options), lowering);
 }
 
 /// Runs expandBinders() on a single program that has its own variables.
-inline Lowered<void> expandWithinBudget(Program &program, TermContext &terms, Lowering &lowering) {
-  return asLowered(expandBinders(program, program.variables, terms, lowering.theBudget()), lowering);
+inline Lowered<void> expandBindersWithinBudget(Program &program, TermContext &terms, Lowering &lowering) {
+  return toLoweringResult(expandBinders(program, program.variables, terms, lowering.theBudget()), lowering);
 }
 
 } // namespace tenon

@@ -17,11 +17,11 @@ public:
   LoadedModel(llvm::StringRef text, llvm::StringRef file, const SemaOptions &options, const Budget &budget,
               decltype(Frontend::overlay) overlay = nullptr);
 
-  bool isGood() const { return model != nullptr; }
+  bool isLoaded() const { return model != nullptr; }
   const Model &theModel() const { return *model; }
-  Lowering &lowering() { return *lowerer; }
-  Frontend &frontend() { return front; }
-  const Frontend &frontend() const { return front; }
+  Lowering &lowering() { return *ownedLowering; }
+  Frontend &frontend() { return ownedFrontend; }
+  const Frontend &frontend() const { return ownedFrontend; }
   /// Returns the source buffer into which the model's positions point.
   llvm::StringRef text() const;
   /// Returns all definitions, including those of included files.
@@ -30,12 +30,12 @@ public:
   /// included file, or does not exist.
   const ast::Definition *definitionOf(llvm::StringRef name) const;
   /// Returns an error that holds the diagnostics, or names the limit that was reached.
-  llvm::Error failure(const LoweringFailure &cause = {}) const;
+  llvm::Error describeFailure(const LoweringFailure &cause = {}) const;
 
 private:
-  Frontend front;
+  Frontend ownedFrontend;
   const Model *model = nullptr;
-  std::unique_ptr<Lowering> lowerer;
+  std::unique_ptr<Lowering> ownedLowering;
 };
 
 /// Returns the name of the definition that a component of a network instantiates: `P` for `a:b.P(2)`.

@@ -89,13 +89,13 @@ public:
   std::optional<Program> program(const ComponentModel &component, TermContext &terms, ProgramOptions how);
   /// The LTS of a leaf that is no component. A property only watches, so it is idle everywhere in a model with idle
   /// states. Here and below, the name of a channel also stands for its `values`, in each part that does not name them.
-  Lowered<LtsRef> process(const SystemLeaf &leaf, const ChannelValues &values = {});
+  Lowered<LtsRef> process(const SystemLeaf &leaf, const MessagesByChannel &values = {});
   /// The process of a constraint with actual parameters (empty: the defaults), which has to be a safety property.
   Lowered<LtsRef> constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments,
-                        const ChannelValues &values = {});
+                             const MessagesByChannel &values = {});
   /// Builds the LTS of a composite with actual parameters (empty: the defaults).
   Lowered<LtsRef> composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments,
-                       const ChannelValues &values = {});
+                            const MessagesByChannel &values = {});
   /// Returns the network that `lts` was composed from, whose product numbers its states alike. Returns null if `lts`
   /// was not composed, or if its parts tell nothing about its states.
   std::shared_ptr<const Network> partsOf(const Lts &lts) const { return composedOf.lookup(&lts).second; }
@@ -107,7 +107,7 @@ public:
   void composeLikeLtsa() { composesLikeLtsa = true; }
   /// Returns the control problem of a composite with a `controllerSpec` (ControlTask.h), without solving it.
   Lowered<std::shared_ptr<ControlTask>> controlTask(const CompositeModel &composite,
-                                                      llvm::ArrayRef<Value> arguments = {});
+                                                    llvm::ArrayRef<Value> arguments = {});
   /// Returns the tasks that have been requested so far, in the order of the requests.
   llvm::ArrayRef<std::shared_ptr<ControlTask>> controlTasks() const { return tasks; }
   /// From now on a controller that does not exist is no error but a limit, so that what needs it is unknown.
@@ -208,15 +208,15 @@ private:
   };
   /// The body of a composite with its priority and hiding, or DEFAULT if it is null.
   Lowered<DividedNetwork> bodyNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
-                                      const ChannelValues &values = {});
+                                      const MessagesByChannel &values = {});
   /// The composites in `whole` are composed first, beside those that always are.
   Lowered<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
-                                         llvm::DenseSet<const CompositeModel *> whole, const ChannelValues &values);
-  Lowered<DividedNetwork> dataNetwork(const SystemModel &system, ChannelValues outer = {});
+                                         llvm::DenseSet<const CompositeModel *> whole, const MessagesByChannel &values);
+  Lowered<DividedNetwork> dataNetwork(const SystemModel &system, MessagesByChannel outer = {});
   /// With `mayStayWhole`, an indivisible system becomes a network of one component.
   Lowered<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits, bool mayStayWhole,
                                      llvm::function_ref<void(ProgramSystem &)> extend = {},
-                                     const ChannelValues &outer = {});
+                                     const MessagesByChannel &outer = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
 
   const Model &model;

@@ -8,8 +8,9 @@
 
 namespace tenon {
 
-/// The language features that a system may use and still be split into one LTS per component, to check a property over actions.
-constexpr FeatureSet FeaturesOfParts{Feature::Fairness, Feature::StepArguments, Feature::StepValues};
+/// The language features that a system may use and still be split into one LTS per component, to check a property over
+/// actions.
+constexpr FeatureSet FeaturesKeptByDecomposition{Feature::Fairness, Feature::StepArguments, Feature::StepValues};
 
 /// Returns the features that a system uses, without lowering it. The time is linear in the number of processes and
 /// components, and in the code of components with named steps.

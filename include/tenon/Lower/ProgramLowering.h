@@ -104,7 +104,7 @@ Monitor lowerMonitor(const BoundObserver &observer, const SystemModel &system, c
 /// observer already bound to this system, if the caller has it. It fails if the property cannot be lowered
 /// or does not fit the system.
 Lowered<void> addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
-                          std::shared_ptr<const BoundObserver> bound, Lowering &lowering);
+                         std::shared_ptr<const BoundObserver> bound, Lowering &lowering);
 
 /// A property of FSP as a monitor. `property` is completed: what it lacks goes to ERROR.
 Monitor monitorOf(const Lts &property, TermContext &terms);

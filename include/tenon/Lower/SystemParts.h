@@ -26,7 +26,8 @@ void reusePartsOf(Lowering &earlier, Lowering &lowering);
 Lowered<ProgramSystem> joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
                                  const ProgramOptions &options = {});
 
-/// Moves the variables of the programs into the system, under qualified names such as `P.x`. All users of a shared variable then refer to the single copy in the component that owns it. This is the last stage of joinParts().
+/// Moves the variables of the programs into the system, under qualified names such as `P.x`. All users of a shared
+/// variable then refer to the single copy in the component that owns it. This is the last stage of joinParts().
 void gatherVariables(ProgramSystem &system);
 
 /// Returns true if `name` denotes the leaf: it is the name of the leaf, its definition, or an enclosing composite.

@@ -32,13 +32,14 @@ public:
   /// lookup.
   static void setSourceLine(llvm::SMLoc place);
   /// Describes the activity that any thread has last begun or resumed, as in "translating line 12". May be empty.
-  static std::string latest();
+  static std::string describeLatest();
   /// Returns the line that the latest activity has reached, or 0.
   static unsigned latestLine();
 
   /// Adds work to the current activity, for the log. Budget::spend() calls this.
-  static void count(Work work);
-  /// Logs, for each activity, the processor time, the counted work, and the longest time between two calls of countWork(). The times are those of the whole process, so they are accurate only with one thread.
+  static void countWork(Work work);
+  /// Logs, for each activity, the processor time, the counted work, and the longest time between two calls of
+  /// countWork(). The times are those of the whole process, so they are accurate only with one thread.
   static void logTotals();
 
 private:

@@ -14,18 +14,18 @@ public:
 
   bool silences(const Diagnostic &diagnostic) const;
   /// Returns the warnings about malformed comments.
-  const std::deque<Diagnostic> &mistakes() const { return diagnostics.all(); }
+  const std::deque<Diagnostic> &malformedCommentWarnings() const { return diagnostics.all(); }
 
 private:
   struct Suppression {
-    llvm::StringRef name, text;
+    llvm::StringRef name, coveredText;
     bool coversAllFiles;
   };
   void read(llvm::StringRef text, bool isMain);
   std::vector<llvm::StringRef> namesIn(llvm::StringRef comment);
 
   DiagnosticEngine diagnostics;
-  std::vector<Suppression> allowed;
+  std::vector<Suppression> suppressions;
 };
 
 } // namespace tenon

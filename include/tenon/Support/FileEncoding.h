@@ -26,7 +26,9 @@ enum class Decoding {
   /// The mode for sources, which may be written back. Only a byte order mark selects an encoding. Bytes that are not
   /// UTF-8 are kept, as a C compiler keeps them. encodedText() restores every byte.
   Exact,
-  /// The mode for logs and submissions, which are only read. The result is always valid UTF-8, as with toValidUtf8(). UTF-16 needs no byte order mark if it begins with ASCII, and may be truncated. Any line may begin with a byte order mark, as in concatenated files.
+  /// The mode for logs and submissions, which are only read. The result is always valid UTF-8, as with toValidUtf8().
+  /// UTF-16 needs no byte order mark if it begins with ASCII, and may be truncated. Any line may begin with a byte
+  /// order mark, as in concatenated files.
   Lenient
 };
 
@@ -38,15 +40,15 @@ public:
   /// Appends the decoded bytes to `text`, and buffers only an incomplete character or mark. Fails if the input starts
   /// like UTF-16 but is not, as with UTF-32.
   std::error_code decode(llvm::StringRef bytes, bool isLastPiece, std::string &text);
-  FileEncoding encoding() const { return found.value_or(FileEncoding::Bytes); }
+  FileEncoding encoding() const { return detectedEncoding.value_or(FileEncoding::Bytes); }
 
 private:
   void findEncoding(bool isAtEnd);
   void append(llvm::StringRef piece, std::string &text);
 
   Decoding decoding;
-  std::optional<FileEncoding> found;
-  std::string pending;
+  std::optional<FileEncoding> detectedEncoding;
+  std::string undecodedBytes;
   bool isAtLineStart = true;
 };
 

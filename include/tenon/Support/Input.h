@@ -21,7 +21,7 @@ llvm::ErrorOr<std::unique_ptr<llvm::MemoryBuffer>> readInput(llvm::StringRef pat
 FileEncoding savedEncodingOf(llvm::StringRef path);
 
 /// Records that this process reads a file, so that no output overwrites it (Output.h). Any thread may call this.
-void noteInput(llvm::StringRef path);
+void recordInputFile(llvm::StringRef path);
 /// Whether recordInputFile() has recorded the file, under this or any other name.
 bool isInput(llvm::StringRef path);
 /// Returns one name for each recorded input file, in alphabetical order.

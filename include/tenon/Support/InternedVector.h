@@ -32,25 +32,26 @@ public:
 
   void append(const T &element) {
     auto fresh = static_cast<uint32_t>(values.size());
-    uint32_t &number = numberOfHash.try_emplace(hashOf(element), fresh).first->second;
-    if (number == fresh || !(values[number] == element)) { // After a hash collision, the element is just stored a second time.
+    uint32_t &number = valueIndexOfHash.try_emplace(hashOf(element), fresh).first->second;
+    if (number == fresh ||
+        !(values[number] == element)) { // After a hash collision, the element is just stored a second time.
       number = fresh;
       values.push_back(element);
     }
-    numbers.push_back(number);
+    valueIndices.push_back(number);
   }
 
-  size_t size() const { return numbers.size(); }
-  bool empty() const { return numbers.empty(); }
-  const T &operator[](size_t position) const { return values[numbers[position]]; }
-  const T &back() const { return values[numbers.back()]; }
+  size_t size() const { return valueIndices.size(); }
+  bool empty() const { return valueIndices.empty(); }
+  const T &operator[](size_t position) const { return values[valueIndices[position]]; }
+  const T &back() const { return values[valueIndices.back()]; }
   Iterator begin() const { return {this, 0}; }
-  Iterator end() const { return {this, std::ssize(numbers)}; }
+  Iterator end() const { return {this, std::ssize(valueIndices)}; }
   std::vector<T> expanded() const { return {begin(), end()}; }
 
   /// Returns the stored elements. A change to one of them shows at all its positions.
-  llvm::MutableArrayRef<T> distinct() { return values; }
-  llvm::ArrayRef<T> distinct() const { return values; }
+  llvm::MutableArrayRef<T> distinctValues() { return values; }
+  llvm::ArrayRef<T> distinctValues() const { return values; }
 
   friend bool operator==(const InternedVector &a, const InternedVector &b) { return llvm::equal(a, b); }
 
@@ -64,8 +65,8 @@ private:
   }
 
   std::vector<T> values;
-  std::vector<uint32_t> numbers; ///< For each position, the index of its element in `values`.
-  llvm::DenseMap<uint32_t, uint32_t> numberOfHash;
+  std::vector<uint32_t> valueIndices; ///< For each position, the index of its element in `values`.
+  llvm::DenseMap<uint32_t, uint32_t> valueIndexOfHash;
 };
 
 } // namespace tenon

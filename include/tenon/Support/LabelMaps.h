@@ -19,13 +19,13 @@ class Relabelling {
 public:
   Relabelling() = default;
   Relabelling(std::shared_ptr<LabelTable> table, const std::vector<std::pair<LabelId, LabelId>> &oldToNew);
-  bool empty() const { return map.empty(); }
+  bool empty() const { return newLabelsOfPrefix.empty(); }
   /// Computes the new labels for `label`, which are just {label} if nothing matches.
   void apply(LabelId label, llvm::SmallVectorImpl<LabelId> &images) const;
 
 private:
   std::shared_ptr<LabelTable> table;
-  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> map;
+  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> newLabelsOfPrefix;
 };
 
 /// A set of label prefixes, as used by hiding, exposing and priority. The member `a` matches `a` and `a.1`, but not

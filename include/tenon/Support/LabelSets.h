@@ -13,9 +13,9 @@ namespace tenon {
 
 /// Formats a set of labels as in `{get, put}.{[2..9], eos}`, with common parts factored out and consecutive indices as
 /// ranges. The labels must be in label order.
-std::string compactSet(llvm::ArrayRef<LabelPath> labels);
+std::string formatLabelSet(llvm::ArrayRef<LabelPath> labels);
 /// Like the overload for paths, but takes dotted label texts, for a report that has outlived the label table.
-std::string compactSet(llvm::ArrayRef<std::string> labels);
+std::string formatLabelSet(llvm::ArrayRef<std::string> labels);
 
 /// Describes actions as in `p[1..2].enter`, shortened if it would fill more than a line.
 std::string describeActions(llvm::ArrayRef<LabelId> actions, const LabelTable &labels);

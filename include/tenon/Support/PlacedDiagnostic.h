@@ -27,7 +27,7 @@ struct PlacedDiagnostic {
   std::vector<PlacedDiagnostic> notes = {};
   std::string name = {}; ///< The name of a warning or remark. Empty otherwise.
   ErrorCause cause = ErrorCause::Other;
-  std::string meant = {}; ///< The "did you mean" suggestion for a wrong name.
+  std::string suggestedName = {}; ///< The "did you mean" suggestion for a wrong name.
 
   bool operator==(const PlacedDiagnostic &) const = default;
 };
@@ -35,10 +35,10 @@ struct PlacedDiagnostic {
 /// Returns the name of the severity in docs/schema.json.
 llvm::StringRef severityName(PlacedDiagnostic::Level severity);
 
-PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic);
+PlacedDiagnostic toPlacedDiagnostic(const llvm::SourceMgr &sources, const Diagnostic &diagnostic);
 
 /// Converts all diagnostics, in the order in which they are printed.
-std::vector<PlacedDiagnostic> placed(const DiagnosticEngine &diagnostics);
+std::vector<PlacedDiagnostic> toPlacedDiagnostic(const DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

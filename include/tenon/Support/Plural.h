@@ -11,7 +11,7 @@
 namespace tenon {
 
 /// Formats a count, as in `1 change` or `2 changes`. `many` is the plural of a noun that does not just take an s.
-std::string countOf(uint64_t count, llvm::StringRef noun, llvm::StringRef many = "");
+std::string countWithNoun(uint64_t count, llvm::StringRef noun, llvm::StringRef many = "");
 
 } // namespace tenon
 

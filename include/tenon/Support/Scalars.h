@@ -60,13 +60,13 @@ enum class TermOp : uint8_t {
   Constant,  ///< A scalar constant.
   Variable,  ///< A variable, identified by its ID.
   Not,       ///< Boolean negation.
-  And, ///< Conjunction of two or more distinct operands, none of which is an And.
-  Or, ///< Disjunction of two or more distinct operands, none of which is an Or.
+  And,       ///< Conjunction of two or more distinct operands, none of which is an And.
+  Or,        ///< Disjunction of two or more distinct operands, none of which is an Or.
   Equal,     ///< Compares two operands of any sort.
   Less,      ///< Compares numbers. Bits are unsigned.
   LessEqual, ///< Compares numbers. Bits are unsigned.
-  Add, ///< The sum of two or more operands.
-  Multiply, ///< The product of exactly two operands.
+  Add,       ///< The sum of two or more operands.
+  Multiply,  ///< The product of exactly two operands.
   Negate,    ///< Arithmetic negation.
   Divide,    ///< Truncates for Int, is exact for Real, and is unsigned for Bits.
   Remainder, ///< Has the sign of the dividend for Int.
@@ -77,23 +77,28 @@ enum class TermOp : uint8_t {
   ShiftLeft,  ///< The distance is an Int or Bits. Gives 0 if it is negative, or at least the width of Bits.
   ShiftRight, ///< Takes the same operands as ShiftLeft, and rounds down.
   IfThenElse, ///< Operands: condition, then, else.
-  Select, ///< Reads an array element. Operands: array, Int index. The result is unspecified if the index is out of bounds.
-  Store, ///< The array with one element replaced. Operands: array, index, value.
+  Select,     ///< Reads an array element. Operands: array, Int index. The result is unspecified if the index is out of
+              ///< bounds.
+  Store,      ///< The array with one element replaced. Operands: array, index, value.
   Fill,       ///< An array whose elements all equal the operand.
-  Copy, ///< The array with a range of elements copied from another. Operands: array, at, count, source, shift. See TermContext::copy().
+  Copy, ///< The array with a range of elements copied from another. Operands: array, at, count, source, shift. See
+        ///< TermContext::copy().
   IntToReal,
   BitsToInt,
   IntToBits, ///< Converts modulo 2^width.
   Power,     ///< Operands: base (Int, Real or Bits), Int exponent. Gives 0 for a negative exponent.
   Index,     ///< A variable bound by a binder, a loop or a step's choice. Always an Int, except in a loop.
-  Exists, ///< An existential quantifier, and the first of the binders (TermContext::bind()). Operands: index, low, high, filter, body.
-  Sum, ///< The sum of the body over the index values that pass the filter. Operands as for Exists.
-  Minimum, ///< The least value of the body, or 0 if no index passes the filter. Operands as for Exists.
-  Maximum, ///< The greatest value of the body, or 0 if no index passes the filter. Operands as for Exists.
+  Exists,    ///< An existential quantifier, and the first of the binders (TermContext::bind()). Operands: index, low,
+             ///< high, filter, body.
+  Sum,       ///< The sum of the body over the index values that pass the filter. Operands as for Exists.
+  Minimum,   ///< The least value of the body, or 0 if no index passes the filter. Operands as for Exists.
+  Maximum,   ///< The greatest value of the body, or 0 if no index passes the filter. Operands as for Exists.
   First, ///< The body for the first index that passes the filter. Operands: index, low, high, filter, body, otherwise.
-  Tabulate, ///< The array with `element` evaluated at each index, and the last of the binders. Operands: index, element.
-  Loop, ///< A bounded loop, only inside a Result. Operands: iterations, test, then (index, first, next) for each loop-carried value.
-  Result, ///< A loop-carried value after its loop. Operands: the Loop, and the position of the value.
+  Tabulate, ///< The array with `element` evaluated at each index, and the last of the binders. Operands: index,
+            ///< element.
+  Loop,     ///< A bounded loop, only inside a Result. Operands: iterations, test, then (index, first, next) for each
+            ///< loop-carried value.
+  Result,   ///< A loop-carried value after its loop. Operands: the Loop, and the position of the value.
 };
 
 /// A shift or a power is not computed if it would lengthen a number by more than about this many bits.

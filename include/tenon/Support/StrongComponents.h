@@ -13,10 +13,10 @@ namespace tenon {
 /// The strongly connected components of a graph, numbered so that edges lead to the same or a lower number.
 struct Components {
   /// The component of each node.
-  std::vector<uint32_t> of;
+  std::vector<uint32_t> componentOfNode;
   /// For each component, whether it is a single node without a self-loop.
-  std::vector<bool> trivial;
-  uint32_t count() const { return static_cast<uint32_t>(trivial.size()); }
+  std::vector<bool> isTrivial;
+  uint32_t count() const { return static_cast<uint32_t>(isTrivial.size()); }
 };
 
 /// Finds the strongly connected components with an iterative version of Tarjan's algorithm. `edge(node, i)` returns the

@@ -12,21 +12,24 @@
 
 namespace tenon {
 
-/// The options of a WorkMeter. `workPerUnit` converts the units that the caller counts to Work, and all other amounts are in the caller's units.
+/// The options of a WorkMeter. `workPerUnit` converts the units that the caller counts to Work, and all other amounts
+/// are in the caller's units.
 struct MeterOptions {
-  Work unit = 1; ///< The Work that is charged to the budget for each counted unit.
+  Work workPerUnit = 1;                        ///< The Work that is charged to the budget for each counted unit.
   uint64_t batchSize = WorkPerMillisecond / 4; ///< The batch size: the budget is polled after this many units.
   uint64_t firstBatch = batchSize;             ///< The size of the first batch.
-  uint64_t most = UINT64_MAX;                  ///< The meter stops with Limit::States after this many units.
+  uint64_t maxUnits = UINT64_MAX;              ///< The meter stops with Limit::States after this many units.
   /// If true, the destructor charges the last batch unless the budget has run out. The budget must then outlive the
   /// meter.
   bool chargesRemainder = true;
 };
 
-/// Accumulates work, and charges it to a budget in batches. Once it sees that a limit is reached, it stays stopped. The points at which it polls the budget depend only on the counted amounts, so they are deterministic. A meter belongs to one thread.
+/// Accumulates work, and charges it to a budget in batches. Once it sees that a limit is reached, it stays stopped. The
+/// points at which it polls the budget depend only on the counted amounts, so they are deterministic. A meter belongs
+/// to one thread.
 class WorkMeter {
 public:
-  static constexpr uint64_t Endless = UINT64_MAX;
+  static constexpr uint64_t Unlimited = UINT64_MAX;
 
   explicit WorkMeter(const Budget &budget, const MeterOptions &options = {});
   WorkMeter(const WorkMeter &) = delete;
@@ -38,23 +41,25 @@ public:
   /// Counts work without polling the budget. The next spend() polls if the batch is full.
   void count(uint64_t units) { total += units; }
   /// Counts work that has already been charged to the budget, and stops the meter if the budget has run out.
-  void note(uint64_t units);
+  void countAlreadyCharged(uint64_t units);
   /// Returns the total number of units counted.
   uint64_t spent() const { return total; }
 
   /// Charges the current batch even if it is not full, and returns whether the caller may continue.
   bool poll();
-  /// Charges the remaining units to the budget when the work is done. This never stops the meter, so a finished result stays valid even if the budget runs out.
-  void settle() { chargeBatch(); }
+  /// Charges the remaining units to the budget when the work is done. This never stops the meter, so a finished result
+  /// stays valid even if the budget runs out.
+  void chargeRemainder() { chargeBatch(); }
 
   /// Whether the meter has stopped permanently or is paused.
   bool isStopped() const { return nextPoll == 0; }
   /// Returns the limit that stopped the meter permanently, or None during a pause.
-  Budget::Limit limit() const { return reached; }
-  /// Stops the meter permanently, and records `limit` as the reason. Does nothing if `limit` is None or a reason is already recorded.
+  Budget::Limit limit() const { return reachedLimit; }
+  /// Stops the meter permanently, and records `limit` as the reason. Does nothing if `limit` is None or a reason is
+  /// already recorded.
   void stop(Budget::Limit limit);
   /// Resumes the meter, and pauses it again after `share` units.
-  void allow(uint64_t share);
+  void resumeFor(uint64_t share);
 
   const Budget &budget;
 
@@ -68,9 +73,9 @@ private:
 
   uint64_t total = 0;
   uint64_t nextPoll; ///< The `total` at which to poll. 0 while stopped, so that spend() needs no second comparison.
-  uint64_t chargedUnits = 0, pause = Endless;
+  uint64_t chargedUnits = 0, pauseAtTotal = Unlimited;
   MeterOptions options;
-  Budget::Limit reached = Budget::Limit::None;
+  Budget::Limit reachedLimit = Budget::Limit::None;
 };
 
 } // namespace tenon

@@ -39,7 +39,8 @@ public:
   /// system has no more processes or the host has no workers, and then `work` is not called.
   bool start(size_t job, llvm::function_ref<std::string()> work);
 
-  /// Waits up to `milliseconds` for a job to answer or crash, and returns that job. Returns nullopt if none has ended, possibly before the time is up, and at once if the pool is idle.
+  /// Waits up to `milliseconds` for a job to answer or crash, and returns that job. Returns nullopt if none has ended,
+  /// possibly before the time is up, and at once if the pool is idle.
   std::optional<EndedJob> poll(int milliseconds);
   /// Waits for a job to answer or crash. Returns nullopt if the pool is idle, or once `isCancelled` says so.
   std::optional<EndedJob> wait(llvm::function_ref<bool()> isCancelled);

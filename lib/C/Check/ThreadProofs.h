@@ -7,7 +7,8 @@
 
 namespace tenon::seq {
 
-/// Runs searchThreads(), and tries the invariant provers on `safety` if the search leaves that goal unknown. The provers also get turns during a long search, because the search might never end.
+/// Runs searchThreads(), and tries the invariant provers on `safety` if the search leaves that goal unknown. The
+/// provers also get turns during a long search, because the search might never end.
 ProgramAnswers searchAndProve(const Program &program, const llvm::SourceMgr &sources, const ProgramOptions &options,
                               const ThreadOptions &searching, const Budget &budget);
 

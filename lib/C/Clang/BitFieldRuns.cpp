@@ -21,8 +21,9 @@ struct RecordDump {
   StringRef layout;      ///< The LLVM type, and a line for each bit field of nonzero width.
 };
 
-/// Maps a struct and the offset of a bit field storage unit in it to the distance in bytes from the start of the unit's run of adjacent bit fields.
-using DistancesInRuns = DenseMap<std::pair<StructType *, uint64_t>, int64_t>;
+/// Maps a struct and the offset of a bit field storage unit in it to the distance in bytes from the start of the unit's
+/// run of adjacent bit fields.
+using UnitOffsetsInBitFieldRuns = DenseMap<std::pair<StructType *, uint64_t>, int64_t>;
 
 } // namespace
 
@@ -39,30 +40,31 @@ static std::string typeNameOf(const RecordDump &record) {
 }
 
 /// Returns the byte offset of each bit field's storage unit, in declaration order.
-static std::vector<int64_t> unitsOf(const RecordDump &record) {
+static std::vector<int64_t> storageUnitOffsetsOf(const RecordDump &record) {
   std::vector<int64_t> units;
   for (StringRef rest : drop_begin(split(record.layout, " StorageOffset:")))
     (void)rest.consumeInteger(10, units.emplace_back());
   return units;
 }
 
-static std::vector<RecordDump> recordsWithSeveralUnits(StringRef layouts) {
+static std::vector<RecordDump> recordsWithSeveralStorageUnits(StringRef layouts) {
   std::vector<RecordDump> records;
   for (StringRef text : drop_begin(split(layouts, "*** Dumping IRgen Record Layout\n"))) {
     auto [declaration, rest] = text.split("\nLayout: <CGRecordLayout\n");
-    if (RecordDump record{declaration, rest.split("\n]>").first}; !all_equal(unitsOf(record)))
+    if (RecordDump record{declaration, rest.split("\n]>").first}; !all_equal(storageUnitOffsetsOf(record)))
       records.push_back(record);
   }
   return records;
 }
 
 /// Returns, for each bit field of nonzero width, whether it is the first in a run of adjacent bit fields.
-static std::vector<bool> beginningsOfRuns(const RecordDump &record) {
+static std::vector<bool> markBitFieldRunStarts(const RecordDump &record) {
   SmallVector<StringRef> lines(split(record.declaration, '\n'));
   std::vector<bool> beginnings;
   bool isInRun = false;
   for (auto [i, line] : enumerate(lines)) {
-    // In the syntax tree dump, the line of a direct member starts with `|-FieldDecl` or `` `-FieldDecl ``. A bit field's width is the first child of that node.
+    // In the syntax tree dump, the line of a direct member starts with `|-FieldDecl` or `` `-FieldDecl ``. A bit
+    // field's width is the first child of that node.
     if (!line.substr(1).starts_with("-FieldDecl "))
       continue;
     bool hasBits = i + 2 < lines.size() && lines[i + 1].substr(3).starts_with("-ConstantExpr ") &&
@@ -74,10 +76,11 @@ static std::vector<bool> beginningsOfRuns(const RecordDump &record) {
   return beginnings;
 }
 
-static void addDistances(const RecordDump &record, LLVMContext &context, DistancesInRuns &distances) {
-  std::vector<int64_t> units = unitsOf(record);
-  std::vector<bool> beginnings = beginningsOfRuns(record);
-  // The dump shows a `consteval` initializer like a bit field width, which can make the two counts differ. Then treat all bit fields of the struct as one run, so that no race is missed.
+static void addUnitOffsetsInRuns(const RecordDump &record, LLVMContext &context, UnitOffsetsInBitFieldRuns &distances) {
+  std::vector<int64_t> units = storageUnitOffsetsOf(record);
+  std::vector<bool> beginnings = markBitFieldRunStarts(record);
+  // The dump shows a `consteval` initializer like a bit field width, which can make the two counts differ. Then treat
+  // all bit fields of the struct as one run, so that no race is missed.
   if (beginnings.size() != units.size())
     beginnings.assign(units.size(), false);
   StructType *type = StructType::getTypeByName(context, typeNameOf(record));
@@ -90,8 +93,10 @@ static void addDistances(const RecordDump &record, LLVMContext &context, Distanc
   }
 }
 
-/// If `pointer` addresses a bit field storage unit, returns its distance in bytes from the start of its run of adjacent bit fields. Otherwise returns 0.
-static int64_t distanceInRun(llvm::Value *pointer, const DistancesInRuns &distances, const DataLayout &layout) {
+/// If `pointer` addresses a bit field storage unit, returns its distance in bytes from the start of its run of adjacent
+/// bit fields. Otherwise returns 0.
+static int64_t offsetInBitFieldRun(llvm::Value *pointer, const UnitOffsetsInBitFieldRuns &distances,
+                                   const DataLayout &layout) {
   while (auto *conversion = dyn_cast<BitCastOperator>(pointer))
     pointer = conversion->getOperand(0);
   auto *path = dyn_cast<GEPOperator>(pointer);
@@ -105,8 +110,9 @@ static int64_t distanceInRun(llvm::Value *pointer, const DistancesInRuns &distan
   return distances.lookup({record, layout.getStructLayout(record)->getElementOffset(position)});
 }
 
-/// Inserts a load of the first byte of the bit field run, which lies `distance` bytes before the address of `access`. If `access` is a store, that byte is also written back unchanged.
-static void touchStartOfRun(llvm::Instruction &access, int64_t distance) {
+/// Inserts a load of the first byte of the bit field run, which lies `distance` bytes before the address of `access`.
+/// If `access` is a store, that byte is also written back unchanged.
+static void insertAccessToRunStart(llvm::Instruction &access, int64_t distance) {
   IRBuilder<> builder(&access);
   llvm::Value *start = builder.Insert(GetElementPtrInst::Create(
       builder.getInt8Ty(), getLoadStorePointerOperand(&access), {builder.getInt64(-distance)}));
@@ -118,7 +124,7 @@ static void touchStartOfRun(llvm::Instruction &access, int64_t distance) {
 Expected<std::unique_ptr<Module>> parseWithBitFieldRuns(MemoryBufferRef bitcode, StringRef layouts,
                                                         LLVMContext &context) {
   Expected<std::unique_ptr<Module>> module = parseBitcodeFile(bitcode, context);
-  std::vector<RecordDump> records = recordsWithSeveralUnits(layouts);
+  std::vector<RecordDump> records = recordsWithSeveralStorageUnits(layouts);
   if (!module || records.empty())
     return module;
 
@@ -128,14 +134,14 @@ Expected<std::unique_ptr<Module>> parseWithBitFieldRuns(MemoryBufferRef bitcode,
   Expected<std::unique_ptr<Module>> copy = parseBitcodeFile(bitcode, alone);
   if (!copy)
     return copy.takeError();
-  DistancesInRuns distances;
+  UnitOffsetsInBitFieldRuns distances;
   for (const RecordDump &record : records)
-    addDistances(record, alone, distances);
+    addUnitOffsetsInRuns(record, alone, distances);
   for (auto [function, copied] : zip_equal(**module, **copy))
     for (auto [instruction, same] : zip(instructions(function), instructions(copied)))
       if (llvm::Value *pointer = getLoadStorePointerOperand(&same))
-        if (int64_t distance = distanceInRun(pointer, distances, (*copy)->getDataLayout()))
-          touchStartOfRun(instruction, distance);
+        if (int64_t distance = offsetInBitFieldRun(pointer, distances, (*copy)->getDataLayout()))
+          insertAccessToRunStart(instruction, distance);
   return module;
 }
 

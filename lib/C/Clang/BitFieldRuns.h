@@ -17,7 +17,9 @@
 
 namespace tenon::seq::bitcode {
 
-/// Parses a module, and makes all accesses to one run of adjacent bit fields touch a common byte, so that races between them are found. `layouts` is the record layout dump that Clang printed for `bitcode`. Takes linear time, and fails only if LLVM's reader does.
+/// Parses a module, and makes all accesses to one run of adjacent bit fields touch a common byte, so that races between
+/// them are found. `layouts` is the record layout dump that Clang printed for `bitcode`. Takes linear time, and fails
+/// only if LLVM's reader does.
 llvm::Expected<std::unique_ptr<llvm::Module>>
 parseWithBitFieldRuns(llvm::MemoryBufferRef bitcode, llvm::StringRef layouts, llvm::LLVMContext &context);
 

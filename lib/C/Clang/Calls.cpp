@@ -18,10 +18,10 @@ SmallVector<Operand, 4> FunctionTranslator::argumentsOf(CallBase &call, size_t f
   SmallVector<Operand, 4> arguments;
   for (size_t i = first; i < end; ++i) {
     llvm::Value *argument = call.getArgOperand(i);
-    if (partlyInitialized.contains(argument))
+    if (partlyInitializedValues.contains(argument))
       arguments.push_back(operandOf(argument));
-    else if (isOwn && argument->getType()->isPointerTy())
-      arguments.push_back({passPointer(call, i), typeOf(argument)});
+    else if (isUserCode && argument->getType()->isPointerTy())
+      arguments.push_back({emitPointerArgument(call, i), typeOf(argument)});
     else
       for (auto [part, in] : zip(partsOf(argument->getType()), registersOf(argument)))
         arguments.push_back({in, part.type});
@@ -29,8 +29,9 @@ SmallVector<Operand, 4> FunctionTranslator::argumentsOf(CallBase &call, size_t f
   return arguments;
 }
 
-/// Stores the arguments from `first` on in a new object, laid out like the x86-64 stack. The caller must release that object.
-Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
+/// Stores the arguments from `first` on in a new object, laid out like the x86-64 stack. The caller must release that
+/// object.
+Register FunctionTranslator::packVariadicArguments(CallBase &call, size_t first) {
   SmallVector<int64_t> offsets, sizes;
   uint64_t end = 0;
   for (size_t i = first; i < call.arg_size(); ++i) {
@@ -40,12 +41,12 @@ Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
     end += sizes.emplace_back(translator.layout.getTypeAllocSize(type));
   }
   auto bytes = static_cast<int64_t>(alignTo(end, 8));
-  Register area = declare(addTemporary(bytes), bytes);
+  Register area = emitLocalObject(addTemporary(bytes), bytes);
   for (size_t i = first; i < call.arg_size(); ++i) {
     llvm::Value *argument = call.getArgOperand(i);
-    Register slot = writer.moved(area, offsets[i - first]);
+    Register slot = writer.emitPointerOffset(area, offsets[i - first]);
     if (call.isByValArgument(i))
-      fillOrCopy(Code::Copy, {slot, registerOf(argument), writer.constant(sizes[i - first])});
+      fillOrCopy(Code::Copy, {slot, registerOf(argument), writer.emitConstant(sizes[i - first])});
     else
       for (auto [part, value] : zip(partsOf(argument->getType()), registersOf(argument)))
         writer.store(slot, part, value);
@@ -53,29 +54,31 @@ Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
   return area;
 }
 
-/// Loads a call result that needs several registers from the thread-local result slots. Clears the slots, so that stale values do not make equal states differ.
+/// Loads a call result that needs several registers from the thread-local result slots. Clears the slots, so that stale
+/// values do not make equal states differ.
 void FunctionTranslator::loadMultiPartResult(CallBase &call) {
   Registers results;
   for (auto [i, part] : enumerate(partsOf(call.getType()))) {
-    Part slot{part.type, 16 * static_cast<int64_t>(i)};
-    results.push_back(writer.load(resultSlots(), slot, CodeWriter::InitializedBytes::None));
-    writer.store(resultSlots(), slot, writer.constant(0));
+    RegisterPart slot{part.type, 16 * static_cast<int64_t>(i)};
+    results.push_back(writer.load(emitResultSlotsAddress(), slot, CodeWriter::RequiredInitialization::None));
+    writer.store(emitResultSlotsAddress(), slot, writer.emitConstant(0));
   }
-  define(&call, results);
+  bindValueToRegisters(&call, results);
 }
 
-void FunctionTranslator::defineCallResult(CallBase &call, Operand result) {
+void FunctionTranslator::bindCallResult(CallBase &call, Operand result) {
   if (size_t parts = partsOf(call.getType()).size(); parts > 1)
     loadMultiPartResult(call);
   else if (parts == 1 && !call.use_empty())
-    define(&call, writer.convert(result, typeOf(&call)));
+    bindValueToRegisters(&call, writer.convert(result, typeOf(&call)));
 }
 
-static std::string describeMismatch(StringRef symbol) {
+static std::string describeSignatureMismatch(StringRef symbol) {
   return "a call of `" + demangledName(symbol) + "` with the wrong types";
 }
 
-/// Returns true if the signatures of a call and its callee differ at most in scalar types, which the interpreter checks at run time. Mismatched structs, vectors or variadic arguments are not supported.
+/// Returns true if the signatures of a call and its callee differ at most in scalar types, which the interpreter checks
+/// at run time. Mismatched structs, vectors or variadic arguments are not supported.
 static bool differsOnlyInScalars(const CallBase &call, const llvm::Function &callee) {
   auto areAlike = [](llvm::Type *one, llvm::Type *other) {
     auto isScalar = [](llvm::Type *type) { return type->isIntOrPtrTy() || type->isFloatingPointTy(); };
@@ -97,9 +100,10 @@ static bool differsOnlyInScalars(const CallBase &call, const llvm::Function &cal
   return call.use_empty() || areAlike(call.getType(), callee.getReturnType());
 }
 
-/// Returns false only if the callee has `std::memory_order` parameters, and this call passes `memory_order_seq_cst` for all of them.
-static bool mayAskForWeakOrder(const CallBase &call, const llvm::Function &callee) {
-  size_t orders = std::min<size_t>(countMemoryOrders(callee), call.arg_size());
+/// Returns false only if the callee has `std::memory_order` parameters, and this call passes `memory_order_seq_cst` for
+/// all of them.
+static bool mayPassWeakMemoryOrder(const CallBase &call, const llvm::Function &callee) {
+  size_t orders = std::min<size_t>(countMemoryOrderParameters(callee), call.arg_size());
   return orders == 0 || any_of(drop_begin(call.args(), call.arg_size() - orders), [](const llvm::Use &argument) {
            const auto *order = dyn_cast<ConstantInt>(argument);
            return !order || !order->equalsInt(static_cast<uint64_t>(AtomicOrderingCABI::seq_cst));
@@ -108,38 +112,39 @@ static bool mayAskForWeakOrder(const CallBase &call, const llvm::Function &calle
 
 /// Emits a call of a defined function, or an indirect call if `callee` is null. The machine checks a call whose type
 /// differs from its callee's.
-void FunctionTranslator::callDefinition(CallBase &call, llvm::Function *callee) {
+void FunctionTranslator::callDefinedOrIndirect(CallBase &call, llvm::Function *callee) {
   if (callee && !differsOnlyInScalars(call, *callee))
-    writer.cutOff(describeMismatch(callee->getName()));
+    writer.emitUnsupported(describeSignatureMismatch(callee->getName()));
   bool isDirect = callee && callee->getFunctionType() == call.getFunctionType();
-  Parts result = partsOf(call.getType());
-  bytecode::Instruction made{.code = isDirect ? Code::Call : Code::CallThrough,
-                             .isDiscarded = call.use_empty() || result.size() != 1,
+  RegisterParts result = partsOf(call.getType());
+  bytecode::Instruction made{.code = isDirect ? Code::Call : Code::CallIndirect,
+                             .isResultUnused = call.use_empty() || result.size() != 1,
                              .type = result.size() == 1 ? result.front().type : ScalarType()};
   size_t named = call.getFunctionType()->getNumParams();
   SmallVector<Operand, 4> arguments = argumentsOf(call, 0, named);
-  Register area = named < call.arg_size() || (isDirect && callee->isVarArg()) ? passVariadic(call, named) : None;
+  Register area =
+      named < call.arg_size() || (isDirect && callee->isVarArg()) ? packVariadicArguments(call, named) : None;
   if (area != None)
-    arguments.push_back({area, translator.types.pointer()});
+    arguments.push_back({area, translator.types.genericPointerType()});
   if (isDirect) {
     made.constant = translator.functionFor(callee);
     if (program.functions[made.constant].forwardsMemoryOrder && !program.functions[id].ignoresWeakOrders &&
-        mayAskForWeakOrder(call, *callee))
+        mayPassWeakMemoryOrder(call, *callee))
       made.order = bytecode::MemoryOrder::Relaxed;
   } else {
-    made.from.push_back(registerOf(call.getCalledOperand()));
+    made.operands.push_back(registerOf(call.getCalledOperand()));
     made.constant = std::ssize(translator.code.signatures);
     append_range(translator.code.signatures.emplace_back(), map_range(arguments, std::mem_fn(&Operand::type)));
   }
-  append_range(made.from, map_range(arguments, std::mem_fn(&Operand::in)));
+  append_range(made.operands, map_range(arguments, std::mem_fn(&Operand::valueRegister)));
   Operand given{writer.emitWithResult(made), made.type};
-  addHandler(call);
+  emitCatchInstructions(call);
   if (area != None)
-    writer.emit({.code = Code::Release, .from = {area}});
-  defineCallResult(call, given);
+    writer.emit({.code = Code::Release, .operands = {area}});
+  bindCallResult(call, given);
 }
 
-static std::optional<StringRef> literalAt(llvm::Value *pointer) {
+static std::optional<StringRef> stringLiteralAt(llvm::Value *pointer) {
   auto *global = dyn_cast<GlobalVariable>(pointer->stripPointerCasts());
   auto *text = global && global->isConstant() && global->hasDefinitiveInitializer()
                    ? dyn_cast<ConstantDataArray>(global->getInitializer())
@@ -147,61 +152,67 @@ static std::optional<StringRef> literalAt(llvm::Value *pointer) {
   return text && text->isCString() ? std::optional(text->getAsCString()) : std::nullopt;
 }
 
-/// Returns true if a library call must compute its result. A function such as `scanf` must do so even if the result is unused, so that the read can fail, unless the user allows unchecked input.
+/// Returns true if a library call must compute its result. A function such as `scanf` must do so even if the result is
+/// unused, so that the read can fail, unless the user allows unchecked input.
 bool FunctionTranslator::needsResult(CallBase &call, StringRef function) const {
-  return !call.use_empty() || (readsStandardInput(function) && !program.allows(Warning::UncheckedInput, writer.range));
+  return !call.use_empty() ||
+         (readsStandardInput(function) && !program.isWarningAllowed(Warning::UncheckedInput, writer.range));
 }
 
-/// Emits a call of the `printf` or `scanf` family. `first` is 1 if the call has a leading stream, which `arguments` omits. A literal format becomes a specialized function, so that values which are only printed are not stored.
-void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t first,
-                                       SmallVector<Operand, 4> arguments) {
-  size_t position = first + positionOfFormat(name);
+/// Emits a call of the `printf` or `scanf` family. `first` is 1 if the call has a leading stream, which `arguments`
+/// omits. A literal format becomes a specialized function, so that values which are only printed are not stored.
+void FunctionTranslator::callPrintfOrScanf(CallBase &call, StringRef name, size_t first,
+                                           SmallVector<Operand, 4> arguments) {
+  size_t position = first + formatArgumentIndex(name);
   if (call.arg_size() <= position)
-    return writer.cutOff("the call of `" + name + "` without a format");
+    return writer.emitUnsupported("the call of `" + name + "` without a format");
   auto given = to_vector(map_range(drop_begin(arguments, position - first + 1), std::mem_fn(&Operand::type)));
-  std::optional<StringRef> format = literalAt(call.getArgOperand(position));
-  bool isUsed = needsResult(call, name), mayTruncate = program.allows(Warning::FormatMismatch, writer.range);
+  std::optional<StringRef> format = stringLiteralAt(call.getArgOperand(position));
+  bool isUsed = needsResult(call, name), mayTruncate = program.isWarningAllowed(Warning::FormatMismatch, writer.range);
   if (auto callee =
-          format ? translator.library.formatFunction(name, *format, given, isUsed, mayTruncate) : std::nullopt)
-    return defineCallResult(call, writer.call(*callee, arguments, isUsed));
+          format ? translator.library.linkFormatFunction(name, *format, given, isUsed, mayTruncate) : std::nullopt)
+    return bindCallResult(call, writer.call(*callee, arguments, isUsed));
   if (name.ends_with("scanf"))
-    return writer.cutOff("the format of `" + name + "`");
+    return writer.emitUnsupported("the format of `" + name + "`");
   arguments.resize(position - first + 1);
-  Register area = passVariadic(call, position + 1);
-  arguments.push_back({area, translator.types.pointer()});
+  Register area = packVariadicArguments(call, position + 1);
+  arguments.push_back({area, translator.types.genericPointerType()});
   Operand result = writer.callLibrary(("__any_" + name).str(), arguments, isUsed);
-  writer.emit({.code = Code::Release, .from = {area}});
-  defineCallResult(call, result);
+  writer.emit({.code = Code::Release, .operands = {area}});
+  bindCallResult(call, result);
 }
 
 /// Translates assumptions, assertions and inputs, and returns whether the call is one of these.
 bool FunctionTranslator::callVerifierFunction(CallBase &call, StringRef name) {
   if (std::optional<Code> claim = assertOrAssumeCodeOf(name); claim && call.arg_size() > 0) {
-    writer.emit({.code = *claim, .from = {writer.convert(operandOf(call.getArgOperand(0)), ScalarType::boolean())}});
-    defineCallResult(call, {writer.constant(0), ScalarType::integer()});
+    writer.emit(
+        {.code = *claim, .operands = {writer.convert(operandOf(call.getArgOperand(0)), ScalarType::boolean())}});
+    bindCallResult(call, {writer.emitConstant(0), ScalarType::integer()});
     return true;
   }
   std::optional<ScalarType> named = typeOfInputFunction(name);
-  if (!named && !isModelled(call.getCalledOperand()->getName()) && program.allows(Warning::MissingBody, writer.range)) {
+  if (!named && !isModelled(call.getCalledOperand()->getName()) &&
+      program.isWarningAllowed(Warning::MissingBody, writer.range)) {
     if (call.use_empty())
       return true;
-    named = ScalarType::truth();
+    named = ScalarType::truthValue();
   }
   if (!named || !call.getType()->isIntegerTy() || partsOf(call.getType()).size() != 1)
     return false;
   // Without a prototype, the call returns `int`, so take the range of values from the function's name.
   ScalarType type = typeOf(&call);
-  if (call.getFunctionType()->isVarArg() && !named->isTruth() && named->width < type.width)
+  if (call.getFunctionType()->isVarArg() && !named->isTruthValue() && named->width < type.width)
     type = *named;
   program.inputs.push_back({name.str(), type, None, writer.range});
-  defineCallResult(
+  bindCallResult(
       call,
       {writer.emitWithResult({.code = Code::Input, .constant = std::ssize(program.inputs) - 1, .type = type}), type});
   return true;
 }
 
-/// Returns true if the real library function would call code of the program, such as the program's own `malloc` or a stream manipulator. Tenon's model of the function makes no such call.
-static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTranslator &translator) {
+/// Returns true if the real library function would call code of the program, such as the program's own `malloc` or a
+/// stream manipulator. Tenon's model of the function makes no such call.
+static bool wouldCallBackIntoProgram(CallBase &call, StringRef symbol, const ProgramTranslator &translator) {
   auto definesOne = [&](ArrayRef<StringRef> names) {
     return any_of(names, [&](StringRef name) { return translator.linkage.definitionOf(name); });
   };
@@ -217,22 +228,25 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTran
            (symbol.starts_with("_Zda") && definesOne({"_ZdaPv", "_ZdaPvSt11align_val_t"}));
   // The compiled part of libstdc++ may call any system function that the program replaces.
   if ((symbol.starts_with("_Z") || symbol == "__cxa_allocate_exception") && translator.replacesSystemFunction &&
-      externalFor(symbol).function != "__nothing")
+      modelOfExternal(symbol).function != "__nothing")
     return true;
   return symbol.starts_with("_ZNSolsEPFRSt") &&
          !StringRef(demangledName(call.getArgOperand(1)->getName())).starts_with("std::");
 }
 
-/// Returns true if a call and Tenon's model of its callee agree on which arguments and results are floating-point. The ABI passes those in separate registers, so a wrong prototype would lose their values.
-static bool agreesOnFloats(const CallBase &call, ArrayRef<Operand> arguments, const LibraryLinker::Callee &model) {
-  for (auto [argument, parameter] : zip(arguments, model.parameters))
+/// Returns true if a call and Tenon's model of its callee agree on which arguments and results are floating-point. The
+/// ABI passes those in separate registers, so a wrong prototype would lose their values.
+static bool agreesOnFloatingPointTypes(const CallBase &call, ArrayRef<Operand> arguments,
+                                       const LibraryLinker::Callee &model) {
+  for (auto [argument, parameter] : zip(arguments, model.parameterTypes))
     if (argument.type.isFloat != parameter.isFloat)
       return false;
-  return call.use_empty() || !model.result || model.result->isFloat == call.getType()->isFloatingPointTy();
+  return call.use_empty() || !model.resultType || model.resultType->isFloat == call.getType()->isFloatingPointTy();
 }
 
-/// If `symbol` is a sized `operator delete`, returns the program's own unsized version, to which the library's sized one forwards. Otherwise returns null.
-static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &translator) {
+/// If `symbol` is a sized `operator delete`, returns the program's own unsized version, to which the library's sized
+/// one forwards. Otherwise returns null.
+static llvm::Function *findUserUnsizedDelete(StringRef symbol, ProgramTranslator &translator) {
   if (symbol != "_ZdlPvm" && symbol != "_ZdaPvm")
     return nullptr;
   auto *plain = dyn_cast_or_null<llvm::Function>(translator.linkage.definitionOf(symbol.drop_back()));
@@ -241,36 +255,39 @@ static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &
 
 /// Translates the calls that SanitizerChecks.h describes, and returns whether the call is one of these.
 bool FunctionTranslator::callSanitizerCheck(CallBase &call, StringRef symbol) {
-  if (symbol == ExpectUse) {
-    if (isOwn)
-      writer.callLibrary(ExpectClass, argumentsOf(call, 0, call.arg_size()), /*isUsed=*/false);
+  if (symbol == CheckDynamicTypeName) {
+    if (isUserCode)
+      writer.callLibrary(CheckDowncastName, argumentsOf(call, 0, call.arg_size()), /*isUsed=*/false);
     return true;
   }
-  if (symbol != ExpectObject && symbol != ExpectFunction)
+  if (symbol != CheckPointerName && symbol != CheckFunctionTypeName)
     return false;
   auto number = [&](unsigned position) { return cast<ConstantInt>(call.getArgOperand(position))->getSExtValue(); };
-  if (symbol == ExpectFunction) {
-    writer.emit({.code = Code::ExpectFunction, .from = {registerOf(call.getArgOperand(0))}, .constant = number(1)});
+  if (symbol == CheckFunctionTypeName) {
+    writer.emit(
+        {.code = Code::CheckFunctionType, .operands = {registerOf(call.getArgOperand(0))}, .constant = number(1)});
     return true;
   }
-  // A load or store detects a null pointer by itself, so it needs only the alignment check. Skip other checks inside system headers, since their objects were checked at the user's call.
+  // A load or store detects a null pointer by itself, so it needs only the alignment check. Skip other checks inside
+  // system headers, since their objects were checked at the user's call.
   bool isAccess = number(3);
-  if (isAccess ? number(1) > 1 : isOwn)
-    writer.emit({.code = Code::ExpectObject,
-                 .from = {registerOf(call.getArgOperand(0))},
+  if (isAccess ? number(1) > 1 : isUserCode)
+    writer.emit({.code = Code::CheckPointer,
+                 .operands = {registerOf(call.getArgOperand(0))},
                  .constant = number(2) && !isAccess,
                  .size = number(1)});
   return true;
 }
 
-void FunctionTranslator::checkStatus(llvm::Value *status) {
+void FunctionTranslator::emitExitStatusCheck(llvm::Value *status) {
   auto *known = dyn_cast<Constant>(status);
-  if (translator.checksStatus && !(known && known->isNullValue()) && !program.allows(Warning::ExitStatus, writer.range))
+  if (translator.checksExitStatus && !(known && known->isNullValue()) &&
+      !program.isWarningAllowed(Warning::ExitStatus, writer.range))
     writer.callLibrary(CheckStatusFunction, operandOf(status));
 }
 
 /// Returns the AllocationForm (array or not, aligned or not) of an `operator new` or `operator delete`.
-static int64_t formOf(StringRef symbol) {
+static int64_t allocationFormOf(StringRef symbol) {
   std::string name = demangledName(symbol, /*withParameters=*/true);
   return (name.contains("[]") ? bytecode::NewArray : bytecode::New) |
          (name.contains("align_val_t") ? bytecode::Aligned : 0);
@@ -286,73 +303,76 @@ static bool writesString(StringRef function) {
 void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   if (callSanitizerCheck(call, symbol) || callVerifierFunction(call, demangledName(symbol)))
     return;
-  if (llvm::Function *plain = call.arg_empty() ? nullptr : replacedPlainDelete(symbol, translator)) {
+  if (llvm::Function *plain = call.arg_empty() ? nullptr : findUserUnsizedDelete(symbol, translator)) {
     writer.emitWithResult({.code = Code::Call,
-                           .isDiscarded = true,
-                           .from = {registerOf(call.getArgOperand(0))},
+                           .isResultUnused = true,
+                           .operands = {registerOf(call.getArgOperand(0))},
                            .constant = translator.functionFor(plain)});
-    return addHandler(call);
+    return emitCatchInstructions(call);
   }
   bool hasOneType = all_of(call.args(), [&](const Use &argument) { return argument->getType() == call.getType(); });
-  if (Parts result = partsOf(call.getType()); result.size() == 1 && result.front().type.isFloat && hasOneType) {
+  if (RegisterParts result = partsOf(call.getType()); result.size() == 1 && result.front().type.isFloat && hasOneType) {
     ScalarType type = result.front().type;
     Registers operands;
     for (Operand argument : argumentsOf(call, 0, call.arg_size()))
-      operands.push_back(argument.in);
+      operands.push_back(argument.valueRegister);
     StringRef name = symbol;
     if (name.consume_back(type.width == 64 ? "" : type.width == 32 ? "f" : "l"))
-      if (std::optional<Register> computed = computeMath(name, type, operands))
-        return define(&call, *computed);
+      if (std::optional<Register> computed = emitMathFunction(name, type, operands))
+        return bindValueToRegisters(&call, *computed);
   }
-  External external = externalFor(symbol);
-  if (std::string stricter = cxxLockFunctionFor(symbol, source.getName()); !stricter.empty())
+  ExternalFunctionModel external = modelOfExternal(symbol);
+  if (std::string stricter = cxxLockModelFor(symbol, source.getName()); !stricter.empty())
     external.function = stricter;
   // The thunk for a pointer to a variadic function forwards only the named arguments, so it is unsupported.
   bool isThroughPointer = !source.hasName() && source.isVarArg();
   if (external.function.empty() || isThroughPointer)
-    return writer.cutOff(describeMissing(symbol));
-  if (callsProgramBack(call, symbol, translator))
-    return writer.cutOff("the way in which `" + demangledName(symbol) + "` may call a function of the program");
+    return writer.emitUnsupported(describeUnmodelledCall(symbol));
+  if (wouldCallBackIntoProgram(call, symbol, translator))
+    return writer.emitUnsupported("the way in which `" + demangledName(symbol) +
+                                  "` may call a function of the program");
   if (is_contained({"pthread_exit", "thrd_exit"}, symbol) &&
-      (isa<InvokeInst>(call) || translator.mayHaveCleanups(&source)))
-    return writer.cutOff("the unwinding of the stack by `" + symbol + "`");
+      (isa<InvokeInst>(call) || translator.callersMayHaveCleanups(&source)))
+    return writer.emitUnsupported("the unwinding of the stack by `" + symbol + "`");
 
   SmallVector<Operand, 4> arguments = argumentsOf(call, 0, call.arg_size());
   if (StringRef(external.function).starts_with("__system___atomic_"))
     for (Operand order : ArrayRef(arguments).take_back(symbol.ends_with("compare_exchange") ? 2 : 1))
-      noteMemoryOrder(order);
+      emitWeakOrderTest(order);
   if (StringRef(external.function).starts_with("__operator_"))
-    arguments.insert(arguments.begin(), {writer.constant(formOf(symbol)), ScalarType::integer()});
+    arguments.insert(arguments.begin(), {writer.emitConstant(allocationFormOf(symbol)), ScalarType::integer()});
   if (takesExitStatus(external.function) && !arguments.empty())
-    checkStatus(call.getArgOperand(0));
-  if (external.function == "abort" && (program.isSvCompTask || program.allows(Warning::Abort, writer.range)))
-    external.function = AllowedAbort;
-  if (external.stream && *external.stream < arguments.size()) {
-    writer.callLibrary(external.streamCheckFunction, arguments[*external.stream]);
-    arguments.erase(arguments.begin() + *external.stream);
+    emitExitStatusCheck(call.getArgOperand(0));
+  if (external.function == "abort" && (program.isSvCompTask || program.isWarningAllowed(Warning::Abort, writer.range)))
+    external.function = AllowedAbortFunction;
+  if (external.streamArgumentIndex && *external.streamArgumentIndex < arguments.size()) {
+    writer.callLibrary(external.streamCheckFunction, arguments[*external.streamArgumentIndex]);
+    arguments.erase(arguments.begin() + *external.streamArgumentIndex);
   }
-  if (isOwn && !arguments.empty() && writesString(external.function))
-    arguments.front().in = limitToRow(call.getArgOperand(0));
-  // If the library has a function `__before_f` that validates the arguments of `f`, call it first. Skip it in SV-COMP tasks, where an allocation that a sanitizer would report simply fails.
+  if (isUserCode && !arguments.empty() && writesString(external.function))
+    arguments.front().valueRegister = boundPointerToArrayRow(call.getArgOperand(0));
+  // If the library has a function `__before_f` that validates the arguments of `f`, call it first. Skip it in SV-COMP
+  // tasks, where an allocation that a sanitizer would report simply fails.
   if (std::string test = "__before_" + external.function;
-      !program.isSvCompTask && LibraryLinker::hasFunction(test, libraryExtension()))
+      !program.isSvCompTask && LibraryLinker::hasFunction(test, clangOnlyLibrary()))
     writer.callLibrary(test, arguments);
   if (external.hasFormat)
-    return callFormatted(call, external.function, external.stream.has_value(), arguments);
-  if (!external.table.empty())
-    arguments.insert(arguments.begin(), operandOf(translator.linkage.definitionOf(external.table)));
-  LibraryLinker::Callee model = *translator.library.function(external.function, needsResult(call, external.function));
-  if (!agreesOnFloats(call, arguments, model))
-    return writer.cutOff(describeMismatch(symbol));
+    return callPrintfOrScanf(call, external.function, external.streamArgumentIndex.has_value(), arguments);
+  if (!external.vtableSymbol.empty())
+    arguments.insert(arguments.begin(), operandOf(translator.linkage.definitionOf(external.vtableSymbol)));
+  LibraryLinker::Callee model =
+      *translator.library.linkFunction(external.function, needsResult(call, external.function));
+  if (!agreesOnFloatingPointTypes(call, arguments, model))
+    return writer.emitUnsupported(describeSignatureMismatch(symbol));
   Operand result = writer.call(model, arguments, !call.use_empty());
-  addHandler(call);
-  defineCallResult(call, result);
+  emitCatchInstructions(call);
+  bindCallResult(call, result);
   if (external.throws)
-    throwFrom(call);
+    emitUnwindAfterThrow(call);
 }
 
 /// Translates inline assembly. Only fences and spin-wait hints are supported, and they have no effect.
-void FunctionTranslator::callAssembler(CallBase &call) {
+void FunctionTranslator::translateInlineAssembly(CallBase &call) {
   StringRef text = cast<InlineAsm>(call.getCalledOperand())->getAsmString();
   SmallVector<StringRef> words;
   SplitString(text, words, " \t\n;");
@@ -360,24 +380,25 @@ void FunctionTranslator::callAssembler(CallBase &call) {
     return is_contained({"mfence", "lfence", "sfence", "pause", "rep", "nop", "yield", "isb", "dmb", "ish"}, word);
   });
   if (!isHint || !call.getType()->isVoidTy())
-    writer.cutOff("the assembler `" + join(words, " ") + "`");
+    writer.emitUnsupported("the assembler `" + join(words, " ") + "`");
 }
 
-void FunctionTranslator::call(CallBase &call) {
+void FunctionTranslator::translateCall(CallBase &call) {
   if (auto *intrinsic = dyn_cast<IntrinsicInst>(&call))
     return callIntrinsic(*intrinsic);
   if (call.isInlineAsm())
-    return callAssembler(call);
-  endLaterMembers(call);
+    return translateInlineAssembly(call);
+  invalidateLaterMembers(call);
   llvm::Function *callee = translator.linkage.calleeOf(call);
-  // Replace a blocking function from the libstdc++ headers with Tenon's model, unless the program redefines a system function that the original could call.
-  bool isReplacedWait = callee && !translator.replacesSystemFunction && !waitFunctionFor(callee->getName()).empty();
-  if (StringRef model = callee ? debugModeFunctionFor(callee->getName(), source.getName()) : ""; !model.empty())
-    defineCallResult(call, writer.callLibrary(model, argumentsOf(call, 0, call.arg_size()), !call.use_empty()));
+  // Replace a blocking function from the libstdc++ headers with Tenon's model, unless the program redefines a system
+  // function that the original could call.
+  bool isReplacedWait = callee && !translator.replacesSystemFunction && !waitModelFor(callee->getName()).empty();
+  if (StringRef model = callee ? debugModeModelFor(callee->getName(), source.getName()) : ""; !model.empty())
+    bindCallResult(call, writer.callLibrary(model, argumentsOf(call, 0, call.arg_size()), !call.use_empty()));
   else if (isReplacedWait || (callee && callee->isDeclaration()))
     callExternal(call, callee->getName());
   else
-    callDefinition(call, callee);
+    callDefinedOrIndirect(call, callee);
   endTemporaryLifetime(call);
 }
 

@@ -20,7 +20,7 @@ void reportClangMessages(StringRef messages, SourceMap &sources, DiagnosticEngin
     if (placed.match(line, &parts) && to_integer(parts[2], row) && to_integer(parts[3], column)) {
       if (auto text = readInput(parts[1]))
         sources.add(parts[1], (*text)->getBuffer());
-      SMLoc at = sources.at(parts[1], row, column);
+      SMLoc at = sources.locationAt(parts[1], row, column);
       SMRange range = at.isValid() ? SMRange(at, at) : SMRange();
       if (parts[4] != "note")
         last = &diagnostics.error(range, parts[5]);

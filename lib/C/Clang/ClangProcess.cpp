@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// A wrapper for pthread.h that makes the macros for cleanup handlers call Tenon's library. glibc's macros use `setjmp` or destructors.
+/// A wrapper for pthread.h that makes the macros for cleanup handlers call Tenon's library. glibc's macros use `setjmp`
+/// or destructors.
 static constexpr StringLiteral PthreadHeader = R"c(
 #include_next <pthread.h>
 #undef pthread_cleanup_push
@@ -49,21 +50,22 @@ static constexpr const char *BitcodeFlags[] = {
     "-Xclang", "-fsanitize-address-use-after-scope",
     // Ask for UBSan's checks, which SanitizerChecks.h then adapts to Tenon's interpreter.
     "-fsanitize=alignment,array-bounds,bool,enum,nonnull-attribute,null,returns-nonnull-attribute,shift,vla-bound",
-    // Keep Clang from folding calls of these functions, since the program may define them, or a call may read out of bounds.
+    // Keep Clang from folding calls of these functions, since the program may define them, or a call may read out of
+    // bounds.
     "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove", "-fno-builtin-memcmp", "-fno-builtin-memchr",
     "-fno-builtin-bcmp",
     // Tenon prints the source line of a diagnostic itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
 /// The descriptors to which Clang writes.
-enum ClangOutput : unsigned { StandardOutput = 1, MessageOutput, BitcodeOutput, RuleOutput };
+enum ClangOutput : unsigned { StandardOutput = 1, MessageOutput, BitcodeOutput, MakeRuleOutput };
 
 static std::string pathOfOutput(ClangOutput output) {
   return "/dev/fd/" + std::to_string(output);
 }
 
 /// Replaces a 2023 standard with the name of its draft, such as `c++2b`, which all versions of Clang accept.
-static std::string withDraftName(StringRef flag) {
+static std::string withDraftStandardName(StringRef flag) {
   if (!standardNamedBy(flag).ends_with("23"))
     return flag.str();
   return flag.drop_back().str() + (flag.contains("++") ? "b" : "x");
@@ -74,11 +76,12 @@ static bool hasSizedDelete(const TranslationUnit &unit) {
   return !is_contained({"98", "03", "0x", "11"}, unit.standard().take_back(2));
 }
 
-/// Returns the memory limit for the Clang process, which is about what the budget has left. Without a limit, a few nested macros can make Clang use all memory.
-static size_t memoryOfClang(const Budget &budget) {
-  constexpr size_t Least = size_t(512) << 20, Most = size_t(64) << 30;
-  size_t bytes = Most;
-  while (bytes > Least && !budget.allows(bytes))
+/// Returns the memory limit for the Clang process, which is about what the budget has left. Without a limit, a few
+/// nested macros can make Clang use all memory.
+static size_t clangMemoryLimit(const Budget &budget) {
+  constexpr size_t MinLimitBytes = size_t(512) << 20, MaxLimitBytes = size_t(64) << 30;
+  size_t bytes = MaxLimitBytes;
+  while (bytes > MinLimitBytes && !budget.allows(bytes))
     bytes /= 2;
   return bytes;
 }
@@ -90,7 +93,7 @@ ClangProcess::ClangProcess(const ClangInstallation &clang, const Budget &budget,
     folder.write("assert.h", AssertHeader);
 }
 
-Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
+Expected<ProgramOutput> ClangProcess::runClangOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
   arguments.insert(arguments.begin(), clang.path);
   // `-fno-crash-diagnostics` keeps a crashing Clang from leaving a copy of the program in TMPDIR.
   append_range(arguments, std::array{"-w", "-D__NO_CTYPE", "-fno-crash-diagnostics"});
@@ -110,10 +113,11 @@ Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::ve
                             "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
   }
   for (const std::string &given : unit.flags) {
-    if (isRelease && given == CancelsNdebug)
+    if (isRelease && given == UndefineNdebugFlag)
       continue;
-    std::string flag = withDraftName(given);
-    // Pass `-include` through `-Xclang`, since the driver would pick up an adjacent precompiled header that was built with other macros.
+    std::string flag = withDraftStandardName(given);
+    // Pass `-include` through `-Xclang`, since the driver would pick up an adjacent precompiled header that was built
+    // with other macros.
     if (flag.starts_with("-include"))
       arguments.emplace_back("-Xclang");
     auto [kind, header] = StringRef(flag).split('"');
@@ -121,36 +125,40 @@ Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::ve
       arguments.push_back(flag);
       continue;
     }
-    // Include a forced header through a stub file. Otherwise Clang would look for it in Tenon's working directory first, which the project's build does not do.
+    // Include a forced header through a stub file. Otherwise Clang would look for it in Tenon's working directory
+    // first, which the project's build does not do.
     std::string name = ".forced" + std::to_string(arguments.size());
     arguments.push_back(kind.str() + folder.write(name, ("#include \"" + header + "\n").str()));
   }
-  // `_GLIBCXX_ASSERTIONS` makes libstdc++ check indices and keep all of std::string in its headers. It comes last so that no user flag overrides it.
+  // `_GLIBCXX_ASSERTIONS` makes libstdc++ check indices and keep all of std::string in its headers. It comes last so
+  // that no user flag overrides it.
   if (unit.isCxx())
     arguments.emplace_back("-D_GLIBCXX_ASSERTIONS");
   // Prefix a path that Clang would mistake for a flag or a response file.
   arguments.push_back((is_contained({'-', '@'}, unit.path.front()) ? "./" : "") + unit.path);
   Expected<ProgramOutput> output =
-      runProgram(arguments, {.outputs = RuleOutput, .maxDataBytes = memoryOfClang(budget)}, budget);
+      runProgram(arguments, {.outputPipeCount = MakeRuleOutput, .maxDataBytes = clangMemoryLimit(budget)}, budget);
   if (!output || output->exitCode == 0)
     return output;
-  StringRef firstMessage = StringRef(output->texts[MessageOutput]).split('\n').first;
+  StringRef firstMessage = StringRef(output->outputOfDescriptor[MessageOutput]).split('\n').first;
   if (output->exitCode != 1 || firstMessage.empty())
-    return problem("'" + clang.path + "' " + output->end + (firstMessage.empty() ? "" : ": ") + firstMessage);
+    return problem("'" + clang.path + "' " + output->exitDescription + (firstMessage.empty() ? "" : ": ") +
+                   firstMessage);
   return output;
 }
 
 Expected<PreprocessedText> ClangProcess::preprocess(TranslationUnit unit, StringRef text) {
   unit.path = folder.write("directives.c", text);
-  Expected<ProgramOutput> output = runOn(unit, {"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"});
+  Expected<ProgramOutput> output = runClangOn(unit, {"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"});
   if (!output)
     return output.takeError();
-  return PreprocessedText{output->texts[StandardOutput], output->exitCode == 0 ? "" : output->texts[MessageOutput]};
+  return PreprocessedText{output->outputOfDescriptor[StandardOutput],
+                          output->exitCode == 0 ? "" : output->outputOfDescriptor[MessageOutput]};
 }
 
 /// Appends the flags that have Clang read these texts instead of the files with these paths.
-void ClangProcess::addReplacements(const std::map<std::string, std::string> &texts,
-                                   std::vector<std::string> &arguments) {
+void ClangProcess::appendFileRemapFlags(const std::map<std::string, std::string> &texts,
+                                        std::vector<std::string> &arguments) {
   for (const auto &[path, text] : texts) {
     std::string copy = folder.write(".text" + Twine(arguments.size()), text);
     std::string pair = (Twine(StringRef(path).starts_with("@") ? "./" : "") + path + ";" + copy).str();
@@ -158,14 +166,14 @@ void ClangProcess::addReplacements(const std::map<std::string, std::string> &tex
   }
 }
 
-Expected<std::string> ClangProcess::listDefinitions(const TranslationUnit &unit,
-                                                    const std::map<std::string, std::string> &texts) {
+Expected<std::string> ClangProcess::listMacroDefinitions(const TranslationUnit &unit,
+                                                         const std::map<std::string, std::string> &texts) {
   std::vector<std::string> arguments{"-E", "-dD"};
-  addReplacements(texts, arguments);
-  Expected<ProgramOutput> output = runOn(unit, std::move(arguments));
+  appendFileRemapFlags(texts, arguments);
+  Expected<ProgramOutput> output = runClangOn(unit, std::move(arguments));
   if (!output)
     return output.takeError();
-  return std::move(output->texts[StandardOutput]);
+  return std::move(output->outputOfDescriptor[StandardOutput]);
 }
 
 /// Returns the prerequisites of the Makefile rule that `-MMD` writes.
@@ -186,7 +194,7 @@ static std::vector<std::string> prerequisitesOf(StringRef rule) {
 }
 
 /// Returns true if the flags make signed overflow wrap around.
-static bool wrapsAround(const TranslationUnit &unit) {
+static bool signedOverflowWraps(const TranslationUnit &unit) {
   auto last = find_if(reverse(unit.flags), [](StringRef flag) {
     return is_contained({"-fwrapv", "-fno-wrapv", "-fno-strict-overflow", "-fstrict-overflow"}, flag);
   });
@@ -200,28 +208,28 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
   // Disable the built-ins for which Clang, unlike GCC, knows the result type even if their header is not included.
   for (const NeededHeader &needed : NeededHeaders)
     arguments.push_back(("-fno-builtin-" + needed.function).str());
-  append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + pathOfOutput(RuleOutput),
+  append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + pathOfOutput(MakeRuleOutput),
                                                      "-isystem" + folder.path()});
-  addReplacements(texts, arguments);
-  if (!wrapsAround(unit))
+  appendFileRemapFlags(texts, arguments);
+  if (!signedOverflowWraps(unit))
     arguments.emplace_back("-fsanitize=signed-integer-overflow");
   // Clang attaches type hashes to functions only from version 17 on.
   if (clang.version >= 17)
     arguments.emplace_back("-fsanitize=function");
   if (unit.isCxx() && !is_contained(unit.flags, "-fno-rtti"))
     arguments.emplace_back("-fsanitize=vptr");
-  Expected<ProgramOutput> output = runOn(unit, std::move(arguments));
+  Expected<ProgramOutput> output = runClangOn(unit, std::move(arguments));
   if (!output)
     return output.takeError();
-  Compilation result{.messages = std::move(output->texts[MessageOutput]),
-                     .ownFiles = prerequisitesOf(output->texts[RuleOutput]),
-                     .layouts = std::move(output->texts[StandardOutput])};
+  Compilation result{.messages = std::move(output->outputOfDescriptor[MessageOutput]),
+                     .nonSystemFiles = prerequisitesOf(output->outputOfDescriptor[MakeRuleOutput]),
+                     .recordLayoutDump = std::move(output->outputOfDescriptor[StandardOutput])};
   if (output->exitCode == 0) {
-    if (output->texts[BitcodeOutput].empty())
+    if (output->outputOfDescriptor[BitcodeOutput].empty())
       return problem("'" + clang.path + "' has written no bitcode");
-    result.bitcode = MemoryBuffer::getMemBufferCopy(output->texts[BitcodeOutput]);
+    result.bitcode = MemoryBuffer::getMemBufferCopy(output->outputOfDescriptor[BitcodeOutput]);
   }
-  erase_if(result.ownFiles, [&](StringRef path) { return path.starts_with(folder.path() + "/"); });
+  erase_if(result.nonSystemFiles, [&](StringRef path) { return path.starts_with(folder.path() + "/"); });
   return result;
 }
 

@@ -11,15 +11,16 @@
 
 namespace tenon::seq::bitcode {
 
-/// The name that Tenon's assert.h adds to a module's `llvm.dependent-libraries` metadata if NDEBUG was defined when the header was included.
+/// The name that Tenon's assert.h adds to a module's `llvm.dependent-libraries` metadata if NDEBUG was defined when the
+/// header was included.
 constexpr llvm::StringLiteral NdebugMarker = "tenon-ndebug";
 
 /// Clang's output for one file.
 struct Compilation {
   std::unique_ptr<llvm::MemoryBuffer> bitcode = nullptr; ///< The bitcode, or null after errors.
   std::string messages;
-  std::vector<std::string> ownFiles = {}; ///< The file and its headers, except system headers.
-  std::string layouts = {};               ///< Clang's description of the structs in the bitcode.
+  std::vector<std::string> nonSystemFiles = {}; ///< The file and its headers, except system headers.
+  std::string recordLayoutDump = {};            ///< Clang's description of the structs in the bitcode.
 };
 
 /// Runs Clang and reads its output through pipes, so a full disk cannot be mistaken for an error in the program.
@@ -33,15 +34,16 @@ public:
   llvm::Expected<Compilation> compile(const TranslationUnit &unit, const std::map<std::string, std::string> &texts);
   /// Returns the preprocessed unit with its macro definitions and line markers, as far as Clang gets. Errors in the
   /// source are left to compile().
-  llvm::Expected<std::string> listDefinitions(const TranslationUnit &unit,
-                                              const std::map<std::string, std::string> &texts);
+  llvm::Expected<std::string> listMacroDefinitions(const TranslationUnit &unit,
+                                                   const std::map<std::string, std::string> &texts);
   /// Preprocesses a text with the flags of the unit, but outside the unit's folder.
   llvm::Expected<PreprocessedText> preprocess(TranslationUnit unit, llvm::StringRef text);
 
 private:
-  void addReplacements(const std::map<std::string, std::string> &texts, std::vector<std::string> &arguments);
-  /// Runs Clang on a unit, with `arguments` followed by the unit's language and preprocessor flags. Returns an error unless Clang exits with 0, or with 1 and a message.
-  llvm::Expected<ProgramOutput> runOn(const TranslationUnit &unit, std::vector<std::string> arguments);
+  void appendFileRemapFlags(const std::map<std::string, std::string> &texts, std::vector<std::string> &arguments);
+  /// Runs Clang on a unit, with `arguments` followed by the unit's language and preprocessor flags. Returns an error
+  /// unless Clang exits with 0, or with 1 and a message.
+  llvm::Expected<ProgramOutput> runClangOn(const TranslationUnit &unit, std::vector<std::string> arguments);
 
   const ClangInstallation &clang;
   const Budget &budget;

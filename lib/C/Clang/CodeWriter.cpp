@@ -9,30 +9,30 @@ using namespace llvm;
 namespace tenon::seq::bitcode {
 
 CodeWriter::CodeWriter(ProgramTranslator &translator, FunctionId function)
-    : translator(translator), function(function), first(here()) {}
+    : translator(translator), function(function), entryAddress(nextAddress()) {}
 
 void CodeWriter::finish() {
-  for (bytecode::Instruction &made : drop_begin(translator.code.instructions, first))
+  for (bytecode::Instruction &made : drop_begin(translator.code.instructions, entryAddress))
     if (made.target != None)
-      made.target = labels[made.target];
+      made.target = addressOfLabel[made.target];
   translator.code.routines.resize(translator.program.functions.size());
-  translator.code.routines[function] = {first, registers};
+  translator.code.routines[function] = {entryAddress, registerCount};
 }
 
 CodeWriter::Label CodeWriter::newLabel() {
-  labels.push_back(None);
-  return static_cast<Label>(labels.size() - 1);
+  addressOfLabel.push_back(None);
+  return static_cast<Label>(addressOfLabel.size() - 1);
 }
 
 void CodeWriter::emit(bytecode::Instruction instruction) {
   instruction.function = function;
   instruction.range = range;
-  instruction.within = statement;
+  instruction.enclosingStatement = statement;
   translator.code.instructions.push_back(std::move(instruction));
 }
 
 Register CodeWriter::emitWithResult(bytecode::Instruction instruction) {
-  Register result = instruction.to = newRegister();
+  Register result = instruction.destination = newRegister();
   emit(std::move(instruction));
   return result;
 }
@@ -42,26 +42,26 @@ Register CodeWriter::emitValue(bytecode::Value value) {
   if (value.kind == Kind::Pointer) {
     VarId variable = value.object() - 1;
     Code code = translator.program.variables[variable].isThreadLocal ? Code::ThreadLocalAddress : Code::GlobalAddress;
-    return moved(emitWithResult({.code = code, .constant = variable}), value.offset());
+    return emitPointerOffset(emitWithResult({.code = code, .constant = variable}), value.offset());
   }
   Code code = value.kind == Kind::Number              ? Code::Constant
               : value.kind == Kind::Function          ? Code::FunctionAddress
               : value.kind == Kind::PlatformDependent ? Code::PlatformDependent
-                                                      : Code::Forget;
+                                                      : Code::MakeUninitialized;
   return emitWithResult({.code = code, .constant = value.bits});
 }
 
-void CodeWriter::cutOff(const Twine &description) {
-  emit({.code = Code::Unsupported, .constant = translator.addUnsupported(description)});
+void CodeWriter::emitUnsupported(const Twine &description) {
+  emit({.code = Code::Unsupported, .constant = translator.addUnsupportedFeature(description)});
 }
 
-Register CodeWriter::compute(Op op, ScalarType type, ArrayRef<Register> operands) {
+Register CodeWriter::emitOperator(Op op, ScalarType type, ArrayRef<Register> operands) {
   bool isTest = op == Op::Not || (op >= Op::Less && op <= Op::NotEqual);
   return emitWithResult({.code = Code::Compute,
                          .op = op,
-                         .wraps = op >= Op::Negate && op <= Op::Multiply,
-                         .from = SmallVector<Register, 2>(operands),
-                         .type = isTest ? ScalarType::truth() : type,
+                         .overflowWraps = op >= Op::Negate && op <= Op::Multiply,
+                         .operands = SmallVector<Register, 2>(operands),
+                         .type = isTest ? ScalarType::truthValue() : type,
                          .operandType = type});
 }
 
@@ -71,57 +71,62 @@ Register CodeWriter::convert(Operand value, ScalarType to, bytecode::Narrowing n
                    (to.width == 64 || (from.width < to.width && (to.isSigned || !from.isSigned)) ||
                     (from.width == to.width && from.isSigned == to.isSigned));
   if (keepsBits || from == to)
-    return value.in;
+    return value.valueRegister;
   return emitWithResult({.code = Code::Compute,
                          .op = Op::Convert,
-                         .from = {value.in},
+                         .operands = {value.valueRegister},
                          .constant = static_cast<int64_t>(narrowing),
                          .type = to,
                          .operandType = from});
 }
 
-Register CodeWriter::choose(Register condition, Register ifTrue, Register ifFalse) {
+Register CodeWriter::emitSelect(Register condition, Register ifTrue, Register ifFalse) {
   Label end = newLabel();
-  Register result = emitWithResult({.from = {ifFalse}});
+  Register result = emitWithResult({.operands = {ifFalse}});
   jumpUnless(condition, end);
   move(result, ifTrue);
-  place(end);
+  placeLabel(end);
   return result;
 }
 
-Register CodeWriter::moved(Register pointer, int64_t bytes) {
-  return bytes ? emitWithResult({.code = Code::Member, .from = {pointer}, .constant = bytes}) : pointer;
+Register CodeWriter::emitPointerOffset(Register pointer, int64_t bytes) {
+  return bytes ? emitWithResult({.code = Code::Member, .operands = {pointer}, .constant = bytes}) : pointer;
 }
 
-Register CodeWriter::load(Register pointer, Part part, InitializedBytes needs) {
+Register CodeWriter::load(Register pointer, RegisterPart part, RequiredInitialization needs) {
   return emitWithResult({.code = Code::Load,
-                         .isCopied = needs == InitializedBytes::None,
-                         .mayHavePadding = needs == InitializedBytes::Some,
-                         .from = {moved(pointer, part.offset)},
+                         .isOnlyCopied = needs == RequiredInitialization::None,
+                         .mayHavePadding = needs == RequiredInitialization::Some,
+                         .operands = {emitPointerOffset(pointer, part.offset)},
                          .size = part.size(),
                          .type = part.type});
 }
 
-void CodeWriter::store(Register pointer, Part part, Register value) {
-  emit({.code = Code::Store, .from = {moved(pointer, part.offset), value}, .size = part.size(), .type = part.type});
+void CodeWriter::store(Register pointer, RegisterPart part, Register value) {
+  emit({.code = Code::Store,
+        .operands = {emitPointerOffset(pointer, part.offset), value},
+        .size = part.size(),
+        .type = part.type});
 }
 
-Register CodeWriter::primitive(ThreadPrimitive which, bytecode::MemoryOrder order) {
+Register CodeWriter::emitThreadPrimitive(ThreadPrimitive which, bytecode::MemoryOrder order) {
   return emitWithResult({.code = Code::Thread, .order = order, .constant = static_cast<int64_t>(which)});
 }
 
 Operand CodeWriter::call(const LibraryLinker::Callee &callee, ArrayRef<Operand> arguments, bool isUsed) {
-  bytecode::Instruction made{.code = Code::Call, .isDiscarded = !isUsed || !callee.result, .constant = callee.id};
+  bytecode::Instruction made{
+      .code = Code::Call, .isResultUnused = !isUsed || !callee.resultType, .constant = callee.id};
   // An omitted argument gets a platform-dependent value, like the stale contents of a register.
-  for (auto [i, type] : enumerate(callee.parameters))
-    made.from.push_back(i < arguments.size() ? convert(arguments[i], type, bytecode::Narrowing::Exact)
-                                             : emitWithResult({.code = Code::PlatformDependent,
-                                                               .constant = static_cast<int64_t>(Gap::Kind::Library)}));
-  return {emitWithResult(std::move(made)), callee.result.value_or(ScalarType::integer())};
+  for (auto [i, type] : enumerate(callee.parameterTypes))
+    made.operands.push_back(i < arguments.size()
+                                ? convert(arguments[i], type, bytecode::Narrowing::Exact)
+                                : emitWithResult({.code = Code::PlatformDependent,
+                                                  .constant = static_cast<int64_t>(Gap::Kind::UnsupportedLibraryUse)}));
+  return {emitWithResult(std::move(made)), callee.resultType.value_or(ScalarType::integer())};
 }
 
 Operand CodeWriter::callLibrary(StringRef name, ArrayRef<Operand> arguments, bool isUsed) {
-  std::optional<LibraryLinker::Callee> callee = translator.library.function(name, isUsed);
+  std::optional<LibraryLinker::Callee> callee = translator.library.linkFunction(name, isUsed);
   assert(callee && "the translator asks only for functions that the library has");
   return call(*callee, arguments, isUsed);
 }

@@ -16,7 +16,7 @@ using bytecode::Register;
 
 /// A register, with the type of the value that it holds.
 struct Operand {
-  Register in = None;
+  Register valueRegister = None;
   ScalarType type;
 };
 
@@ -29,38 +29,41 @@ public:
   /// Resolves the labels of all jumps, and records the function's entry address and register count.
   void finish();
 
-  Register newRegister() { return registers++; }
+  Register newRegister() { return registerCount++; }
   Label newLabel();
-  void place(Label label) { labels[label] = here(); }
-  bool isPlaced(Label label) const { return labels[label] != None; }
-  bytecode::Address here() const { return static_cast<bytecode::Address>(translator.code.instructions.size()); }
+  void placeLabel(Label label) { addressOfLabel[label] = nextAddress(); }
+  bool isPlaced(Label label) const { return addressOfLabel[label] != None; }
+  bytecode::Address nextAddress() const { return static_cast<bytecode::Address>(translator.code.instructions.size()); }
 
   /// Appends an instruction. Its `target` must be a Label, which finish() replaces with an address.
   void emit(bytecode::Instruction instruction);
   /// Appends an instruction, and returns a new register with its result.
   Register emitWithResult(bytecode::Instruction instruction);
   Register emitValue(bytecode::Value value);
-  Register constant(int64_t number) { return emitValue({number}); }
-  void move(Register to, Register from) { emit({.to = to, .from = {from}}); }
+  Register emitConstant(int64_t number) { return emitValue({number}); }
+  void move(Register to, Register from) { emit({.destination = to, .operands = {from}}); }
   void jumpUnless(Register condition, Label target) {
-    emit({.code = Code::Branch, .target = target, .from = {condition}});
+    emit({.code = Code::Branch, .target = target, .operands = {condition}});
   }
-  /// Emits an instruction that ends any run that reaches it as unsupported. `description` names the unsupported feature.
-  void cutOff(const llvm::Twine &description);
+  /// Emits an instruction that ends any run that reaches it as unsupported. `description` names the unsupported
+  /// feature.
+  void emitUnsupported(const llvm::Twine &description);
 
-  /// Emits an operator, with wrapping arithmetic. The result is a truth value for a comparison, and otherwise has `type`.
-  Register compute(Op op, ScalarType type, llvm::ArrayRef<Register> operands);
+  /// Emits an operator, with wrapping arithmetic. The result is a truth value for a comparison, and otherwise has
+  /// `type`.
+  Register emitOperator(Op op, ScalarType type, llvm::ArrayRef<Register> operands);
   Register convert(Operand value, ScalarType to, bytecode::Narrowing narrowing = bytecode::Narrowing::Rounds);
-  Register choose(Register condition, Register ifTrue, Register ifFalse);
+  Register emitSelect(Register condition, Register ifTrue, Register ifFalse);
   /// Emits an unchecked pointer offset. The result may access its whole object, and need not lie within it.
-  Register moved(Register pointer, int64_t bytes);
+  Register emitPointerOffset(Register pointer, int64_t bytes);
   /// Which of the loaded bytes must be initialized.
-  enum class InitializedBytes : uint8_t { All, Some, None };
-  Register load(Register pointer, Part part, InitializedBytes needs = InitializedBytes::All);
-  void store(Register pointer, Part part, Register value);
-  Register primitive(ThreadPrimitive which, bytecode::MemoryOrder order = bytecode::MemoryOrder::Sequential);
+  enum class RequiredInitialization : uint8_t { All, Some, None };
+  Register load(Register pointer, RegisterPart part, RequiredInitialization needs = RequiredInitialization::All);
+  void store(Register pointer, RegisterPart part, Register value);
+  Register emitThreadPrimitive(ThreadPrimitive which, bytecode::MemoryOrder order = bytecode::MemoryOrder::Sequential);
 
-  /// Emits a call, converting the arguments to the parameter types. Extra arguments are dropped, and a missing one gets an unknown, platform-dependent value.
+  /// Emits a call, converting the arguments to the parameter types. Extra arguments are dropped, and a missing one gets
+  /// an unknown, platform-dependent value.
   Operand call(const LibraryLinker::Callee &callee, llvm::ArrayRef<Operand> arguments, bool isUsed);
   /// Emits a call of a library function, which must exist.
   Operand callLibrary(llvm::StringRef name, llvm::ArrayRef<Operand> arguments, bool isUsed = true);
@@ -71,9 +74,9 @@ public:
 private:
   ProgramTranslator &translator;
   const FunctionId function;
-  const bytecode::Address first;
-  Register registers = 0;
-  std::vector<bytecode::Address> labels;
+  const bytecode::Address entryAddress;
+  Register registerCount = 0;
+  std::vector<bytecode::Address> addressOfLabel;
 };
 
 } // namespace tenon::seq::bitcode

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-const StringLiteral CxxVariables = R"c(
+const StringLiteral CxxVariablesSource = R"c(
 enum { COLOR, PARENT, LEFT, RIGHT, HEADER_COLOR = 0, NODE_COLOR };
 enum { NEXT, PREVIOUS };
 enum { NEW = 1 }; /* This is the form of a block from a plain `new`. */
@@ -27,7 +27,7 @@ _Thread_local void *_ZSt15__once_callable;
 _Thread_local void (*_ZSt11__once_call)(void);
 )c";
 
-const StringLiteral CxxFunctions =
+const StringLiteral CxxFunctionsSource =
     // Language support, such as `new` and `delete`.
     R"c(
 void __nothing(void) {}
@@ -128,7 +128,9 @@ int __wait_for_word(void *base, int *word, int expected, int is_timed) {
 void __wake_all_at(int *word) { __futex_wake(word, 0, 2147483647); }
 long __nanoseconds(void) { return __clock(1800000000000000000, 100000000000000, 8589934591000000000); }
 )c"
-    // Maps and sets. The tree's header node is the parent of the root, and links to the root and the first and last nodes. The model does not balance the tree. Since real balancing may change any link, each modification writes the root link and each iterator step reads it. So the model has a race wherever libstdc++ could have one.
+    // Maps and sets. The tree's header node is the parent of the root, and links to the root and the first and last
+    // nodes. The model does not balance the tree. Since real balancing may change any link, each modification writes
+    // the root link and each iterator step reads it. So the model has a race wherever libstdc++ could have one.
     R"c(
 void **__outermost(void **node, int side) { while (node[side]) node = node[side]; return node; }
 void **__neighbor(void **node, int side) {
@@ -251,7 +253,7 @@ void *__print_string(void *stream, char **string) { return __print_bytes(stream,
 void *__manipulate(void *stream, void *(*manipulator)(void *)) { return manipulator(stream); }
 )c";
 
-static constexpr NamePattern CxxNames[] = {
+static constexpr NamePattern CxxModelPatterns[] = {
     {"operator new%(unsigned long, std::align_val_t)", "__operator_new_aligned"},
     {"operator new%(unsigned long, std::align_val_t, std::nothrow_t", "__operator_try_new_aligned"},
     {"operator new%(unsigned long)", "__operator_new"},
@@ -310,11 +312,11 @@ static constexpr NamePattern CxxNames[] = {
     {"std::operator<<%(std::basic_ostream<char%&, std::_Set", "__print"},
 };
 
-StringRef cxxFunctionFor(StringRef symbol) {
-  return functionByPattern(symbol, CxxNames);
+StringRef cxxModelFor(StringRef symbol) {
+  return findModelByPattern(symbol, CxxModelPatterns);
 }
 
-StringRef functionByPattern(StringRef symbol, ArrayRef<NamePattern> patterns) {
+StringRef findModelByPattern(StringRef symbol, ArrayRef<NamePattern> patterns) {
   std::string name = demangledName(symbol, /*withParameters=*/true);
   for (auto [pattern, function] : patterns) {
     auto [start, rest] = pattern.split('%');

@@ -14,8 +14,9 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// The C source of the stricter lock functions. Each checks ownership in the same atomic section as its pthreads call, so that the check adds no scheduling point.
-const StringLiteral CxxLockFunctions = R"c(
+/// The C source of the stricter lock functions. Each checks ownership in the same atomic section as its pthreads call,
+/// so that the check adds no scheduling point.
+const StringLiteral CxxLockFunctionsSource = R"c(
 void __locked_again(void) { __misuse("this thread already owns the mutex, so C++ forbids it to lock or try it again"); }
 void __begin_locking(int *m) {
   __begin();
@@ -73,9 +74,9 @@ void __unlock_exclusive(int *l) { __unlock_in_mode(l, 0); }
 void __unlock_shared(int *l) { __unlock_in_mode(l, 1); }
 )c";
 
-std::string cxxLockFunctionFor(StringRef symbol, StringRef caller) {
+std::string cxxLockModelFor(StringRef symbol, StringRef caller) {
   std::string function = ("__cxx_" + symbol).str();
-  if (!LibraryLinker::hasFunction(function, libraryExtension()))
+  if (!LibraryLinker::hasFunction(function, clangOnlyLibrary()))
     return "";
   std::string name = demangledName(caller);
   return name.starts_with("std::") || name.starts_with("__gthread_") ? function : "";

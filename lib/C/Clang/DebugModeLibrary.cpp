@@ -21,7 +21,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-const StringLiteral DebugModeVariables = R"c(
+const StringLiteral DebugModeVariablesSource = R"c(
 /* The words of an iterator. Outside of a list, its links hold the mark and the address of the head of its list. */
 enum { ITS_CONTAINER, ITS_VERSION, ITS_PRIOR, ITS_NEXT, ITS_MARK = ITS_PRIOR, ITS_HEAD = ITS_NEXT };
 /* The words of a container. Only an unordered one has the lists for the iterators of buckets. */
@@ -36,7 +36,7 @@ _Thread_local int __has_bucket_lists;
 _Thread_local long __debug_report[80];
 )c";
 
-const StringLiteral DebugModeFunctions =
+const StringLiteral DebugModeFunctionsSource =
     // Iterators.
     R"c(
 int __version_of(void **container) { return *(int *)(container + CONTAINER_VERSION); }
@@ -87,7 +87,8 @@ int __is_apart_or_below(void *less, char *a, char *b) {
   return __gap(a, b) < 0 || __gap(a, b) > __extent(a);
 }
 )c"
-    // The lists of a container's iterators. The libstdc++ headers request the mutexes of one or two containers, and then lock them. In the model, all containers share one mutex.
+    // The lists of a container's iterators. The libstdc++ headers request the mutexes of one or two containers, and
+    // then lock them. In the model, all containers share one mutex.
     R"c(
 void *__mutex_of_iterator(void) { return __locked_containers; }
 void *__mutex_of_container(void **container) {
@@ -170,7 +171,8 @@ void __swap_iterators(void **a, void **b) {
   __unlock_containers();
 }
 )c"
-    // Error reports. The libstdc++ headers fill in a report object. The model stores the message's ID, a `_Debug_msg_id`, in the object's first `int`.
+    // Error reports. The libstdc++ headers fill in a report object. The model stores the message's ID, a
+    // `_Debug_msg_id`, in the object's first `int`.
     R"c(
 void *__begin_report(void) { return *(int *)__debug_report = -1, __debug_report; }
 void *__set_message(int *report, int message) { return *report = message, report; }
@@ -203,7 +205,7 @@ void __explain_report(int *report) {
 )c";
 
 /// Maps the start of a mangled member name within `__gnu_debug` to its model.
-static constexpr std::pair<StringLiteral, StringLiteral> DebugModeNames[] = {
+static constexpr std::pair<StringLiteral, StringLiteral> DebugModeModelsByPrefix[] = {
     {"19_Safe_iterator_base9_M_attachE", "__attach_iterator"},
     {"19_Safe_iterator_base16_M_attach_singleE", "__attach_iterator"},
     {"19_Safe_iterator_base9_M_detachE", "__detach_iterator"},
@@ -227,28 +229,31 @@ static constexpr std::pair<StringLiteral, StringLiteral> DebugModeNames[] = {
     {"16_Error_formatter8_M_errorE", "__explain_report"},
 };
 
-/// Returns the part of a mangled name that follows the mangled namespace `space`, or an empty string if the symbol is not in that namespace. Lambdas inside the namespace's functions count as being in it.
-static StringRef nameWithin(StringRef space, StringRef symbol) {
+/// Returns the part of a mangled name that follows the mangled namespace `space`, or an empty string if the symbol is
+/// not in that namespace. Lambdas inside the namespace's functions count as being in it.
+static StringRef mangledNameInNamespace(StringRef space, StringRef symbol) {
   symbol = symbol.starts_with("_Z") ? symbol.ltrim("_ZNK") : "";
   return symbol.consume_front(space) ? symbol : "";
 }
 
-StringRef debugModeFunctionFor(StringRef symbol, StringRef caller) {
-  if (StringRef member = nameWithin("9__gnu_cxx13__scoped_lock", symbol); !member.empty()) {
-    bool locksLists = !nameWithin("11__gnu_debug", caller).empty() || !nameWithin("St7__debug", caller).empty();
+StringRef debugModeModelFor(StringRef symbol, StringRef caller) {
+  if (StringRef member = mangledNameInNamespace("9__gnu_cxx13__scoped_lock", symbol); !member.empty()) {
+    bool locksLists = !mangledNameInNamespace("11__gnu_debug", caller).empty() ||
+                      !mangledNameInNamespace("St7__debug", caller).empty();
     return !locksLists ? "" : member.starts_with("C") ? "__lock_containers" : "__unlock_containers";
   }
-  if (!nameWithin("St4less", symbol).empty() && !nameWithin("11__gnu_debug23__foreign_iterator_aux4", caller).empty())
+  if (!mangledNameInNamespace("St4less", symbol).empty() &&
+      !mangledNameInNamespace("11__gnu_debug23__foreign_iterator_aux4", caller).empty())
     return "__is_apart_or_below";
-  StringRef member = nameWithin("11__gnu_debug", symbol);
-  for (auto [start, function] : DebugModeNames)
+  StringRef member = mangledNameInNamespace("11__gnu_debug", symbol);
+  for (auto [start, function] : DebugModeModelsByPrefix)
     if (member.starts_with(start))
       return function;
   return "";
 }
 
 bool isDebugModeBookkeeping(const llvm::Function &function) {
-  return !nameWithin("11__gnu_debug", function.getName()).empty() &&
+  return !mangledNameInNamespace("11__gnu_debug", function.getName()).empty() &&
          StringRef(identifierOf(function.getName())).starts_with("_M_");
 }
 

@@ -10,10 +10,10 @@ using namespace llvm;
 namespace tenon::seq::bitcode {
 
 /// The length assumed for an array of unknown length, so that all bytes after its start have names.
-static constexpr int64_t AnyLength = 1 << 24;
+static constexpr int64_t AssumedUnknownArrayLength = 1 << 24;
 
 /// Returns the type itself if it is a typedef or a qualified type, and otherwise null.
-static const DIDerivedType *asSynonym(const DIType *type) {
+static const DIDerivedType *asTypedefOrQualifier(const DIType *type) {
   using namespace dwarf;
   const auto *derived = dyn_cast_or_null<DIDerivedType>(type);
   bool isSynonym = derived && is_contained({DW_TAG_typedef, DW_TAG_const_type, DW_TAG_volatile_type,
@@ -22,14 +22,14 @@ static const DIDerivedType *asSynonym(const DIType *type) {
   return isSynonym ? derived : nullptr;
 }
 
-static const DIType *withoutSynonyms(const DIType *type) {
-  while (const DIDerivedType *synonym = asSynonym(type))
+static const DIType *stripTypedefsAndQualifiers(const DIType *type) {
+  while (const DIDerivedType *synonym = asTypedefOrQualifier(type))
     type = synonym->getBaseType();
   return type;
 }
 
 static int64_t bytesOf(const DIType *type) {
-  type = withoutSynonyms(type);
+  type = stripTypedefsAndQualifiers(type);
   return type ? static_cast<int64_t>(type->getSizeInBits() / 8) : 0;
 }
 
@@ -39,7 +39,7 @@ static bool isPointerType(const DIType *type) {
 }
 
 /// Returns the members and base classes that have a fixed offset in a record.
-static SmallVector<const DIDerivedType *> partsOf(const DICompositeType &record) {
+static SmallVector<const DIDerivedType *> membersAndBasesOf(const DICompositeType &record) {
   SmallVector<const DIDerivedType *> parts;
   for (const DINode *element : record.getElements())
     if (const auto *part = dyn_cast<DIDerivedType>(element);
@@ -49,32 +49,34 @@ static SmallVector<const DIDerivedType *> partsOf(const DICompositeType &record)
   return parts;
 }
 
-static bool takesRoom(const DIDerivedType *part) {
-  const auto *inner = dyn_cast_or_null<DICompositeType>(withoutSynonyms(part->getBaseType()));
+static bool occupiesStorage(const DIDerivedType *part) {
+  const auto *inner = dyn_cast_or_null<DICompositeType>(stripTypedefsAndQualifiers(part->getBaseType()));
   return !inner || is_contained({dwarf::DW_TAG_array_type, dwarf::DW_TAG_enumeration_type}, inner->getTag()) ||
-         DebugTypes::holdsData(*inner);
+         DebugTypes::hasDataOrVtable(*inner);
 }
 
-bool DebugTypes::holdsData(const DICompositeType &record) {
-  return any_of(partsOf(record), takesRoom);
+bool DebugTypes::hasDataOrVtable(const DICompositeType &record) {
+  return any_of(membersAndBasesOf(record), occupiesStorage);
 }
 
-std::optional<int64_t> DebugTypes::startOfLaterParts(const DICompositeType &record, int64_t byte, bool isMember) {
+std::optional<int64_t> DebugTypes::offsetOfLaterMembers(const DICompositeType &record, int64_t byte, bool isMember) {
   std::optional<int64_t> start;
   int64_t lastInUse = -1;
   bool isFound = false;
   // Members and bases are listed in declaration order, which may differ from the order of their offsets.
-  for (const DIDerivedType *part : partsOf(record)) {
+  for (const DIDerivedType *part : membersAndBasesOf(record)) {
     if (part->isArtificial())
       continue;
     auto offset = static_cast<int64_t>(part->getOffsetInBits() / 8);
-    // An empty member that overlaps another is addressed without a member GEP, like a base class, so it matches even if `isMember` is false.
-    bool isDestroyed = offset == byte && (isMember || part->getTag() == dwarf::DW_TAG_inheritance || !takesRoom(part));
+    // An empty member that overlaps another is addressed without a member GEP, like a base class, so it matches even if
+    // `isMember` is false.
+    bool isDestroyed =
+        offset == byte && (isMember || part->getTag() == dwarf::DW_TAG_inheritance || !occupiesStorage(part));
     if (isDestroyed || !isFound || offset <= lastInUse) {
       isFound |= isDestroyed;
-      lastInUse = takesRoom(part) ? std::max(lastInUse, offset) : lastInUse;
+      lastInUse = occupiesStorage(part) ? std::max(lastInUse, offset) : lastInUse;
       start.reset();
-    } else if (!start && takesRoom(part)) {
+    } else if (!start && occupiesStorage(part)) {
       start = offset;
     }
   }
@@ -82,7 +84,7 @@ std::optional<int64_t> DebugTypes::startOfLaterParts(const DICompositeType &reco
 }
 
 const DIType *DebugTypes::scalarAt(const DIType *type, int64_t byte) {
-  type = withoutSynonyms(type);
+  type = stripTypedefsAndQualifiers(type);
   if (!type || byte < 0)
     return nullptr;
   if (type->getTag() == dwarf::DW_TAG_array_type)
@@ -93,7 +95,7 @@ const DIType *DebugTypes::scalarAt(const DIType *type, int64_t byte) {
   if (isa<DIBasicType>(type) || isPointerType(type) || type->getTag() == dwarf::DW_TAG_enumeration_type)
     return byte == 0 ? type : nullptr;
   if (const auto *record = dyn_cast<DICompositeType>(type))
-    for (const DIDerivedType *part : partsOf(*record))
+    for (const DIDerivedType *part : membersAndBasesOf(*record))
       if (int64_t within = byte - static_cast<int64_t>(part->getOffsetInBits() / 8);
           !part->isBitField() && within < bytesOf(part->getBaseType()))
         if (const DIType *found = scalarAt(part->getBaseType(), within))
@@ -102,36 +104,37 @@ const DIType *DebugTypes::scalarAt(const DIType *type, int64_t byte) {
 }
 
 const DIType *DebugTypes::pointeeOf(const DIType *type) {
-  type = withoutSynonyms(type);
+  type = stripTypedefsAndQualifiers(type);
   const DIType *pointee = type && isPointerType(type) ? cast<DIDerivedType>(type)->getBaseType() : nullptr;
   return bytesOf(pointee) ? pointee : nullptr;
 }
 
 DebugTypes::DebugTypes(Program &program, SourceMap &sources)
-    : program(program), sources(sources), character(scalar(ScalarType::character(), 1)) {}
+    : program(program), sources(sources), charType(addScalarType(ScalarType::character(), 1)) {}
 
-TypeId DebugTypes::add(ObjectType type) {
+TypeId DebugTypes::addType(ObjectType type) {
   program.types.push_back(std::move(type));
   return static_cast<TypeId>(program.types.size() - 1);
 }
 
-TypeId DebugTypes::scalar(ScalarType type, int64_t size) {
+TypeId DebugTypes::addScalarType(ScalarType type, int64_t size) {
   ObjectType made;
   made.kind = ObjectType::Kind::Scalar;
   made.scalar = type;
-  made.cells = 1;
-  made.bytes = size;
-  return add(std::move(made));
+  made.sizeInCells = 1;
+  made.sizeInBytes = size;
+  return addType(std::move(made));
 }
 
-TypeId DebugTypes::arrayOf(TypeId element, int64_t length) {
+TypeId DebugTypes::addArrayType(TypeId element, int64_t length) {
   ObjectType made;
   made.kind = ObjectType::Kind::Array;
   made.element = element;
-  made.length = std::clamp<int64_t>(length, 1, std::max<int64_t>(UnrelatedDistance / program.types[element].bytes, 1));
-  made.cells = made.length * program.types[element].cells;
-  made.bytes = made.length * program.types[element].bytes;
-  return add(std::move(made));
+  made.length =
+      std::clamp<int64_t>(length, 1, std::max<int64_t>(DistanceBetweenObjects / program.types[element].sizeInBytes, 1));
+  made.sizeInCells = made.length * program.types[element].sizeInCells;
+  made.sizeInBytes = made.length * program.types[element].sizeInBytes;
+  return addType(std::move(made));
 }
 
 TypeId DebugTypes::translateArray(const DICompositeType &array) {
@@ -139,35 +142,35 @@ TypeId DebugTypes::translateArray(const DICompositeType &array) {
   for (unsigned i = array.getElements().size(); i-- > 0;) {
     const auto *range = dyn_cast<DISubrange>(array.getElements()[i]);
     const auto *count = range ? dyn_cast_if_present<ConstantInt *>(range->getCount()) : nullptr;
-    type = arrayOf(type, count && count->getSExtValue() > 0 ? count->getSExtValue() : AnyLength);
+    type = addArrayType(type, count && count->getSExtValue() > 0 ? count->getSExtValue() : AssumedUnknownArrayLength);
   }
   return type;
 }
 
 /// Builds a record type. If several members begin at the same byte, only the largest is kept.
-TypeId DebugTypes::recordOf(std::vector<ObjectType::Member> members, int64_t size) {
-  members.push_back({"", scalar(ScalarType::truth(), 1)});
+TypeId DebugTypes::addRecordType(std::vector<ObjectType::Member> members, int64_t size) {
+  members.push_back({"", addScalarType(ScalarType::truthValue(), 1)});
   std::ranges::stable_sort(members, {}, [&](const ObjectType::Member &member) {
-    return std::pair(member.byte, -program.types[member.type].bytes);
+    return std::pair(member.byteOffset, -program.types[member.type].sizeInBytes);
   });
   ObjectType made;
   made.kind = ObjectType::Kind::Struct;
-  made.bytes = size;
+  made.sizeInBytes = size;
   for (ObjectType::Member &member : members) {
-    if (!made.members.empty() && made.members.back().byte == member.byte) {
-      made.members.back().sharesBytes |= !member.name.empty();
+    if (!made.members.empty() && made.members.back().byteOffset == member.byteOffset) {
+      made.members.back().overlapsOtherMembers |= !member.name.empty();
       continue;
     }
-    member.cell = made.cells;
-    made.cells += program.types[member.type].cells;
-    made.bytes = std::max(made.bytes, member.byte + program.types[member.type].bytes);
+    member.cellOffset = made.sizeInCells;
+    made.sizeInCells += program.types[member.type].sizeInCells;
+    made.sizeInBytes = std::max(made.sizeInBytes, member.byteOffset + program.types[member.type].sizeInBytes);
     made.members.push_back(std::move(member));
   }
-  return add(std::move(made));
+  return addType(std::move(made));
 }
 
 static bool hasVirtualBase(const DIType *type) {
-  const auto *record = dyn_cast_or_null<DICompositeType>(withoutSynonyms(type));
+  const auto *record = dyn_cast_or_null<DICompositeType>(stripTypedefsAndQualifiers(type));
   return record && any_of(record->getElements(), [](const DINode *element) {
            const auto *part = dyn_cast<DIDerivedType>(element);
            return part && part->getTag() == dwarf::DW_TAG_inheritance &&
@@ -177,32 +180,34 @@ static bool hasVirtualBase(const DIType *type) {
 
 TypeId DebugTypes::translateRecord(const DICompositeType &record) {
   std::vector<ObjectType::Member> members;
-  SmallVector<const DIDerivedType *> parts = partsOf(record);
+  SmallVector<const DIDerivedType *> parts = membersAndBasesOf(record);
   // A virtual base can lie in the padding of any member that is a class.
   bool mayFillPadding = hasVirtualBase(&record);
   bool isOfDebugMode = record.getScope() && record.getScope()->getName() == "__gnu_debug";
   for (const DIDerivedType *part : parts) {
     bool isShown = !part->isArtificial() && (sources.has(part->getFile()) || !part->getName().starts_with("_"));
     TypeId type = layoutOf(part->getBaseType());
-    // Hide references and the internal pointers of containers from traces, by giving them the type ScalarType::truth(), which traces never show.
-    const DIType *own = withoutSynonyms(part->getBaseType());
+    // Hide references and the internal pointers of containers from traces, by giving them the type
+    // ScalarType::truthValue(), which traces never show.
+    const DIType *own = stripTypedefsAndQualifiers(part->getBaseType());
     bool isInner =
         !isShown && (parts.size() > 1 || isOfDebugMode) && program.types[type].kind == ObjectType::Kind::Scalar;
     if (part->isBitField() || isInner || (own && isPointerType(own) && own->getTag() != dwarf::DW_TAG_pointer_type))
-      type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
+      type = addScalarType(ScalarType::truthValue(), part->isBitField() ? 1 : program.types[type].sizeInBytes);
     bool sharesBytes = part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type ||
                        (mayFillPadding && program.types[type].kind == ObjectType::Kind::Struct);
-    // Give an unnamed member, such as an anonymous union, no source location. Its first line may also declare one of its inner members.
-    SMRange name = part->getName().empty() ? SMRange() : sources.lineAt(part->getFile(), part->getLine());
+    // Give an unnamed member, such as an anonymous union, no source location. Its first line may also declare one of
+    // its inner members.
+    SMRange name = part->getName().empty() ? SMRange() : sources.startOfLine(part->getFile(), part->getLine());
     members.push_back({isShown ? part->getName().str() : "", type, 0, static_cast<int64_t>(part->getOffsetInBits() / 8),
                        name, sharesBytes});
   }
-  return recordOf(std::move(members), bytesOf(&record));
+  return addRecordType(std::move(members), bytesOf(&record));
 }
 
 /// Returns the type stored in one of libstdc++'s aligned buffers, as used by `make_shared` and container nodes, or
 /// null.
-static const DIType *contentOfBuffer(const DIType &type) {
+static const DIType *typeInAlignedBuffer(const DIType &type) {
   const auto *record = dyn_cast<DICompositeType>(&type);
   bool isBuffer = type.getName().starts_with("__aligned_buffer<") || type.getName().starts_with("__aligned_membuf<");
   return record && isBuffer && record->getTemplateParams().size() == 1 ? record->getTemplateParams()[0]->getType()
@@ -221,40 +226,40 @@ TypeId DebugTypes::translate(const DIType *type) {
                                              "cnd_t"};
   int64_t size = bytesOf(type);
   if (size && is_contained(Opaque, type->getName()) && !sources.has(type->getFile())) {
-    TypeId made = recordOf({{"", arrayOf(scalar(ScalarType::integer(), 4), size / 4)}}, size);
+    TypeId made = addRecordType({{"", addArrayType(addScalarType(ScalarType::integer(), 4), size / 4)}}, size);
     program.types[made].isOpaque = true;
     program.types[made].tag = type->getName();
     return made;
   }
-  if (const DIDerivedType *synonym = asSynonym(type))
+  if (const DIDerivedType *synonym = asTypedefOrQualifier(type))
     return layoutOf(synonym->getBaseType());
   if (isPointerType(type))
-    return scalar(pointer(), 8);
-  if (const DIType *content = contentOfBuffer(*type); content && bytesOf(content) == size)
+    return addScalarType(genericPointerType(), 8);
+  if (const DIType *content = typeInAlignedBuffer(*type); content && bytesOf(content) == size)
     return layoutOf(content);
   if (const auto *composite = dyn_cast<DICompositeType>(type)) {
     if (type->getTag() == dwarf::DW_TAG_enumeration_type)
-      return composite->getBaseType() ? layoutOf(composite->getBaseType()) : bytes(size);
+      return composite->getBaseType() ? layoutOf(composite->getBaseType()) : byteArrayType(size);
     return type->getTag() == dwarf::DW_TAG_array_type ? translateArray(*composite) : translateRecord(*composite);
   }
   const auto *basic = dyn_cast<DIBasicType>(type);
   auto width = static_cast<uint8_t>(8 * size);
   if (basic && basic->getEncoding() == dwarf::DW_ATE_float)
-    return scalar(ScalarType::floating(width), size);
+    return addScalarType(ScalarType::floating(width), size);
   if (!basic || size < 1 || size > 8)
-    return bytes(size);
+    return byteArrayType(size);
   if (basic->getEncoding() == dwarf::DW_ATE_boolean)
-    return scalar(ScalarType::boolean(), size);
-  return scalar({width, basic->getSignedness() == DIBasicType::Signedness::Signed}, size);
+    return addScalarType(ScalarType::boolean(), size);
+  return addScalarType({width, basic->getSignedness() == DIBasicType::Signedness::Signed}, size);
 }
 
 TypeId DebugTypes::layoutOf(const DIType *type) {
   if (!type)
-    return character;
-  if (auto found = known.find(type); found != known.end())
+    return charType;
+  if (auto found = translatedTypeCache.find(type); found != translatedTypeCache.end())
     return found->second;
   TypeId made = translate(type);
-  return known[type] = made;
+  return translatedTypeCache[type] = made;
 }
 
 } // namespace tenon::seq::bitcode

@@ -20,35 +20,37 @@ class DebugTypes {
 public:
   DebugTypes(Program &program, SourceMap &sources);
 
-  /// Translates a debug type into an object type of at least one byte. A union is treated as its largest member, and the members of system classes get no names.
+  /// Translates a debug type into an object type of at least one byte. A union is treated as its largest member, and
+  /// the members of system classes get no names.
   TypeId layoutOf(const llvm::DIType *type);
   /// Returns the type of a byte array of length `count`, or of length 1 if `count` is smaller.
-  TypeId bytes(int64_t count) { return arrayOf(character, std::max<int64_t>(count, 1)); }
+  TypeId byteArrayType(int64_t count) { return addArrayType(charType, std::max<int64_t>(count, 1)); }
   /// Returns the type that is used for all pointers, since the interpreter ignores pointee types.
-  ScalarType pointer() const { return ScalarType::pointer(character); }
+  ScalarType genericPointerType() const { return ScalarType::pointer(charType); }
 
   /// Returns the scalar type that begins at a byte offset in an array of `type`, or null if that is uncertain.
   static const llvm::DIType *scalarAt(const llvm::DIType *type, int64_t byte);
   /// Returns the target type of a pointer or reference, or null if there is none or it has no size.
   static const llvm::DIType *pointeeOf(const llvm::DIType *type);
   /// Returns true if a class or one of its bases has a data member or a vtable.
-  static bool holdsData(const llvm::DICompositeType &record);
-  /// Returns the offset from which a class holds only members and bases that are declared after the one at offset `byte`, or nothing if there are none. If several start at `byte`, the last of them counts.
-  static std::optional<int64_t> startOfLaterParts(const llvm::DICompositeType &record, int64_t byte, bool isMember);
+  static bool hasDataOrVtable(const llvm::DICompositeType &record);
+  /// Returns the offset from which a class holds only members and bases that are declared after the one at offset
+  /// `byte`, or nothing if there are none. If several start at `byte`, the last of them counts.
+  static std::optional<int64_t> offsetOfLaterMembers(const llvm::DICompositeType &record, int64_t byte, bool isMember);
 
 private:
-  TypeId add(ObjectType type);
-  TypeId scalar(ScalarType type, int64_t size);
-  TypeId arrayOf(TypeId element, int64_t length);
+  TypeId addType(ObjectType type);
+  TypeId addScalarType(ScalarType type, int64_t size);
+  TypeId addArrayType(TypeId element, int64_t length);
   TypeId translate(const llvm::DIType *type);
   TypeId translateArray(const llvm::DICompositeType &array);
   TypeId translateRecord(const llvm::DICompositeType &record);
-  TypeId recordOf(std::vector<ObjectType::Member> members, int64_t size);
+  TypeId addRecordType(std::vector<ObjectType::Member> members, int64_t size);
 
   Program &program;
   SourceMap &sources;
-  const TypeId character;
-  llvm::DenseMap<const llvm::DIType *, TypeId> known;
+  const TypeId charType;
+  llvm::DenseMap<const llvm::DIType *, TypeId> translatedTypeCache;
 };
 
 } // namespace tenon::seq::bitcode

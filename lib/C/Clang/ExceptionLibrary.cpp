@@ -16,13 +16,13 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-const StringLiteral ExceptionVariables = R"c(
+const StringLiteral ExceptionVariablesSource = R"c(
 enum { TYPE, DESTRUCTOR, OWNERS, EARLIER = OWNERS, OBJECT, THROWN_POINTER, HEADER, NESTED_HANDLERS = 32 };
 _Thread_local void **__unowned, **__in_flight, **__caught[NESTED_HANDLERS];
 _Thread_local int __uncaught, __catching;
 )c";
 
-const StringLiteral ExceptionFunctions =
+const StringLiteral ExceptionFunctionsSource =
     R"c(
 int __is_pointer_type(void **type) { return *type == _ZTVN10__cxxabiv119__pointer_type_infoE + 2; }
 void **__cxa_allocate_exception(size_t size) { return (void **)__new(size); }
@@ -153,8 +153,9 @@ namespace {
 
 struct StandardException {
   StringLiteral name, base;
-  bool hasText = false;
-  StringLiteral category = ""; ///< The category of the error codes that the library throws with this class, if any.
+  bool storesMessage = false;
+  StringLiteral errorCategory =
+      ""; ///< The category of the error codes that the library throws with this class, if any.
 
   std::string mangled() const { return "St" + std::to_string(name.size()) + name.str(); }
 };
@@ -181,8 +182,9 @@ static constexpr StandardException StandardExceptions[] = {
     {"system_error", "runtime_error", true, "generic"},
 };
 
-/// Maps the members of `error_category` to their models. libstdc++ does not define `name`, `message` and `portable_condition` in this class. Tenon uses these symbols in the vtable of the standard categories.
-static constexpr NamePattern CategoryNames[] = {
+/// Maps the members of `error_category` to their models. libstdc++ does not define `name`, `message` and
+/// `portable_condition` in this class. Tenon uses these symbols in the vtable of the standard categories.
+static constexpr NamePattern ErrorCategoryModelPatterns[] = {
     {"std::_V2::error_category::~error_category(", "__nothing"},
     {"std::_V2::error_category::name(", "__name_of_category"},
     {"std::_V2::error_category::message(", "__message_of_code"},
@@ -192,7 +194,7 @@ static constexpr NamePattern CategoryNames[] = {
     {"std::_V2::error_category::equivalent(", "__is_code"},
 };
 
-static std::string symbolOfCategory(StringRef name) {
+static std::string symbolOfErrorCategory(StringRef name) {
   return ("_ZT." + name + "_category").str();
 }
 
@@ -201,18 +203,19 @@ static const StandardException *findException(StringRef name) {
   return found == std::end(StandardExceptions) ? nullptr : found;
 }
 
-std::optional<External> exceptionFunctionFor(StringRef symbol) {
+std::optional<ExternalFunctionModel> exceptionModelFor(StringRef symbol) {
   std::string demangled = demangledName(symbol, /*withParameters=*/true);
   StringRef name = demangled;
   if (symbol == "__cxa_throw" || symbol == "__cxa_rethrow" || name.starts_with("std::rethrow_exception("))
-    return External{.function = symbol.starts_with("_Z") ? "__rethrow" : symbol.str(), .throws = true};
+    return ExternalFunctionModel{.function = symbol.starts_with("_Z") ? "__rethrow" : symbol.str(), .throws = true};
   if (!name.consume_front("std::"))
     return std::nullopt;
-  if (StringRef member = functionByPattern(symbol, CategoryNames); !member.empty())
-    return External{member.str()};
+  if (StringRef member = findModelByPattern(symbol, ErrorCategoryModelPatterns); !member.empty())
+    return ExternalFunctionModel{member.str()};
   if (is_contained({"future_category()", "_V2::generic_category()", "_V2::system_category()"}, name))
-    return External{.function = "__category",
-                    .table = symbolOfCategory(name.substr(name.rfind(':') + 1).split('_').first)};
+    return ExternalFunctionModel{.function = "__category",
+                                 .vtableSymbol =
+                                     symbolOfErrorCategory(name.substr(name.rfind(':') + 1).split('_').first)};
   bool throws = name.consume_front("__throw_");
   StringRef className = name.take_front(name.find_first_of(":("));
   className.consume_back("_fmt");
@@ -220,27 +223,28 @@ std::optional<External> exceptionFunctionFor(StringRef symbol) {
   if (!known)
     return std::nullopt;
   std::string table = "_ZTV" + known->mangled();
-  if (throws && !known->category.empty())
-    return External{.function = "__throw_code", .table = table, .throws = true};
+  if (throws && !known->errorCategory.empty())
+    return ExternalFunctionModel{.function = "__throw_code", .vtableSymbol = table, .throws = true};
   if (throws)
-    return External{.function = known->hasText ? "__throw_error" : "__throw_plain", .table = table, .throws = true};
+    return ExternalFunctionModel{
+        .function = known->storesMessage ? "__throw_error" : "__throw_plain", .vtableSymbol = table, .throws = true};
   auto [member, parameters] = name.split("::").second.split('(');
   if (member.starts_with("~") && symbol.ends_with("D0Ev"))
-    return External{known->hasText ? "__delete_error" : "__delete_object"};
+    return ExternalFunctionModel{known->storesMessage ? "__delete_error" : "__delete_object"};
   if (member.starts_with("~"))
-    return External{known->hasText ? "__destroy_error" : "__nothing"};
+    return ExternalFunctionModel{known->storesMessage ? "__destroy_error" : "__nothing"};
   if (member == "what")
-    return External{known->hasText ? "__error_text" : "__name_of_exception"};
-  if (member != className || !known->hasText)
+    return ExternalFunctionModel{known->storesMessage ? "__error_text" : "__name_of_exception"};
+  if (member != className || !known->storesMessage)
     return std::nullopt;
-  return External{.function = parameters.starts_with("char const*") ? "__make_error"
-                              : parameters.contains("basic_string") ? "__make_error_of_string"
-                              : parameters.contains("&&")           ? "__move_error"
-                                                                    : "__copy_error",
-                  .table = table};
+  return ExternalFunctionModel{.function = parameters.starts_with("char const*") ? "__make_error"
+                                           : parameters.contains("basic_string") ? "__make_error_of_string"
+                                           : parameters.contains("&&")           ? "__move_error"
+                                                                                 : "__copy_error",
+                               .vtableSymbol = table};
 }
 
-std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
+std::unique_ptr<Module> makeStandardExceptionModule(LLVMContext &context) {
   auto module = std::make_unique<Module>("libstdc++", context);
   PointerType *pointer = PointerType::getUnqual(context);
   auto define = [&](const Twine &name, Constant *value) {
@@ -275,26 +279,28 @@ std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
   };
   Type *none = Type::getVoidTy(context), *number = Type::getInt32Ty(context), *truth = Type::getInt1Ty(context);
   std::string member = "_ZNKSt3_V214error_category";
-  // The null vtable entries are never called: nothing destroys a standard error category, or asks it for an old-ABI string.
+  // The null vtable entries are never called: nothing destroys a standard error category, or asks it for an old-ABI
+  // string.
   Constant *table =
-      defineRow(symbolOfCategory("any"),
+      defineRow(symbolOfErrorCategory("any"),
                 {null, describe("NSt3_V214error_categoryE", "17__class", null), null, null,
                  method(member + "4nameEv", pointer), null, method(member + "7messageEi", none, pointer, number),
                  method(member + "18portable_conditionEi", StructType::get(number, pointer), number),
                  method(member + "10equivalentEiRKSt15error_condition", truth, number, pointer),
                  method(member + "10equivalentERKSt10error_codei", truth, pointer, number)});
   for (StringRef name : {"future", "generic", "system"})
-    defineRow(
-        symbolOfCategory(name),
-        {startOf(table), define("_ZTS" + name, ConstantDataArray::getString(context, name)),
-         module->getOrInsertGlobal(symbolOfCategory(name == "system" ? "generic" : name), ArrayType::get(pointer, 3))});
+    defineRow(symbolOfErrorCategory(name),
+              {startOf(table), define("_ZTS" + name, ConstantDataArray::getString(context, name)),
+               module->getOrInsertGlobal(symbolOfErrorCategory(name == "system" ? "generic" : name),
+                                         ArrayType::get(pointer, 3))});
 
   for (const StandardException &one : StandardExceptions) {
     const StandardException *base = findException(one.base);
     std::string name = one.mangled();
     Constant *type = describe(name, base ? "20__si_class" : "17__class",
                               base ? module->getNamedGlobal("_ZTI" + base->mangled()) : null);
-    Constant *category = one.category.empty() ? null : module->getNamedGlobal(symbolOfCategory(one.category));
+    Constant *category =
+        one.errorCategory.empty() ? null : module->getNamedGlobal(symbolOfErrorCategory(one.errorCategory));
     defineRow("_ZTV" + name, {null, type, method("_ZN" + name + "D1Ev", none), method("_ZN" + name + "D0Ev", none),
                               method("_ZNK" + name + "4whatEv", pointer), category});
   }

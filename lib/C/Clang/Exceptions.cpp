@@ -12,8 +12,9 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// Emits the Catch instructions of an `invoke`. They must directly follow the call instruction. No `phi` moves are needed, since a landing pad has none in unoptimized code.
-void FunctionTranslator::addHandler(CallBase &call) {
+/// Emits the Catch instructions of an `invoke`. They must directly follow the call instruction. No `phi` moves are
+/// needed, since a landing pad has none in unoptimized code.
+void FunctionTranslator::emitCatchInstructions(CallBase &call) {
   auto *invoke = dyn_cast<InvokeInst>(&call);
   if (!invoke)
     return;
@@ -22,44 +23,47 @@ void FunctionTranslator::addHandler(CallBase &call) {
   if (pad.getNumClauses() == 0)
     writer.emit({.code = Code::Catch, .target = target});
   for (unsigned i = 0; i < pad.getNumClauses(); ++i)
-    writer.emit(
-        {.code = Code::Catch, .target = target, .constant = pad.isFilter(i) ? -1 : selectorOf(pad.getClause(i))});
+    writer.emit({.code = Code::Catch,
+                 .target = target,
+                 .constant = pad.isFilter(i) ? -1 : exceptionSelectorOf(pad.getClause(i))});
 }
 
-/// Emits the stack unwinding for an exception that a library function has just raised. The unwinding is done by calling a helper function, because a Catch instruction must follow a call.
-void FunctionTranslator::throwFrom(CallBase &call) {
+/// Emits the stack unwinding for an exception that a library function has just raised. The unwinding is done by calling
+/// a helper function, because a Catch instruction must follow a call.
+void FunctionTranslator::emitUnwindAfterThrow(CallBase &call) {
   writer.callLibrary("__find_handler", {}, /*isUsed=*/false);
-  addHandler(call);
-  writer.emitWithResult({.code = Code::Call, .isDiscarded = true, .constant = translator.unwinder()});
-  addHandler(call);
+  emitCatchInstructions(call);
+  writer.emitWithResult({.code = Code::Call, .isResultUnused = true, .constant = translator.unwindHelperFunction()});
+  emitCatchInstructions(call);
 }
 
-/// Returns the landing pad selector that identifies a `type_info` object, which is never 0. Returns -1 for NULL, which means `catch (...)`.
-int64_t FunctionTranslator::selectorOf(llvm::Value *type) {
+/// Returns the landing pad selector that identifies a `type_info` object, which is never 0. Returns -1 for NULL, which
+/// means `catch (...)`.
+int64_t FunctionTranslator::exceptionSelectorOf(llvm::Value *type) {
   bytecode::Value description = translator.valueOf(cast<Constant>(type));
   return description.isAddress() ? int64_t{description.object()} : -1;
 }
 
 void FunctionTranslator::translateLandingPad(LandingPadInst &pad) {
-  Register selector = writer.constant(0);
+  Register selector = writer.emitConstant(0);
   Label end = writer.newLabel();
   for (unsigned i = 0; i < pad.getNumClauses(); ++i) {
     if (pad.isFilter(i)) {
-      writer.cutOff("the dynamic specification of exceptions");
+      writer.emitUnsupported("the dynamic specification of exceptions");
       break;
     }
     Label next = writer.newLabel();
-    writer.jumpUnless(writer.callLibrary("__is_caught_as", operandOf(pad.getClause(i))).in, next);
-    writer.move(selector, writer.constant(selectorOf(pad.getClause(i))));
+    writer.jumpUnless(writer.callLibrary("__is_caught_as", operandOf(pad.getClause(i))).valueRegister, next);
+    writer.move(selector, writer.emitConstant(exceptionSelectorOf(pad.getClause(i))));
     writer.emit({.code = Code::Jump, .target = end});
-    writer.place(next);
+    writer.placeLabel(next);
   }
-  writer.place(end);
-  define(&pad, {writer.callLibrary("__land", {}).in, selector});
+  writer.placeLabel(end);
+  bindValueToRegisters(&pad, {writer.callLibrary("__land", {}).valueRegister, selector});
 }
 
-void FunctionTranslator::resume(ResumeInst &resumption) {
-  writer.callLibrary("__resume", {{registersOf(resumption.getValue()).front(), translator.types.pointer()}});
+void FunctionTranslator::translateResume(ResumeInst &resumption) {
+  writer.callLibrary("__resume", {{registersOf(resumption.getValue()).front(), translator.types.genericPointerType()}});
   writer.emit({.code = Code::Unwind});
 }
 

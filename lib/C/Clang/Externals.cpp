@@ -10,14 +10,14 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-const LibraryExtension &libraryExtension() {
-  static const LibraryExtension Extension((SystemFunctions + FileFunctions + CxxFunctions + ExceptionFunctions +
-                                           DebugModeFunctions + CxxLockFunctions + WaitFunctions +
-                                           SurroundingsFunctions)
-                                              .str(),
-                                          (SystemVariables + FileVariables + CxxVariables + ExceptionVariables +
-                                           DebugModeVariables + WaitVariables + SurroundingsVariables)
-                                              .str());
+const LibraryExtension &clangOnlyLibrary() {
+  static const LibraryExtension Extension(
+      (SystemFunctionsSource + FileFunctionsSource + CxxFunctionsSource + ExceptionFunctionsSource +
+       DebugModeFunctionsSource + CxxLockFunctionsSource + WaitFunctionsSource + EnvironmentFunctionsSource)
+          .str(),
+      (SystemVariablesSource + FileVariablesSource + CxxVariablesSource + ExceptionVariablesSource +
+       DebugModeVariablesSource + WaitVariablesSource + EnvironmentVariablesSource)
+          .str());
   return Extension;
 }
 
@@ -25,13 +25,14 @@ namespace {
 
 struct StreamFunction {
   StringLiteral name;
-  size_t stream;
-  StringLiteral test, without = "";
+  size_t streamArgumentIndex;
+  StringLiteral streamCheckFunction, streamlessEquivalent = "";
 };
 
 } // namespace
 
-/// The library functions that take a `FILE *`. Their models omit that parameter, since only the standard streams are supported.
+/// The library functions that take a `FILE *`. Their models omit that parameter, since only the standard streams are
+/// supported.
 static constexpr StreamFunction StreamFunctions[] = {
     {"fprintf", 0, "__use_output", "printf"},
     {"vfprintf", 0, "__use_output", "vprintf"},
@@ -50,39 +51,39 @@ static constexpr StreamFunction StreamFunctions[] = {
 
 /// Returns true if a name may be an internal helper of Tenon's library: it begins with two underscores, and is not one
 /// of the listed system functions.
-static bool isPrivate(StringRef symbol) {
+static bool isInternalLibraryName(StringRef symbol) {
   return symbol.consume_front("__") &&
          none_of(std::array{"assert_", "atomic_", "sync_", "builtin_", "cxa_", "ubsan_", "VERIFIER_", "ESBMC_",
                             "CPROVER_", "dynamic_cast", "errno_location", "once_proxy", "sigsetjmp", "sched_cpucount"},
                  [&](StringRef start) { return symbol.starts_with(start); });
 }
 
-External externalFor(StringRef symbol) {
-  if (std::optional<External> thrower = exceptionFunctionFor(symbol))
+ExternalFunctionModel modelOfExternal(StringRef symbol) {
+  if (std::optional<ExternalFunctionModel> thrower = exceptionModelFor(symbol))
     return *thrower;
-  if (StringRef wait = waitFunctionFor(symbol); !wait.empty())
+  if (StringRef wait = waitModelFor(symbol); !wait.empty())
     return {wait.str()};
   if (symbol.starts_with("_Z"))
-    return {cxxFunctionFor(symbol).str()};
+    return {cxxModelFor(symbol).str()};
   // Strip the prefix of glibc's standard-specific variants, such as `__isoc99_scanf`.
   (void)(symbol.consume_front("__isoc99_") || symbol.consume_front("__isoc23_"));
-  External external;
-  if (isPrivate(symbol))
+  ExternalFunctionModel external;
+  if (isInternalLibraryName(symbol))
     return external;
   if (const auto *found = find_if(StreamFunctions, [&](const StreamFunction &one) { return one.name == symbol; });
       found != std::end(StreamFunctions)) {
-    external = {"", found->stream, found->test};
-    symbol = found->without.empty() ? symbol : StringRef(found->without);
+    external = {"", found->streamArgumentIndex, found->streamCheckFunction};
+    symbol = found->streamlessEquivalent.empty() ? symbol : StringRef(found->streamlessEquivalent);
   }
   external.hasFormat = is_contained({"printf", "sprintf", "snprintf", "scanf", "sscanf"}, symbol);
-  if (std::string adapted = ("__system_" + symbol).str(); LibraryLinker::hasFunction(adapted, libraryExtension()))
+  if (std::string adapted = ("__system_" + symbol).str(); LibraryLinker::hasFunction(adapted, clangOnlyLibrary()))
     external.function = adapted;
-  else if (external.hasFormat || LibraryLinker::hasFunction(symbol, libraryExtension()))
+  else if (external.hasFormat || LibraryLinker::hasFunction(symbol, clangOnlyLibrary()))
     external.function = symbol;
   return external;
 }
 
-size_t positionOfFormat(StringRef function) {
+size_t formatArgumentIndex(StringRef function) {
   return function == "snprintf" ? 2 : function == "sprintf" || function == "sscanf" ? 1 : 0;
 }
 
@@ -101,11 +102,11 @@ bool isModelled(StringRef symbol) {
   };
   std::string name = demangledName(symbol);
   return symbol.starts_with("llvm.") || symbol.starts_with("__ubsan_expect_") ||
-         !externalFor(symbol).function.empty() || any_of(mathFunctions(), isMath) || assertOrAssumeCodeOf(name) ||
-         typeOfInputFunction(name) || !debugModeFunctionFor(symbol, "").empty();
+         !modelOfExternal(symbol).function.empty() || any_of(mathFunctions(), isMath) || assertOrAssumeCodeOf(name) ||
+         typeOfInputFunction(name) || !debugModeModelFor(symbol, "").empty();
 }
 
-std::string describeMissing(StringRef symbol) {
+std::string describeUnmodelledCall(StringRef symbol) {
   std::string name = demangledName(symbol);
   if (StringRef(name).starts_with("std::__throw_"))
     return "the exception that `" + name + "` throws";

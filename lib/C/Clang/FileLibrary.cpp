@@ -9,7 +9,7 @@
 
 namespace tenon::seq::bitcode {
 
-const llvm::StringLiteral FileVariables = R"c(
+const llvm::StringLiteral FileVariablesSource = R"c(
 enum { FIRST_FILE = 3, FILES = 64, PIPE_BUF = 4096, NONBLOCK = 2048, CLOEXEC = 524288, EBADF = 9 };
 enum { CLOSED, READ_END, WRITE_END, COUNTER, SEMAPHORE_COUNTER };
 enum { AMOUNT, READ_ENDS, WRITE_ENDS, CHANNEL_HEADER };
@@ -17,7 +17,7 @@ int __file_kind[FILES], __file_flags[FILES];
 long *__channel[FILES];
 )c";
 
-const llvm::StringLiteral FileFunctions = R"c(
+const llvm::StringLiteral FileFunctionsSource = R"c(
 long *__new_channel(int bytes) {
   long *channel = malloc(CHANNEL_HEADER * sizeof(long) + bytes);
   channel[AMOUNT] = channel[READ_ENDS] = channel[WRITE_ENDS] = 0;

@@ -21,19 +21,21 @@ static constexpr unsigned OldestClang = 14, NewestClang = LLVM_VERSION_MAJOR;
 
 /// Runs a compiler's preprocessor, and returns the leading number in the value of a predefined macro, or 0 if it is
 /// undefined. Returns an error if the compiler does not run.
-static Expected<unsigned> askForMacro(const std::string &compiler, StringRef macro, bool isCxx) {
+static Expected<unsigned> queryPredefinedMacro(const std::string &compiler, StringRef macro, bool isCxx) {
   Expected<ProgramOutput> output =
-      runProgram({compiler, "-E", "-dM", "-nostdinc", isCxx ? "-xc++" : "-xc", "-"}, {.outputs = 2}, Budget());
+      runProgram({compiler, "-E", "-dM", "-nostdinc", isCxx ? "-xc++" : "-xc", "-"}, {.outputPipeCount = 2}, Budget());
   if (!output)
     return output.takeError();
-  if (StringRef message = StringRef(output->texts[2]).split('\n').first; output->exitCode != 0)
-    return problem("'" + compiler + "' " + output->end + (message.empty() ? "" : ": ") + message);
+  if (StringRef message = StringRef(output->outputOfDescriptor[2]).split('\n').first; output->exitCode != 0)
+    return problem("'" + compiler + "' " + output->exitDescription + (message.empty() ? "" : ": ") + message);
   unsigned value = 0;
-  (void)StringRef(output->texts[1]).split(("#define " + macro + " ").str()).second.consumeInteger(10, value);
+  (void)StringRef(output->outputOfDescriptor[1])
+      .split(("#define " + macro + " ").str())
+      .second.consumeInteger(10, value);
   return value;
 }
 
-static std::optional<std::string> chosenClang() {
+static std::optional<std::string> clangFromEnvironment() {
   std::optional<std::string> chosen = sys::Process::GetEnv("TENON_CLANG");
   return chosen == "" ? std::nullopt : chosen;
 }
@@ -51,12 +53,13 @@ static ClangInstallation newestNumberedClang() {
 }
 
 Expected<ClangInstallation> findClang() {
-  ClangInstallation numbered = chosenClang() ? ClangInstallation() : newestNumberedClang();
+  ClangInstallation numbered = clangFromEnvironment() ? ClangInstallation() : newestNumberedClang();
   if (numbered.version == NewestClang)
     return numbered;
-  ErrorOr<std::string> path = sys::findProgramByName(chosenClang().value_or("clang"));
+  ErrorOr<std::string> path = sys::findProgramByName(clangFromEnvironment().value_or("clang"));
   ClangInstallation plain{path ? *path : ""};
-  std::string failure = path ? toString(askForMacro(*path, "__clang_major__", false).moveInto(plain.version)) : "";
+  std::string failure =
+      path ? toString(queryPredefinedMacro(*path, "__clang_major__", false).moveInto(plain.version)) : "";
   if (isSupported(plain) && plain.version >= numbered.version)
     return plain;
   if (numbered.version)
@@ -67,7 +70,7 @@ Expected<ClangInstallation> findClang() {
   if (plain.version)
     return problem("'" + plain.path + "' is Clang " + Twine(plain.version) + ", but this Tenon reads the output of " +
                    "Clang " + versions + "; install one of those, or name it in TENON_CLANG");
-  if (std::optional<std::string> chosen = chosenClang())
+  if (std::optional<std::string> chosen = clangFromEnvironment())
     return problem("TENON_CLANG names '" + *chosen + "', which is no Clang that can be started");
   return problem("Clang is not installed; install a version from " + versions +
                  ", as with `apt install clang`, or name it in TENON_CLANG");
@@ -95,24 +98,29 @@ static std::optional<std::string> findOnPath(StringRef program) {
 
 std::optional<std::string> defaultStandardOf(StringRef compiler, bool isCxx) {
   using Edition = std::pair<unsigned, StringLiteral>;
-  static constexpr Edition OfC[] = {{199409, "89"}, {199901, "99"}, {201112, "11"}, {201710, "17"}, {202311, "23"}},
-                           OfCxx[] = {{199711, "98"}, {201103, "11"}, {201402, "14"}, {201703, "17"},
-                                      {202002, "20"}, {202302, "23"}, {202603, "26"}};
+  static constexpr Edition CStandards[] = {{199409, "89"},
+                                           {199901, "99"},
+                                           {201112, "11"},
+                                           {201710, "17"},
+                                           {202311, "23"}},
+                           CxxStandards[] = {{199711, "98"}, {201103, "11"}, {201402, "14"}, {201703, "17"},
+                                             {202002, "20"}, {202302, "23"}, {202603, "26"}};
   std::optional<std::string> path = findOnPath(compiler);
   if (!path)
     return std::nullopt;
   unsigned version =
-      expectedToStdOptional(askForMacro(*path, isCxx ? "__cplusplus" : "__STDC_VERSION__", isCxx)).value_or(0);
+      expectedToStdOptional(queryPredefinedMacro(*path, isCxx ? "__cplusplus" : "__STDC_VERSION__", isCxx)).value_or(0);
   if (version == 0)
     return std::nullopt;
-  // Choose the first standard whose version number is not lower, since a draft has a lower number than its final standard.
-  for (auto [published, year] : isCxx ? ArrayRef(OfCxx) : ArrayRef(OfC))
+  // Choose the first standard whose version number is not lower, since a draft has a lower number than its final
+  // standard.
+  for (auto [published, year] : isCxx ? ArrayRef(CxxStandards) : ArrayRef(CStandards))
     if (version <= published)
       return ((isCxx ? "gnu++" : "gnu") + year).str();
   return std::nullopt;
 }
 
-bool matchesHost(StringRef triple) {
+bool tripleMatchesHost(StringRef triple) {
   Triple target(Triple::normalize(triple)), own(sys::getProcessTriple());
   return target.getArch() == own.getArch() && target.getOS() == own.getOS() && !target.isX32();
 }

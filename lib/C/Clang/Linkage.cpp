@@ -21,21 +21,21 @@ int linkageStrengthOf(const GlobalValue &value) {
 }
 
 /// Returns the size of a tentative definition, or 0 for any other. The largest tentative definition wins.
-static uint64_t sharedBytesOf(const GlobalValue &value) {
+static uint64_t tentativeDefinitionSize(const GlobalValue &value) {
   return value.hasCommonLinkage() ? value.getDataLayout().getTypeAllocSize(value.getValueType()).getFixedValue() : 0;
 }
 
 std::optional<Linkage::SymbolClash> Linkage::add(std::unique_ptr<Module> module) {
   std::optional<SymbolClash> clash;
-  for (GlobalValue &value : all.emplace_back(std::move(module))->global_values()) {
+  for (GlobalValue &value : ownedModules.emplace_back(std::move(module))->global_values()) {
     // Skip what other modules cannot link to, including inline-only bodies.
     if (value.isDeclarationForLinker() || value.hasLocalLinkage() || value.hasAppendingLinkage())
       continue;
     GlobalValue *&known = definitions[value.getName()];
     if (known && !clash && known->isStrongDefinitionForLinker() && value.isStrongDefinitionForLinker())
       clash = {known, &value};
-    if (!known || std::pair(linkageStrengthOf(value), sharedBytesOf(value)) >
-                      std::pair(linkageStrengthOf(*known), sharedBytesOf(*known)))
+    if (!known || std::pair(linkageStrengthOf(value), tentativeDefinitionSize(value)) >
+                      std::pair(linkageStrengthOf(*known), tentativeDefinitionSize(*known)))
       known = &value;
   }
   return clash;
@@ -58,7 +58,7 @@ llvm::Function *Linkage::calleeOf(const CallBase &call) const {
 
 std::vector<llvm::Function *> Linkage::functionsInTable(StringRef table) const {
   std::multimap<uint64_t, llvm::Function *> byPriority;
-  for (const std::unique_ptr<Module> &module : all)
+  for (const std::unique_ptr<Module> &module : ownedModules)
     if (GlobalVariable *list = module->getNamedGlobal(table))
       for (llvm::Value *item : list->getInitializer()->operand_values()) {
         auto *entry = cast<Constant>(item);
@@ -69,7 +69,7 @@ std::vector<llvm::Function *> Linkage::functionsInTable(StringRef table) const {
   return {functions.begin(), functions.end()};
 }
 
-SetVector<GlobalValue *> Linkage::reached() const {
+SetVector<GlobalValue *> Linkage::reachableSymbols() const {
   SetVector<GlobalValue *> found;
   SmallPtrSet<Constant *, 32> seen;
   auto visit = [&](llvm::Value *used) {
@@ -106,7 +106,7 @@ SetVector<GlobalValue *> Linkage::reached() const {
 }
 
 /// Copies and frees a string that the demangler allocated with `malloc`.
-static std::string takeText(char *text) {
+static std::string copyAndFreeString(char *text) {
   std::unique_ptr<char, decltype(&std::free)> owner(text, std::free);
   return text ? text : "";
 }
@@ -116,8 +116,8 @@ std::string demangledName(StringRef symbol, bool withParameters) {
   ItaniumPartialDemangler parts;
   if (!symbol.starts_with("_Z") || parts.partialDemangle(mangled.c_str()) || !parts.isFunction())
     return demangle(mangled);
-  std::string name = takeText(parts.getFunctionName(nullptr, nullptr));
-  return withParameters ? name + takeText(parts.getFunctionParameters(nullptr, nullptr)) : name;
+  std::string name = copyAndFreeString(parts.getFunctionName(nullptr, nullptr));
+  return withParameters ? name + copyAndFreeString(parts.getFunctionParameters(nullptr, nullptr)) : name;
 }
 
 bool isConstructorOrDestructor(StringRef symbol) {
@@ -135,7 +135,8 @@ std::string identifierOf(StringRef symbol) {
       plain += letter;
     depth -= letter == '>' || letter == ']';
   }
-  // Reduce any operator's name to `operator`, since the source may spell it with spaces. For `vtable for Foo`, return `Foo`.
+  // Reduce any operator's name to `operator`, since the source may spell it with spaces. For `vtable for Foo`, return
+  // `Foo`.
   StringRef last = StringRef(plain).substr(StringRef(plain).find_last_of(":~") + 1);
   StringRef word = last.take_while([](char letter) { return isAlnum(letter) || letter == '_'; });
   return (word == "operator" ? word : last.substr(last.rfind(' ') + 1)).str();

@@ -30,18 +30,19 @@ public:
   std::vector<llvm::Function *> constructors() const { return functionsInTable("llvm.global_ctors"); }
   std::vector<llvm::Function *> destructors() const { return functionsInTable("llvm.global_dtors"); }
   /// Returns all resolved symbols that are reachable from `main`, the constructors and the destructors.
-  llvm::SetVector<llvm::GlobalValue *> reached() const;
+  llvm::SetVector<llvm::GlobalValue *> reachableSymbols() const;
 
-  llvm::ArrayRef<std::unique_ptr<llvm::Module>> modules() const { return all; }
+  llvm::ArrayRef<std::unique_ptr<llvm::Module>> modules() const { return ownedModules; }
 
 private:
   std::vector<llvm::Function *> functionsInTable(llvm::StringRef table) const;
 
-  std::vector<std::unique_ptr<llvm::Module>> all;
+  std::vector<std::unique_ptr<llvm::Module>> ownedModules;
   llvm::StringMap<llvm::GlobalValue *> definitions;
 };
 
-/// Returns the strength of a definition, where a higher number overrides a lower one: 0 for a declaration or an inline-only body, 1 for weak, 2 for tentative, and 3 for a regular definition.
+/// Returns the strength of a definition, where a higher number overrides a lower one: 0 for a declaration or an
+/// inline-only body, 1 for weak, 2 for tentative, and 3 for a regular definition.
 int linkageStrengthOf(const llvm::GlobalValue &value);
 /// Returns the qualified C++ name of a symbol, optionally with its parameter types.
 std::string demangledName(llvm::StringRef symbol, bool withParameters = false);

@@ -17,7 +17,8 @@ static const DILocalVariable *declarationOf(llvm::Value *storage) {
   return nullptr;
 }
 
-/// Returns the lexical block in which a variable or a compound literal is declared, or null if that is the function's outermost block.
+/// Returns the lexical block in which a variable or a compound literal is declared, or null if that is the function's
+/// outermost block.
 static const DIScope *blockOf(AllocaInst &slot) {
   const DILocalScope *scope = nullptr;
   if (const DILocalVariable *declared = declarationOf(&slot))
@@ -69,16 +70,16 @@ VarId FunctionTranslator::addTemporary(int64_t bytes) {
 
 FunctionTranslator::Local &FunctionTranslator::addLocal(llvm::Value *storage, llvm::Type *type, Align alignment) {
   const DILocalVariable *declared = declarationOf(storage);
-  bool isShown = declared && isOwn && !declared->isArtificial();
+  bool isShown = declared && isUserCode && !declared->isArtificial();
   Local &local = locals[storage];
   local.type = declared ? declared->getType() : nullptr;
-  local.in = writer.newRegister();
+  local.valueOrAddress = writer.newRegister();
   local.variable = translator.addVariable(isShown ? declared->getName() : "", local.type,
                                           static_cast<int64_t>(translator.layout.getTypeAllocSize(type)),
                                           static_cast<int64_t>(alignment.value()));
   program.variables[local.variable].function = id;
   if (isShown)
-    program.variables[local.variable].range = translator.sources.lineAt(declared->getFile(), declared->getLine());
+    program.variables[local.variable].range = translator.sources.startOfLine(declared->getFile(), declared->getLine());
 
   AddressUses uses(storage, type);
   local.isInRegister = !uses.needsObject && partsOf(type).size() == 1 && !type->isAggregateType();
@@ -86,24 +87,26 @@ FunctionTranslator::Local &FunctionTranslator::addLocal(llvm::Value *storage, ll
   return local;
 }
 
-Register FunctionTranslator::declare(VarId variable, int64_t bytes, ArrayRef<Register> count) {
+Register FunctionTranslator::emitLocalObject(VarId variable, int64_t bytes, ArrayRef<Register> count) {
   return writer.emitWithResult(
-      {.code = Code::Declare, .from = SmallVector<Register, 2>(count), .constant = variable, .size = bytes});
+      {.code = Code::Declare, .operands = SmallVector<Register, 2>(count), .constant = variable, .size = bytes});
 }
 
 void FunctionTranslator::beginLifetime(const Local &local, AllocaInst &slot) {
   if (local.isInRegister)
-    return writer.emit({.code = Code::Forget, .to = local.in});
+    return writer.emit({.code = Code::MakeUninitialized, .destination = local.valueOrAddress});
   bytecode::Instruction made{.code = Code::Declare,
-                             .to = local.in,
+                             .destination = local.valueOrAddress,
                              .constant = local.variable,
                              .size = static_cast<int64_t>(translator.layout.getTypeAllocSize(slot.getAllocatedType()))};
   if (slot.isArrayAllocation())
-    made.from = {registerOf(slot.getArraySize())};
+    made.operands = {registerOf(slot.getArraySize())};
   writer.emit(std::move(made));
 }
 
-/// Returns true if a pointer is the `alloca` for the function's return value. Clang emits that `alloca` first, and keeps it if the result is a struct or there are several `return` statements. A struct variable that every `return` names is stored there too.
+/// Returns true if a pointer is the `alloca` for the function's return value. Clang emits that `alloca` first, and
+/// keeps it if the result is a struct or there are several `return` statements. A struct variable that every `return`
+/// names is stored there too.
 bool FunctionTranslator::isReturnSlot(llvm::Value *pointer) {
   if (pointer != &source.front().front() || source.getReturnType()->isVoidTy() || !source.getSubprogram())
     return false;
@@ -123,9 +126,9 @@ void FunctionTranslator::addLocals() {
     Local &local = addLocal(&argument, argument.getParamByValType(), argument.getParamAlign().valueOrOne());
     auto bytes = static_cast<int64_t>(translator.layout.getTypeAllocSize(argument.getParamByValType()));
     local.isInRegister = false;
-    local.in = declare(local.variable, bytes);
-    fillOrCopy(Code::Copy, {local.in, registerOf(&argument), writer.constant(bytes)});
-    values[&argument] = {local.in};
+    local.valueOrAddress = emitLocalObject(local.variable, bytes);
+    fillOrCopy(Code::Copy, {local.valueOrAddress, registerOf(&argument), writer.emitConstant(bytes)});
+    registersOfValue[&argument] = {local.valueOrAddress};
   }
   for (BasicBlock &block : source)
     for (llvm::Instruction &instruction : block) {
@@ -134,31 +137,34 @@ void FunctionTranslator::addLocals() {
         continue;
       Local &local = addLocal(slot, slot->getAllocatedType(), slot->getAlign());
       local.isInRegister &= !slot->isArrayAllocation();
-      values[slot] = {local.in};
+      registersOfValue[slot] = {local.valueOrAddress};
       if (slot->isStaticAlloca() && !local.hasLifetimeMarkers && !isReturnSlot(slot))
-        local.block = blockOf(*slot);
+        local.lifetimeScope = blockOf(*slot);
       // Do not tie a variable to its block if it is used outside, as by the call for the `cleanup` attribute.
       if (any_of(slot->users(), [&](const User *user) {
             const DebugLoc &place = cast<llvm::Instruction>(user)->getDebugLoc();
-            return place && !isNestedIn(place->getScope(), local.block);
+            return place && !isNestedIn(place->getScope(), local.lifetimeScope);
           }))
-        local.block = nullptr;
+        local.lifetimeScope = nullptr;
       if (local.isInRegister || (slot->isStaticAlloca() && !local.hasLifetimeMarkers))
         beginLifetime(local, *slot);
       else
-        writer.emit({.code = Code::Constant, .to = local.in});
+        writer.emit({.code = Code::Constant, .destination = local.valueOrAddress});
     }
 }
 
-/// Translates a dynamic `alloca`. The search identifies a local object by its variable and call depth, so a second live block from the same `alloca` in one call is unsupported.
-void FunctionTranslator::allocate(AllocaInst &slot) {
+/// Translates a dynamic `alloca`. The search identifies a local object by its variable and call depth, so a second live
+/// block from the same `alloca` in one call is unsupported.
+void FunctionTranslator::translateAlloca(AllocaInst &slot) {
   const Local &local = *localAt(&slot);
   if (slot.isStaticAlloca() || local.isInRegister)
     return;
   Label isFirst = writer.newLabel();
-  writer.jumpUnless(writer.compute(Op::NotEqual, translator.types.pointer(), {local.in, writer.constant(0)}), isFirst);
-  writer.cutOff("the repeated call of `alloca`");
-  writer.place(isFirst);
+  writer.jumpUnless(writer.emitOperator(Op::NotEqual, translator.types.genericPointerType(),
+                                        {local.valueOrAddress, writer.emitConstant(0)}),
+                    isFirst);
+  writer.emitUnsupported("the repeated call of `alloca`");
+  writer.placeLabel(isFirst);
   beginLifetime(local, slot);
 }
 
@@ -170,10 +176,11 @@ void FunctionTranslator::translateLifetimeMarker(IntrinsicInst &mark) {
   if (mark.getIntrinsicID() == Intrinsic::lifetime_start)
     beginLifetime(*local, *cast<AllocaInst>(pointer->stripPointerCasts()));
   else if (!local || !local->isInRegister)
-    writer.emit({.code = Code::Release, .from = {registerOf(pointer)}});
+    writer.emit({.code = Code::Release, .operands = {registerOf(pointer)}});
 }
 
-/// Translates `llvm.stackrestore`, by releasing the variable-length arrays of the source block that has the matching `llvm.stacksave`.
+/// Translates `llvm.stackrestore`, by releasing the variable-length arrays of the source block that has the matching
+/// `llvm.stacksave`.
 void FunctionTranslator::restoreStack(IntrinsicInst &restore) {
   const DIScope *block = nullptr;
   if (auto *saved = dyn_cast<LoadInst>(restore.getArgOperand(0)))
@@ -183,8 +190,8 @@ void FunctionTranslator::restoreStack(IntrinsicInst &restore) {
   for (auto &[storage, local] : locals)
     if (auto *slot = dyn_cast<AllocaInst>(storage);
         slot && !slot->isStaticAlloca() && slot->getDebugLoc() && slot->getDebugLoc()->getScope() == block) {
-      writer.emit({.code = Code::Release, .from = {local.in}});
-      writer.emit({.code = Code::Constant, .to = local.in});
+      writer.emit({.code = Code::Release, .operands = {local.valueOrAddress}});
+      writer.emit({.code = Code::Constant, .destination = local.valueOrAddress});
     }
 }
 
@@ -194,15 +201,16 @@ bool FunctionTranslator::isNestedIn(const DIScope *inner, const DIScope *block) 
   return block && inner;
 }
 
-/// Ends the lifetimes of the locals without lifetime intrinsics whose blocks are left. Each is recreated at once, uninitialized, since no instruction marks where its next lifetime starts.
+/// Ends the lifetimes of the locals without lifetime intrinsics whose blocks are left. Each is recreated at once,
+/// uninitialized, since no instruction marks where its next lifetime starts.
 void FunctionTranslator::leaveScopes(const DIScope *from, const DIScope *to) {
   if (from == to)
     return;
   for (auto &[storage, local] : locals) {
-    if (!isNestedIn(from, local.block) || isNestedIn(to, local.block))
+    if (!isNestedIn(from, local.lifetimeScope) || isNestedIn(to, local.lifetimeScope))
       continue;
     if (!local.isInRegister)
-      writer.emit({.code = Code::Release, .from = {local.in}});
+      writer.emit({.code = Code::Release, .operands = {local.valueOrAddress}});
     beginLifetime(local, *cast<AllocaInst>(storage));
   }
 }
@@ -217,12 +225,13 @@ void FunctionTranslator::endTemporaryLifetime(CallBase &call) {
   const Local *local = slot && slot->getName().starts_with("agg.tmp") ? localAt(slot) : nullptr;
   if (!local || local->hasLifetimeMarkers)
     return;
-  writer.emit({.code = Code::Release, .from = {local->in}});
+  writer.emit({.code = Code::Release, .operands = {local->valueOrAddress}});
   beginLifetime(*local, *slot);
 }
 
-/// If `call` destroys a member or base within a destructor, makes all members declared after that one uninitialized. Members are destroyed in reverse order, so these are already dead, even if they have no destructor.
-void FunctionTranslator::endLaterMembers(CallBase &call) {
+/// If `call` destroys a member or base within a destructor, makes all members declared after that one uninitialized.
+/// Members are destroyed in reverse order, so these are already dead, even if they have no destructor.
+void FunctionTranslator::invalidateLaterMembers(CallBase &call) {
   StringRef callee = call.getCalledOperand()->getName();
   const DISubprogram *debug = source.getSubprogram();
   const auto *owner = debug ? dyn_cast_or_null<DICompositeType>(debug->getScope()) : nullptr;
@@ -230,7 +239,8 @@ void FunctionTranslator::endLaterMembers(CallBase &call) {
       !source.getName().ends_with("D2Ev") || call.arg_empty() ||
       !(callee.ends_with("D1Ev") || callee.ends_with("D2Ev")))
     return;
-  // Continue only for a destructor call that Clang has generated. Such a call has the same source location as the function's return: the closing brace.
+  // Continue only for a destructor call that Clang has generated. Such a call has the same source location as the
+  // function's return: the closing brace.
   if (none_of(source, [&](const BasicBlock &block) {
         const DebugLoc &end = block.getTerminator()->getDebugLoc(), &place = call.getDebugLoc();
         return isa<ReturnInst>(block.getTerminator()) && end && place && end.getLine() == place.getLine() &&
@@ -246,28 +256,29 @@ void FunctionTranslator::endLaterMembers(CallBase &call) {
   auto *path = dyn_cast<GEPOperator>(part);
   bool isMember = path && path->getSourceElementType()->isStructTy();
   auto end = static_cast<int64_t>(source.getParamDereferenceableBytes(0));
-  if (std::optional<int64_t> first = DebugTypes::startOfLaterParts(*owner, offset.getSExtValue(), isMember);
+  if (std::optional<int64_t> first = DebugTypes::offsetOfLaterMembers(*owner, offset.getSExtValue(), isMember);
       first && *first < end)
-    fillOrCopy(Code::Fill, {writer.moved(registerOf(source.getArg(0)), *first), writer.constant(bytecode::NoByte),
-                            writer.constant(end - *first)});
+    fillOrCopy(Code::Fill, {writer.emitPointerOffset(registerOf(source.getArg(0)), *first),
+                            writer.emitConstant(bytecode::UninitializedByte), writer.emitConstant(end - *first)});
 }
 
 /// Makes an object uninitialized at the end of its destructor. An empty class is skipped, since its byte may belong to
 /// another object.
-void FunctionTranslator::endDestroyedObject() {
+void FunctionTranslator::invalidateDestroyedObject() {
   const DISubprogram *debug = source.getSubprogram();
   const auto *owner = debug ? dyn_cast_or_null<DICompositeType>(debug->getScope()) : nullptr;
   bool releasesMemory = source.getName().ends_with("D0Ev");
-  if (!owner || !debug->getName().starts_with("~") || releasesMemory || !DebugTypes::holdsData(*owner))
+  if (!owner || !debug->getName().starts_with("~") || releasesMemory || !DebugTypes::hasDataOrVtable(*owner))
     return;
   auto bytes = static_cast<int64_t>(source.getParamDereferenceableBytes(0));
-  fillOrCopy(Code::Fill, {registerOf(source.getArg(0)), writer.constant(bytecode::NoByte), writer.constant(bytes)});
+  fillOrCopy(Code::Fill, {registerOf(source.getArg(0)), writer.emitConstant(bytecode::UninitializedByte),
+                          writer.emitConstant(bytes)});
 }
 
 void FunctionTranslator::releaseLocals() {
   for (const Local &local : reverse(make_second_range(locals)))
     if (!local.isInRegister && !local.hasLifetimeMarkers)
-      writer.emit({.code = Code::Release, .from = {local.in}});
+      writer.emit({.code = Code::Release, .operands = {local.valueOrAddress}});
 }
 
 } // namespace tenon::seq::bitcode

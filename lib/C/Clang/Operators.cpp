@@ -10,22 +10,23 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-static ScalarType withoutSign(ScalarType type) {
+static ScalarType unsignedTypeOf(ScalarType type) {
   return {type.width, false};
 }
 
-/// Emits a bitwise operator, a shift or a division. If the left operand is the loaded storage of bit fields, the instruction tracks which bits are uninitialized.
-Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool isUnsigned) {
+/// Emits a bitwise operator, a shift or a division. If the left operand is the loaded storage of bit fields, the
+/// instruction tracks which bits are uninitialized.
+Register FunctionTranslator::emitBitwiseOrDivision(BinaryOperator &operation, Op op, bool isUnsigned) {
   llvm::Value *left = operation.getOperand(0);
-  bool isPartial = partlyInitialized.contains(left) && operation.getName().starts_with("bf.");
-  ScalarType own = typeOf(&operation), type = isUnsigned ? withoutSign(own) : own;
+  bool isPartial = partlyInitializedValues.contains(left) && operation.getName().starts_with("bf.");
+  ScalarType own = typeOf(&operation), type = isUnsigned ? unsignedTypeOf(own) : own;
   auto apply = [&](Op applied, ArrayRef<Register> operands, ScalarType from, ScalarType to) {
     if (applied == Op::Convert && (from == to || to.width == 64))
       return operands.front();
     return writer.emitWithResult({.code = Code::Compute,
                                   .op = applied,
-                                  .isCopied = isPartial,
-                                  .from = SmallVector<Register, 2>(operands),
+                                  .isOnlyCopied = isPartial,
+                                  .operands = SmallVector<Register, 2>(operands),
                                   .type = to,
                                   .operandType = from});
   };
@@ -35,45 +36,48 @@ Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool 
   bool hasWideCount = cut && cut->getName().starts_with("sh_prom") && cut->getSrcTy()->isIntegerTy(64);
   Register b = hasWideCount ? registerOf(cut->getOperand(0)) : writer.convert(operandOf(operation.getOperand(1)), type);
   if (isPartial)
-    partlyInitialized.insert(&operation);
+    partlyInitializedValues.insert(&operation);
   return apply(Op::Convert, apply(op, {a, b}, type, type), type, own);
 }
 
 /// Emits a math.h function, given the name of its `double` version. Returns nothing if there is none.
-std::optional<Register> FunctionTranslator::computeMath(StringRef name, ScalarType type, ArrayRef<Register> operands) {
+std::optional<Register> FunctionTranslator::emitMathFunction(StringRef name, ScalarType type,
+                                                             ArrayRef<Register> operands) {
   for (auto [i, known] : enumerate(mathFunctions()))
     if (known.name == name && known.arity == operands.size() && type.isFloat)
       return writer.emitWithResult({.code = Code::Compute,
                                     .op = Op::Math,
-                                    .from = SmallVector<Register, 2>(operands),
+                                    .operands = SmallVector<Register, 2>(operands),
                                     .constant = static_cast<int64_t>(i),
                                     .type = type,
                                     .operandType = type});
   return std::nullopt;
 }
 
-void FunctionTranslator::compute(BinaryOperator &operation) {
+void FunctionTranslator::translateBinaryOperator(BinaryOperator &operation) {
   ScalarType type = typeOf(&operation);
-  auto bits = [&](Op op, bool isUnsigned = false) { define(&operation, computeBits(operation, op, isUnsigned)); };
+  auto bits = [&](Op op, bool isUnsigned = false) {
+    bindValueToRegisters(&operation, emitBitwiseOrDivision(operation, op, isUnsigned));
+  };
   auto operands = [&] { return Registers{registerOf(operation.getOperand(0)), registerOf(operation.getOperand(1))}; };
   auto ring = [&](Op op) {
     bool isChecked = isa<OverflowingBinaryOperator>(operation) && operation.hasNoSignedWrap();
-    define(&operation, writer.emitWithResult({.code = Code::Compute,
-                                              .op = op,
-                                              .wraps = !isChecked,
-                                              .from = operands(),
-                                              .type = type,
-                                              .operandType = type}));
+    bindValueToRegisters(&operation, writer.emitWithResult({.code = Code::Compute,
+                                                            .op = op,
+                                                            .overflowWraps = !isChecked,
+                                                            .operands = operands(),
+                                                            .type = type,
+                                                            .operandType = type}));
   };
   // Recognize a pointer difference, which Clang computes on integers.
   auto *left = dyn_cast<PtrToIntOperator>(operation.getOperand(0)),
        *right = dyn_cast<PtrToIntOperator>(operation.getOperand(1));
-  if (isOwn && left && right && operation.getName().starts_with("sub.ptr.sub"))
-    return define(&operation, writer.emitWithResult({.code = Code::Distance,
-                                                     .from = {registerOf(left->getPointerOperand()),
-                                                              registerOf(right->getPointerOperand())},
-                                                     .constant = 1,
-                                                     .type = type}));
+  if (isUserCode && left && right && operation.getName().starts_with("sub.ptr.sub"))
+    return bindValueToRegisters(&operation, writer.emitWithResult({.code = Code::PointerDifference,
+                                                                   .operands = {registerOf(left->getPointerOperand()),
+                                                                                registerOf(right->getPointerOperand())},
+                                                                   .constant = 1,
+                                                                   .type = type}));
   switch (operation.getOpcode()) {
   case BinaryOperator::Add:
   case BinaryOperator::FAdd:
@@ -92,7 +96,7 @@ void FunctionTranslator::compute(BinaryOperator &operation) {
   case BinaryOperator::URem:
     return bits(Op::Remainder, operation.getOpcode() == BinaryOperator::URem);
   case BinaryOperator::FRem:
-    return define(&operation, *computeMath("fmod", type, operands()));
+    return bindValueToRegisters(&operation, *emitMathFunction("fmod", type, operands()));
   case BinaryOperator::Shl:
     return bits(Op::ShiftLeft, /*isUnsigned=*/true);
   case BinaryOperator::LShr:
@@ -107,36 +111,37 @@ void FunctionTranslator::compute(BinaryOperator &operation) {
   }
 }
 
-/// Translates an operation on 128-bit integers. Only bitwise logic, equality, and packing or unpacking the two halves are supported, since programs mostly use 128 bits to exchange a pointer and a counter atomically.
-void FunctionTranslator::compute128Bit(llvm::Instruction &operation) {
-  constexpr ScalarType Half = ScalarType::wide();
+/// Translates an operation on 128-bit integers. Only bitwise logic, equality, and packing or unpacking the two halves
+/// are supported, since programs mostly use 128 bits to exchange a pointer and a counter atomically.
+void FunctionTranslator::translate128BitOperation(llvm::Instruction &operation) {
+  constexpr ScalarType Half = ScalarType::int64();
   Registers a = registersOf(operation.getOperand(0)),
             b = registersOf(operation.getOperand(operation.getNumOperands() - 1));
   auto byHalves = [&](Op op) {
-    return Registers{writer.compute(op, Half, {a[0], b[0]}), writer.compute(op, Half, {a[1], b[1]})};
+    return Registers{writer.emitOperator(op, Half, {a[0], b[0]}), writer.emitOperator(op, Half, {a[1], b[1]})};
   };
   auto *count = dyn_cast<ConstantInt>(operation.getOperand(operation.getNumOperands() - 1));
   auto *comparison = dyn_cast<ICmpInst>(&operation);
   unsigned opcode = operation.getOpcode();
   if (opcode == llvm::Instruction::ZExt) {
     ScalarType from = typeOf(operation.getOperand(0));
-    define(&operation, {writer.convert({a[0], from}, withoutSign(from)), writer.constant(0)});
+    bindValueToRegisters(&operation, {writer.convert({a[0], from}, unsignedTypeOf(from)), writer.emitConstant(0)});
   } else if (opcode == llvm::Instruction::Trunc && !operation.getType()->isIntegerTy(1)) {
-    define(&operation, writer.convert({a[0], Half}, typeOf(&operation)));
+    bindValueToRegisters(&operation, writer.convert({a[0], Half}, typeOf(&operation)));
   } else if (opcode == llvm::Instruction::Shl && count && count->getValue() == 64) {
-    define(&operation, {writer.constant(0), a[0]});
+    bindValueToRegisters(&operation, {writer.emitConstant(0), a[0]});
   } else if (opcode == llvm::Instruction::LShr && count && count->getValue() == 64) {
-    define(&operation, {a[1], writer.constant(0)});
+    bindValueToRegisters(&operation, {a[1], writer.emitConstant(0)});
   } else if (operation.isBitwiseLogicOp()) {
-    define(&operation, byHalves(opcode == llvm::Instruction::And  ? Op::BitAnd
-                                : opcode == llvm::Instruction::Or ? Op::BitOr
-                                                                  : Op::BitXor));
+    bindValueToRegisters(&operation, byHalves(opcode == llvm::Instruction::And  ? Op::BitAnd
+                                              : opcode == llvm::Instruction::Or ? Op::BitOr
+                                                                                : Op::BitXor));
   } else if (comparison && comparison->isEquality()) {
     bool isEqual = comparison->getPredicate() == CmpInst::ICMP_EQ;
-    define(&operation, writer.compute(isEqual ? Op::BitAnd : Op::BitOr, ScalarType::boolean(),
-                                      byHalves(isEqual ? Op::Equal : Op::NotEqual)));
+    bindValueToRegisters(&operation, writer.emitOperator(isEqual ? Op::BitAnd : Op::BitOr, ScalarType::boolean(),
+                                                         byHalves(isEqual ? Op::Equal : Op::NotEqual)));
   } else {
-    writer.cutOff("the arithmetic on 128 bits");
+    writer.emitUnsupported("the arithmetic on 128 bits");
   }
 }
 
@@ -152,77 +157,90 @@ static Op operatorOf(CmpInst::Predicate predicate) {
 }
 
 /// Emits a floating-point predicate with C's operators, which are all false for NaN except `!=`.
-Register FunctionTranslator::compareReals(CmpInst::Predicate predicate, ScalarType type, Register a, Register b) {
+Register FunctionTranslator::emitFloatComparison(CmpInst::Predicate predicate, ScalarType type, Register a,
+                                                 Register b) {
   constexpr ScalarType Truth = ScalarType::boolean();
   if (predicate == CmpInst::FCMP_FALSE || predicate == CmpInst::FCMP_TRUE)
-    return writer.constant(predicate == CmpInst::FCMP_TRUE);
+    return writer.emitConstant(predicate == CmpInst::FCMP_TRUE);
   if (CmpInst::isUnordered(predicate))
-    return writer.compute(Op::Not, Truth, compareReals(CmpInst::getInversePredicate(predicate), type, a, b));
+    return writer.emitOperator(Op::Not, Truth,
+                               emitFloatComparison(CmpInst::getInversePredicate(predicate), type, a, b));
   if (predicate == CmpInst::FCMP_ORD)
-    return writer.compute(Op::BitAnd, Truth,
-                          {writer.compute(Op::Equal, type, {a, a}), writer.compute(Op::Equal, type, {b, b})});
+    return writer.emitOperator(
+        Op::BitAnd, Truth,
+        {writer.emitOperator(Op::Equal, type, {a, a}), writer.emitOperator(Op::Equal, type, {b, b})});
   if (predicate == CmpInst::FCMP_ONE)
-    return writer.compute(Op::BitOr, Truth,
-                          {writer.compute(Op::Less, type, {a, b}), writer.compute(Op::Greater, type, {a, b})});
-  return writer.compute(operatorOf(predicate), type, {a, b});
+    return writer.emitOperator(
+        Op::BitOr, Truth,
+        {writer.emitOperator(Op::Less, type, {a, b}), writer.emitOperator(Op::Greater, type, {a, b})});
+  return writer.emitOperator(operatorOf(predicate), type, {a, b});
 }
 
 /// Translates a comparison. Unsigned operands need no conversion, since sign extension preserves their order.
-void FunctionTranslator::compare(CmpInst &comparison) {
+void FunctionTranslator::translateComparison(CmpInst &comparison) {
   Operand a = operandOf(comparison.getOperand(0)), b = operandOf(comparison.getOperand(1));
   if (comparison.isFPPredicate())
-    return define(&comparison, compareReals(comparison.getPredicate(), a.type, a.in, b.in));
+    return bindValueToRegisters(
+        &comparison, emitFloatComparison(comparison.getPredicate(), a.type, a.valueRegister, b.valueRegister));
   ScalarType type = comparison.isUnsigned() ? ScalarType{64, false} : a.type;
-  define(&comparison, writer.compute(operatorOf(comparison.getPredicate()), type, {a.in, b.in}));
+  bindValueToRegisters(&comparison, writer.emitOperator(operatorOf(comparison.getPredicate()), type,
+                                                        {a.valueRegister, b.valueRegister}));
 }
 
 /// Translates a bitcast. A non-pointer value is stored and then loaded as the other type.
-void FunctionTranslator::reinterpret(CastInst &cast) {
+void FunctionTranslator::translateBitcast(CastInst &cast) {
   Registers given = registersOf(cast.getOperand(0)), results;
   if (cast.getType()->isPointerTy())
-    return define(&cast, given);
+    return bindValueToRegisters(&cast, given);
   auto bytes = static_cast<int64_t>(std::max(translator.layout.getTypeAllocSize(cast.getSrcTy()).getFixedValue(),
                                              translator.layout.getTypeAllocSize(cast.getDestTy()).getFixedValue()));
-  Register room = declare(addTemporary(bytes), bytes);
+  Register room = emitLocalObject(addTemporary(bytes), bytes);
   for (auto [part, value] : zip(partsOf(cast.getSrcTy()), given))
     writer.store(room, part, value);
-  for (Part part : partsOf(cast.getDestTy()))
+  for (RegisterPart part : partsOf(cast.getDestTy()))
     results.push_back(writer.load(room, part));
-  writer.emit({.code = Code::Release, .from = {room}});
-  define(&cast, results);
+  writer.emit({.code = Code::Release, .operands = {room}});
+  bindValueToRegisters(&cast, results);
 }
 
-void FunctionTranslator::convert(CastInst &cast) {
+void FunctionTranslator::translateCast(CastInst &cast) {
   Operand given = operandOf(cast.getOperand(0));
   ScalarType to = typeOf(&cast);
-  auto asUnsigned = [&] { return Operand{writer.convert(given, withoutSign(given.type)), withoutSign(given.type)}; };
+  auto asUnsigned = [&] {
+    return Operand{writer.convert(given, unsignedTypeOf(given.type)), unsignedTypeOf(given.type)};
+  };
   switch (cast.getOpcode()) {
   case CastInst::ZExt:
   case CastInst::UIToFP:
   case CastInst::IntToPtr:
-    return define(&cast, writer.convert(asUnsigned(), to));
+    return bindValueToRegisters(&cast, writer.convert(asUnsigned(), to));
   case CastInst::SExt:
-    return define(&cast, given.type.width == 1 ? writer.compute(Op::Negate, to, given.in) : given.in);
+    return bindValueToRegisters(&cast, given.type.width == 1 ? writer.emitOperator(Op::Negate, to, given.valueRegister)
+                                                             : given.valueRegister);
   case CastInst::FPToUI:
-    return define(&cast, writer.convert({writer.convert(given, withoutSign(to)), withoutSign(to)}, to));
+    return bindValueToRegisters(&cast,
+                                writer.convert({writer.convert(given, unsignedTypeOf(to)), unsignedTypeOf(to)}, to));
   case CastInst::PtrToInt:
-    // Always emit this conversion, because it removes a pointer's restriction to one struct member. The integer may be used to reach the whole object.
-    return define(
-        &cast,
-        writer.emitWithResult(
-            {.code = Code::Compute, .op = Op::Convert, .from = {given.in}, .type = to, .operandType = given.type}));
+    // Always emit this conversion, because it removes a pointer's restriction to one struct member. The integer may be
+    // used to reach the whole object.
+    return bindValueToRegisters(&cast, writer.emitWithResult({.code = Code::Compute,
+                                                              .op = Op::Convert,
+                                                              .operands = {given.valueRegister},
+                                                              .type = to,
+                                                              .operandType = given.type}));
   case CastInst::Trunc:
-    // Truncate to one bit with `& 1`, except for a `bool` byte, which is already 0 or 1. The mask would force the search to pick a concrete value for a symbolic input.
+    // Truncate to one bit with `& 1`, except for a `bool` byte, which is already 0 or 1. The mask would force the
+    // search to pick a concrete value for a symbolic input.
     if (to.width == 1 && given.type.width != 8)
-      given.in = writer.compute(Op::BitAnd, given.type, {given.in, writer.constant(1)});
+      given.valueRegister = writer.emitOperator(Op::BitAnd, given.type, {given.valueRegister, writer.emitConstant(1)});
     [[fallthrough]];
   default:
-    define(&cast, writer.convert(given, to));
+    bindValueToRegisters(&cast, writer.convert(given, to));
   }
 }
 
 /// Translates `extractvalue` and `insertvalue`.
-void FunctionTranslator::accessElement(llvm::Instruction &access, ArrayRef<unsigned> path) {
+void FunctionTranslator::translateExtractOrInsert(llvm::Instruction &access, ArrayRef<unsigned> path) {
   llvm::Type *type = access.getOperand(0)->getType();
   size_t first = 0;
   for (unsigned position : path) {
@@ -232,9 +250,9 @@ void FunctionTranslator::accessElement(llvm::Instruction &access, ArrayRef<unsig
   }
   Registers all = registersOf(access.getOperand(0));
   if (isa<ExtractValueInst>(access))
-    return define(&access, ArrayRef(all).slice(first, partsOf(type).size()));
+    return bindValueToRegisters(&access, ArrayRef(all).slice(first, partsOf(type).size()));
   llvm::copy(registersOf(access.getOperand(1)), all.begin() + first);
-  define(&access, all);
+  bindValueToRegisters(&access, all);
 }
 
 } // namespace tenon::seq::bitcode

@@ -24,11 +24,11 @@ int64_t offsetOfElement(llvm::Type *whole, unsigned position, const DataLayout &
   return static_cast<int64_t>(position * layout.getTypeAllocSize(whole->getContainedType(0)));
 }
 
-static bool addParts(llvm::Type *type, int64_t offset, const ProgramTranslator &translator, Parts &parts) {
+static bool addParts(llvm::Type *type, int64_t offset, const ProgramTranslator &translator, RegisterParts &parts) {
   if (type->isPointerTy()) {
-    parts.push_back({translator.types.pointer(), offset});
+    parts.push_back({translator.types.genericPointerType(), offset});
   } else if (type->isIntegerTy(128)) {
-    parts.append({{ScalarType::wide(), offset}, {ScalarType::wide(), offset + 8}});
+    parts.append({{ScalarType::int64(), offset}, {ScalarType::int64(), offset + 8}});
   } else if (type->isIntegerTy() && type->getIntegerBitWidth() <= 64) {
     parts.push_back({{static_cast<uint8_t>(type->getIntegerBitWidth()), !type->isIntegerTy(1)}, offset});
   } else if (type->isFloatTy() || type->isDoubleTy() || type->isX86_FP80Ty()) {
@@ -40,11 +40,11 @@ static bool addParts(llvm::Type *type, int64_t offset, const ProgramTranslator &
     if (!addParts(GetElementPtrInst::getTypeAtIndex(type, i), offset + offsetOfElement(type, i, translator.layout),
                   translator, parts))
       return false;
-  return parts.size() <= MostParts;
+  return parts.size() <= MaxRegistersPerValue;
 }
 
-std::optional<Parts> partsOf(llvm::Type *type, const ProgramTranslator &translator) {
-  Parts parts;
+std::optional<RegisterParts> partsOf(llvm::Type *type, const ProgramTranslator &translator) {
+  RegisterParts parts;
   return addParts(type, 0, translator, parts) ? std::optional(parts) : std::nullopt;
 }
 

@@ -17,18 +17,19 @@ namespace tenon::seq::bitcode {
 
 class ProgramTranslator;
 
-struct Part {
+struct RegisterPart {
   ScalarType type;
   int64_t offset = 0; ///< The byte offset within the whole value in memory.
   unsigned size() const { return std::min(type.bytes(), bytecode::MaxValueBytes); }
 };
-using Parts = llvm::SmallVector<Part, 2>;
+using RegisterParts = llvm::SmallVector<RegisterPart, 2>;
 
 /// The maximum number of registers that one LLVM value may occupy.
-constexpr size_t MostParts = 8;
+constexpr size_t MaxRegistersPerValue = 8;
 
-/// Splits a type into register-sized scalars, of which `void` has none. Returns nothing if registers cannot hold the type.
-std::optional<Parts> partsOf(llvm::Type *type, const ProgramTranslator &translator);
+/// Splits a type into register-sized scalars, of which `void` has none. Returns nothing if registers cannot hold the
+/// type.
+std::optional<RegisterParts> partsOf(llvm::Type *type, const ProgramTranslator &translator);
 /// Splits a constant into scalar constants, one for each register that it occupies.
 llvm::SmallVector<llvm::Constant *, 2> scalarsOf(llvm::Constant *constant);
 /// Returns the byte offset of an element of a struct, an array or a vector.

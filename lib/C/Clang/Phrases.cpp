@@ -25,15 +25,16 @@ static size_t lengthOfInitializer(ArrayRef<StringRef> tokens, StringRef before) 
 }
 
 Phrases::Phrases(StringRef text) {
-  enum class Bracket : uint8_t { Block, Head, Other };
+  enum class Bracket : uint8_t { Block, ControlHeader, Other };
   SmallVector<Bracket> open{Bracket::Block};
   std::vector<StringRef> tokens = roughTokensOf(text);
   bool isInPhrase = false;
   auto add = [&](StringRef token) {
     if (std::exchange(isInPhrase, true))
-      all.back().text = StringRef(all.back().text.begin(), token.end() - all.back().text.begin());
+      sortedPhrases.back().text =
+          StringRef(sortedPhrases.back().text.begin(), token.end() - sortedPhrases.back().text.begin());
     else
-      all.push_back({token, open.back() == Bracket::Head});
+      sortedPhrases.push_back({token, open.back() == Bracket::ControlHeader});
   };
   // Conditional compilation can leave brackets unbalanced.
   auto close = [&] { return open.size() > 1 ? open.pop_back_val() : Bracket::Block; };
@@ -45,14 +46,14 @@ Phrases::Phrases(StringRef text) {
       add(token);
       add(tokens[i += length - 1]);
     } else if (beginsHead || token == "{") {
-      open.push_back(beginsHead ? Bracket::Head : Bracket::Block);
+      open.push_back(beginsHead ? Bracket::ControlHeader : Bracket::Block);
       i += beginsHead;
       isInPhrase = false;
     } else if (token == "}") {
       close();
-      all.push_back({token});
+      sortedPhrases.push_back({token});
       isInPhrase = false;
-    } else if ((token == ")" && close() == Bracket::Head) || (token == ";" && open.back() != Bracket::Other) ||
+    } else if ((token == ")" && close() == Bracket::ControlHeader) || (token == ";" && open.back() != Bracket::Other) ||
                token == "else" || token == "do") {
       isInPhrase = false;
     } else {
@@ -63,9 +64,9 @@ Phrases::Phrases(StringRef text) {
   }
 }
 
-SourcePhrase Phrases::around(const char *point) const {
-  auto found = partition_point(all, [&](const SourcePhrase &phrase) { return phrase.text.end() <= point; });
-  return found == all.end() ? SourcePhrase{{point, 0}} : *found;
+SourcePhrase Phrases::phraseAtOrAfter(const char *point) const {
+  auto found = partition_point(sortedPhrases, [&](const SourcePhrase &phrase) { return phrase.text.end() <= point; });
+  return found == sortedPhrases.end() ? SourcePhrase{{point, 0}} : *found;
 }
 
 } // namespace tenon::seq::bitcode

@@ -22,14 +22,16 @@ struct SourcePhrase {
 
 class Phrases {
 public:
-  /// Splits a text into simple statements and conditions. The text must outlive this object. Takes time proportional to its length times the nesting depth of initializers.
+  /// Splits a text into simple statements and conditions. The text must outlive this object. Takes time proportional to
+  /// its length times the nesting depth of initializers.
   explicit Phrases(llvm::StringRef text);
 
-  /// Returns the statement or condition that contains `point`, or else the next one. A closing brace counts as a statement, since destructors run there.
-  SourcePhrase around(const char *point) const;
+  /// Returns the statement or condition that contains `point`, or else the next one. A closing brace counts as a
+  /// statement, since destructors run there.
+  SourcePhrase phraseAtOrAfter(const char *point) const;
 
 private:
-  std::vector<SourcePhrase> all;
+  std::vector<SourcePhrase> sortedPhrases;
 };
 
 } // namespace tenon::seq::bitcode

@@ -15,7 +15,7 @@ namespace tenon::seq::bitcode {
 static constexpr StringLiteral OverriddenPrefix = "__overridden_";
 
 /// Decodes the path of a line marker, given the text after its opening quote. Non-ASCII bytes are escaped in octal.
-static std::string pathOfMarker(StringRef rest) {
+static std::string pathOfLineMarker(StringRef rest) {
   std::string path;
   while (!rest.empty() && rest.front() != '"') {
     unsigned char byte = 0;
@@ -44,8 +44,9 @@ static void skipLiteral(StringRef &rest) {
   rest = rest.substr(place + 1);
 }
 
-/// Returns the terminator, such as `)x"`, of the raw string literal that is still open after this line, or an empty string if none is. `end` is the result for the previous line. The line must have no comments.
-static std::string endOfRawString(StringRef line, std::string end) {
+/// Returns the terminator, such as `)x"`, of the raw string literal that is still open after this line, or an empty
+/// string if none is. `end` is the result for the previous line. The line must have no comments.
+static std::string openRawStringTerminator(StringRef line, std::string end) {
   while (line.contains(end)) {
     line = line.substr(line.find(end) + end.size());
     end.clear();
@@ -64,21 +65,22 @@ static std::string endOfRawString(StringRef line, std::string end) {
   return end;
 }
 
-std::optional<Redefinition> firstRedefinition(StringRef preprocessed,
-                                              const std::map<std::string, std::string> &macros) {
+std::optional<Redefinition> findDefinitionToOverride(StringRef preprocessed,
+                                                     const std::map<std::string, std::string> &macros) {
   StringSet<> given, ended;
   for (StringRef name : make_first_range(macros))
     given.insert(name.split('(').first);
   std::string path, rawEnd;
   unsigned number = 0;
   for (StringRef line : split(preprocessed, '\n')) {
-    // Do not count the lines within a raw string literal, since Clang's output repeats their number as empty lines after the literal.
+    // Do not count the lines within a raw string literal, since Clang's output repeats their number as empty lines
+    // after the literal.
     number += rawEnd.empty();
     if (!rawEnd.empty() || !line.starts_with("#")) {
-      rawEnd = endOfRawString(line, rawEnd);
+      rawEnd = openRawStringTerminator(line, rawEnd);
     } else if (unsigned next = 0; line.consume_front("# ") && !line.consumeInteger(10, next)) {
       number = next - 1;
-      path = pathOfMarker(line.split('"').second);
+      path = pathOfLineMarker(line.split('"').second);
     } else if (path == "<built-in>" || path == "<command line>") {
       continue;
     } else if (line.consume_front("#undef ")) {

@@ -20,13 +20,15 @@ namespace tenon::seq::bitcode {
 struct Redefinition {
   std::string path, name;
   unsigned line = 0; ///< The line of the macro's name, counted from 1.
-  /// True if this `#define` was already renamed, but is now reached after an `#undef` of the macro, where it should take effect.
+  /// True if this `#define` was already renamed, but is now reached after an `#undef` of the macro, where it should
+  /// take effect.
   bool isReachedAfterUndef = false;
 };
 
-/// Scans the output of `clang -E -dD` for the first `#define` of one of `macros` that is in the wrong state: either it is not renamed yet and no `#undef` precedes it, or it is renamed although an `#undef` precedes it.
-std::optional<Redefinition> firstRedefinition(llvm::StringRef preprocessed,
-                                              const std::map<std::string, std::string> &macros);
+/// Scans the output of `clang -E -dD` for the first `#define` of one of `macros` that is in the wrong state: either it
+/// is not renamed yet and no `#undef` precedes it, or it is renamed although an `#undef` precedes it.
+std::optional<Redefinition> findDefinitionToOverride(llvm::StringRef preprocessed,
+                                                     const std::map<std::string, std::string> &macros);
 
 /// Renames the defined macro in `text` to an unused name. Returns false if that is impossible, as after a `#line`.
 bool renameDefinition(const Redefinition &definition, std::string &text);

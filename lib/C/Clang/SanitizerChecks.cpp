@@ -15,7 +15,7 @@ namespace tenon::seq::bitcode {
 enum class PointerUse : uint8_t { Load = 0, Store = 1, DowncastOfPointer = 6, DowncastOfReference = 7 };
 
 /// Replaces an overflow intrinsic, whose overflow flag is no longer used, with the plain signed operation.
-static void makePlain(WithOverflowInst &checked) {
+static void replaceWithPlainOperation(WithOverflowInst &checked) {
   auto *plain =
       BinaryOperator::CreateNSW(checked.getBinaryOp(), checked.getLHS(), checked.getRHS(), "", checked.getIterator());
   plain->setDebugLoc(checked.getDebugLoc());
@@ -38,7 +38,7 @@ static void removeIfUnused(Value *value) {
   auto *checked = flag ? dyn_cast<WithOverflowInst>(flag->getAggregateOperand()) : nullptr;
   instruction->eraseFromParent();
   if (checked)
-    return makePlain(*checked);
+    return replaceWithPlainOperation(*checked);
   for_each(operands, removeIfUnused);
 }
 
@@ -49,21 +49,22 @@ static void makeUnconditional(BranchInst &branch) {
   removeIfUnused(test);
 }
 
-static void callBefore(Instruction &next, const Twine &name, ArrayRef<Value *> arguments, DebugLoc place) {
+static void insertCallBefore(Instruction &next, const Twine &name, ArrayRef<Value *> arguments, DebugLoc place) {
   auto types = to_vector(map_range(arguments, std::mem_fn(&Value::getType)));
   auto *type = FunctionType::get(Type::getVoidTy(next.getContext()), types, /*isVarArg=*/false);
   CallInst::Create(next.getModule()->getOrInsertFunction(name.str(), type), arguments, "", next.getIterator())
       ->setDebugLoc(std::move(place));
 }
 
-/// Returns a field of the static data, such as the source location or the type, that a UBSan handler call gets as its first argument.
-static Constant *dataOf(CallBase &report, unsigned position) {
+/// Returns a field of the static data, such as the source location or the type, that a UBSan handler call gets as its
+/// first argument.
+static Constant *handlerDataField(CallBase &report, unsigned position) {
   auto *data = cast<GlobalVariable>(report.getArgOperand(0)->stripPointerCasts());
   return data->getInitializer()->getAggregateElement(position);
 }
 
 /// Returns the checked pointer, which the handler receives as an integer.
-static Value *pointerOf(CallBase &report) {
+static Value *checkedPointerOf(CallBase &report) {
   if (auto *conversion = dyn_cast<PtrToIntOperator>(report.getArgOperand(1)))
     return conversion->getPointerOperand();
   return ConstantExpr::getIntToPtr(cast<Constant>(report.getArgOperand(1)),
@@ -71,30 +72,33 @@ static Value *pointerOf(CallBase &report) {
 }
 
 /// Returns true if this is the `type_info` symbol of a libstdc++ class, whose model may have no vtable.
-static bool isClassOfLibrary(StringRef symbol) {
+static bool isLibstdcxxTypeInfo(StringRef symbol) {
   return any_of(std::array{"_ZTIS", "_ZTINS", "_ZTIN9__gnu_cxx", "_ZTIN11__gnu_debug"},
                 [&](StringRef start) { return symbol.starts_with(start); });
 }
 
 /// Adds the `__ubsan_expect_…` call that replaces a pointer check, if one is needed.
-static void addExpectation(StringRef kind, CallBase &report, BranchInst &branch) {
+static void insertPointerCheckCall(StringRef kind, CallBase &report, BranchInst &branch) {
   auto expect = [&](StringRef name, ArrayRef<Value *> arguments) {
-    callBefore(branch, name, arguments, report.getDebugLoc());
+    insertCallBefore(branch, name, arguments, report.getDebugLoc());
   };
   auto number = [&](uint64_t value) { return ConstantInt::get(Type::getInt64Ty(report.getContext()), value); };
-  auto fieldOf = [&](unsigned position) { return cast<ConstantInt>(dataOf(report, position))->getZExtValue(); };
+  auto fieldOf = [&](unsigned position) {
+    return cast<ConstantInt>(handlerDataField(report, position))->getZExtValue();
+  };
   auto *comparison = dyn_cast<ICmpInst>(branch.getCondition());
   if (kind == "nonnull_arg")
-    return expect(ExpectObject, {comparison->getOperand(0), number(1), number(true), number(false)});
-  Value *pointer = pointerOf(report);
+    return expect(CheckPointerName, {comparison->getOperand(0), number(1), number(true), number(false)});
+  Value *pointer = checkedPointerOf(report);
   if (kind == "function_type_mismatch")
-    return expect(ExpectFunction, {pointer, number(cast<ConstantInt>(comparison->getOperand(1))->getZExtValue())});
+    return expect(CheckFunctionTypeName,
+                  {pointer, number(cast<ConstantInt>(comparison->getOperand(1))->getZExtValue())});
   auto use = static_cast<PointerUse>(fieldOf(3));
   if (kind == "dynamic_type_cache_miss") {
     if (use == PointerUse::DowncastOfPointer || use == PointerUse::DowncastOfReference)
-      expect(ExpectClass, {pointer, dataOf(report, 2)});
-    else if (!isClassOfLibrary(dataOf(report, 2)->stripPointerCasts()->getName()))
-      expect(ExpectUse, {pointer, dataOf(report, 2)});
+      expect(CheckDowncastName, {pointer, handlerDataField(report, 2)});
+    else if (!isLibstdcxxTypeInfo(handlerDataField(report, 2)->stripPointerCasts()->getName()))
+      expect(CheckDynamicTypeName, {pointer, handlerDataField(report, 2)});
     return;
   }
   bool isAccess = use == PointerUse::Load || use == PointerUse::Store;
@@ -102,27 +106,30 @@ static void addExpectation(StringRef kind, CallBase &report, BranchInst &branch)
   // Skip a member access, since the member is aligned if its struct is, which was already checked.
   auto *member = dyn_cast<GEPOperator>(pointer);
   if (!isAccess || !member || !member->getSourceElementType()->isStructTy() || member->getNumIndices() < 2)
-    expect(ExpectObject, {pointer, number(uint64_t(1) << fieldOf(2)), number(!testsOnlyAlignment), number(isAccess)});
+    expect(CheckPointerName,
+           {pointer, number(uint64_t(1) << fieldOf(2)), number(!testsOnlyAlignment), number(isAccess)});
 }
 
-/// Rewrites one sanitizer check. `report` is the call of the UBSan handler. Its block has a single predecessor, which branches there if the check fails.
-static void simplify(StringRef kind, CallBase &report) {
+/// Rewrites one sanitizer check. `report` is the call of the UBSan handler. Its block has a single predecessor, which
+/// branches there if the check fails.
+static void rewriteSanitizerCheck(StringRef kind, CallBase &report) {
   BasicBlock &block = *report.getParent();
   auto &branch = *cast<BranchInst>(block.getSinglePredecessor()->getTerminator());
   bool isOfPointer = is_contained({"type_mismatch_v1", "dynamic_type_cache_miss", "function_type_mismatch"}, kind) ||
                      (kind == "nonnull_arg" && isa<ICmpInst>(branch.getCondition()));
   if (isOfPointer)
-    addExpectation(kind, report, branch);
+    insertPointerCheckCall(kind, report, branch);
   DebugLoc place = report.getDebugLoc();
   while (block.size() > 1)
     block.getTerminator()->getPrevNode()->eraseFromParent();
   if (!isOfPointer && !kind.ends_with("_overflow"))
-    return callBefore(*block.getTerminator(), "__ubsan_report_" + kind, {}, place);
+    return insertCallBefore(*block.getTerminator(), "__ubsan_report_" + kind, {}, place);
   makeUnconditional(branch);
   block.eraseFromParent();
 }
 
-/// Returns true if a branch only jumps over a sanitizer check, as Clang does for a null pointer or a function without a type hash.
+/// Returns true if a branch only jumps over a sanitizer check, as Clang does for a null pointer or a function without a
+/// type hash.
 static bool skipsCheck(const BranchInst &branch) {
   if (!branch.isConditional() || !branch.hasMetadata(LLVMContext::MD_nosanitize))
     return false;
@@ -144,7 +151,7 @@ void simplifySanitizerChecks(Module &module) {
       handlers.push_back(&function);
   for (llvm::Function *handler : handlers)
     for (User *report : make_early_inc_range(handler->users()))
-      simplify(handler->getName().split("_handle_").second, *cast<CallBase>(report));
+      rewriteSanitizerCheck(handler->getName().split("_handle_").second, *cast<CallBase>(report));
   for (llvm::Function &function : module)
     for (BasicBlock &block : reverse(function))
       if (auto *branch = dyn_cast<BranchInst>(block.getTerminator()); branch && skipsCheck(*branch))

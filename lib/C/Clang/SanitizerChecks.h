@@ -18,14 +18,17 @@
 
 namespace tenon::seq::bitcode {
 
-/// The pseudo-function that checks a pointer. Its arguments are the pointer, the alignment, whether null is an error, and whether the check is for a load or store.
-constexpr llvm::StringLiteral ExpectObject = "__ubsan_expect_object";
-/// The pseudo-function that checks an indirect call. Its arguments are the function pointer and the hash of the expected function type.
-constexpr llvm::StringLiteral ExpectFunction = "__ubsan_expect_function";
+/// The pseudo-function that checks a pointer. Its arguments are the pointer, the alignment, whether null is an error,
+/// and whether the check is for a load or store.
+constexpr llvm::StringLiteral CheckPointerName = "__ubsan_expect_object";
+/// The pseudo-function that checks an indirect call. Its arguments are the function pointer and the hash of the
+/// expected function type.
+constexpr llvm::StringLiteral CheckFunctionTypeName = "__ubsan_expect_function";
 /// The library function that checks a downcast. Arguments: pointer, the `type_info` of the target class.
-constexpr llvm::StringLiteral ExpectClass = "__ubsan_expect_class";
-/// Like CheckDowncastName, but checks the dynamic type for any other use of a polymorphic object. Only the user's own code is checked.
-constexpr llvm::StringLiteral ExpectUse = "__ubsan_expect_use";
+constexpr llvm::StringLiteral CheckDowncastName = "__ubsan_expect_class";
+/// Like CheckDowncastName, but checks the dynamic type for any other use of a polymorphic object. Only the user's own
+/// code is checked.
+constexpr llvm::StringLiteral CheckDynamicTypeName = "__ubsan_expect_use";
 
 /// Rewrites all UBSan checks of a module into the forms that the interpreter supports, in linear time.
 void simplifySanitizerChecks(llvm::Module &module);

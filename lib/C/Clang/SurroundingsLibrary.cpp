@@ -10,7 +10,7 @@
 
 namespace tenon::seq::bitcode {
 
-const llvm::StringLiteral SurroundingsVariables = R"c(
+const llvm::StringLiteral EnvironmentVariablesSource = R"c(
 enum { SECOND, MINUTE, HOUR, DAY, MONTH, YEAR, WEEKDAY, DAY_OF_YEAR, IS_SUMMER, ZONE_OFFSET = 10, ZONE_NAME = 12 };
 enum { QUARTER = 900, SECONDS_OF_DAY = 86400, DAYS_OF_ERA = 146097, DAYS_BEFORE_1970 = 719468, SETTINGS = 64 };
 enum { AFFINITY, POLICY, BY_ITSELF = 1, BY_OTHERS, WORDS_OF_CPUS = 16, FIFO = 1, ROUND_ROBIN };
@@ -24,8 +24,9 @@ _Thread_local int __has_wished[2], __policy, __priority;
 _Thread_local size_t __affinity[WORDS_OF_CPUS];
 )c";
 
-const llvm::StringLiteral SurroundingsFunctions =
-    // The environment variables, which `main` also gets as `envp`. Initially they are HOME, PATH and a few others that any login has. Accesses to them can race.
+const llvm::StringLiteral EnvironmentFunctionsSource =
+    // The environment variables, which `main` also gets as `envp`. Initially they are HOME, PATH and a few others that
+    // any login has. Accesses to them can race.
     R"c(
 char **__setting(char *name, size_t length) {
   if (environ != __settings) __unsupported();
@@ -204,7 +205,9 @@ char *asctime(int *t) { return asctime_r(t, __date); }
 char *ctime_r(long *time, char *to) { long fields[7]; return asctime_r(localtime_r(time, (int *)fields), to); }
 char *ctime(long *time) { return asctime(localtime(time)); }
 )c"
-    // CPU affinity and scheduling policies, which do not affect the interleavings. A thread can read back its own settings. Any other query is supported only until some thread changes a setting, since new threads inherit the settings.
+    // CPU affinity and scheduling policies, which do not affect the interleavings. A thread can read back its own
+    // settings. Any other query is supported only until some thread changes a setting, since new threads inherit the
+    // settings.
     R"c(
 int __is_caller(unsigned long thread) {
   __begin(); int id = __find(thread, 0), exists = __exists[id], is_caller = id == __number_of(__self()); __end();

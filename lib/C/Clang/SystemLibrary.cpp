@@ -13,7 +13,7 @@
 
 namespace tenon::seq::bitcode {
 
-const llvm::StringLiteral SystemVariables = R"c(
+const llvm::StringLiteral SystemVariablesSource = R"c(
 enum { FUTEXES = 32, HANDLERS = 256, ENOMEM = 12, WORDS_OF_SIGNALS = 16, ACTION = 152 };
 char __streams[3];
 char *stdin = __streams;
@@ -28,7 +28,7 @@ _Thread_local void (*__thread_destructor[HANDLERS])(void *), *__thread_object[HA
 _Thread_local long __results[16];
 )c";
 
-const llvm::StringLiteral SystemFunctions =
+const llvm::StringLiteral SystemFunctionsSource =
     // Thread and program termination.
     R"c(
 int __cxa_atexit(void (*handler)(void *), void *argument) {
@@ -140,7 +140,9 @@ int clock_nanosleep(int clock, int flags, long *time) {
   return *time < 0 || !__thread_is_time(time) ? EINVAL : __pause(1);
 }
 )c"
-    // Futexes. The futex word belongs to the program, so a separate table counts the threads that sleep on each word. An entry without sleepers is free. Private and shared futex calls do not interact, so private ones use the word's address plus 1 as their key.
+    // Futexes. The futex word belongs to the program, so a separate table counts the threads that sleep on each word.
+    // An entry without sleepers is free. Private and shared futex calls do not interact, so private ones use the word's
+    // address plus 1 as their key.
     R"c(
 int __futex_place(char *word) {
   int free_place = FUTEXES;
@@ -390,7 +392,8 @@ int sigaction(int number, void **action, void *old) {
 }
 void *signal(int number, void *handler) { if (__is_used()) __unsupported(); char action[ACTION]; return sigaction(number, (void *)action, 0), (void *)0; }
 )c"
-    // Output. If a format is not a string literal, its arguments are read from a buffer that the variadic call has filled.
+    // Output. If a format is not a string literal, its arguments are read from a buffer that the variadic call has
+    // filled.
     R"c(
 void __use_stream(char *stream) { if (stream != stdin && stream != stdout && stream != stderr) __fail("this is no stream"); }
 void __use_any_streams(char *stream) { if (stream) __use_stream(stream); }

@@ -16,13 +16,13 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-const StringLiteral WaitVariables = R"c(
+const StringLiteral WaitVariablesSource = R"c(
 long __no_time[2];
 char *__waiter_pool;
 _Thread_local char *__awaited;
 )c";
 
-const StringLiteral WaitFunctions =
+const StringLiteral WaitFunctionsSource =
     // Timed waits. The argument `time` is a reference to a duration or a time point.
     R"c(
 long *__deadline(char *time) { return __read_all(time, 1), __no_time; }
@@ -87,7 +87,9 @@ void __count_down(int *count, long units) {
 void __await_latch(int *count) { __pause(0); __begin(); __await(!*count, BARRIER, count, 0); __end(); }
 void __arrive_at_latch(int *count, long units) { __count_down(count, units); __await_latch(count); }
 )c"
-    // Barriers. A barrier stores its thread count, followed by a pointer to zeroed memory, which libstdc++ uses as a tree indexed by thread hash. The model uses that memory for the number of arrivals and the current phase. The phase advances in steps of 2.
+    // Barriers. A barrier stores its thread count, followed by a pointer to zeroed memory, which libstdc++ uses as a
+    // tree indexed by thread hash. The model uses that memory for the number of arrivals and the current phase. The
+    // phase advances in steps of 2.
     R"c(
 int __arrive_at_barrier(long *barrier, unsigned char phase) {
   enum { ARRIVALS, OPEN_PHASE };
@@ -100,7 +102,9 @@ int __arrive_at_barrier(long *barrier, unsigned char phase) {
   return is_last;
 }
 )c"
-    // Atomic waits. A thread in `atomic::wait` sleeps on the atomic's address, so that notifying a different atomic does not wake the thread. From GCC 16 on, libstdc++ passes a record with the old value and its size. The size is 0 if the value is a struct.
+    // Atomic waits. A thread in `atomic::wait` sleeps on the atomic's address, so that notifying a different atomic
+    // does not wake the thread. From GCC 16 on, libstdc++ passes a record with the old value and its size. The size is
+    // 0 if the value is a struct.
     R"c(
 int __needs_proxy(char *record) { enum { SIZE_OF_VALUE = 32 }; if (!record[SIZE_OF_VALUE]) __unsupported(); return 0; }
 void __await_change(char *atomic, char *record) {
@@ -116,7 +120,9 @@ void __await_change(char *atomic, char *record) {
 int __are_same_pointers(void **a, void **b) { return *a == *b; /* The headers would compare their bytes. */ }
 void __notify(int *atomic, int wakes_all) { __futex_wake(atomic, 0, wakes_all ? 2147483647 : 1); }
 )c"
-    // Before GCC 16, libstdc++ first looks up the waiter pool for the atomic's address, and then waits on the pool's notification counter unless the atomic is an `int`. The model has a single pool, and each thread remembers the address that it looked up.
+    // Before GCC 16, libstdc++ first looks up the waiter pool for the atomic's address, and then waits on the pool's
+    // notification counter unless the atomic is an `int`. The model has a single pool, and each thread remembers the
+    // address that it looked up.
     R"c(
 char *__pool_for(char *atomic) {
   enum { CACHE_LINE = 64 };
@@ -135,7 +141,7 @@ void __await_in_pool(int *word, int old) {
 void __notify_in_pool(int *word, int wakes_all) { __notify((int *)__awaited, wakes_all); }
 )c";
 
-static constexpr NamePattern WaitNames[] = {
+static constexpr NamePattern WaitModelPatterns[] = {
     {"std::this_thread::sleep_for<", "__sleep_for"},
     {"std::this_thread::sleep_until<std::chrono::_V2::", "__sleep_for"},
     {"std::condition_variable::wait_until<%(std::unique_lock<std::mutex>&, "
@@ -177,14 +183,14 @@ static constexpr NamePattern WaitNames[] = {
     {"std::__detail::__platform_notify<", "__notify_in_pool"},
 };
 
-StringRef waitFunctionFor(StringRef symbol) {
-  StringRef function = symbol.starts_with("_Z") ? functionByPattern(symbol, WaitNames) : "";
+StringRef waitModelFor(StringRef symbol) {
+  StringRef function = symbol.starts_with("_Z") ? findModelByPattern(symbol, WaitModelPatterns) : "";
   // Exclude the overload of `wait_until` with a predicate. It differs in its result type, which only the mangled name
   // shows.
   return function.starts_with("__wait_until") && !symbol.contains("St9cv_statusRSt11unique_lock") ? "" : function;
 }
 
-void shortenSpinning(llvm::Function &function) {
+void limitAtomicSpinToOneTry(llvm::Function &function) {
   // The function's first comparison with a constant is the limit on its spin count, so set that to 1.
   if (!function.getName().starts_with("_ZNSt8__detail13__atomic_spinI"))
     return;

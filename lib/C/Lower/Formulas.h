@@ -18,8 +18,8 @@ using ir::ExprRef;
 using ir::number;
 
 /// Returns a version of the expression that cannot fail. Its value is unspecified where the original would fail.
-ExprRef withoutFailure(const ExprRef &e);
-ExprRef compute(ir::Op op, const ExprRef &a, const ExprRef &b);
+ExprRef asNonFailingExpr(const ExprRef &e);
+ExprRef makeBinaryExpr(ir::Op op, const ExprRef &a, const ExprRef &b);
 ExprRef sumOf(const ExprRef &a, const ExprRef &b);
 ExprRef differenceOf(const ExprRef &a, const ExprRef &b);
 ExprRef productOf(const ExprRef &a, const ExprRef &b);

@@ -3,6 +3,7 @@
 #include "StepWriter.h"
 
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseSet.h"
 
@@ -11,7 +12,7 @@ namespace tenon::seq::lowering {
 /// The index of each automaton's final state, which has no outgoing steps.
 static constexpr uint32_t HaltedState = 1;
 
-ExprRef Flow::constantIn(const Slot &slot) const {
+ExprRef PathSet::constantValueOf(const Slot &slot) const {
   if (slot.isConcurrentlyWritten || slot.type.isArray())
     return nullptr;
   if (auto known = constants.find(&slot); known != constants.end())
@@ -19,69 +20,69 @@ ExprRef Flow::constantIn(const Slot &slot) const {
   return slot.initial ? ir::literal(slot.type, *slot.initial) : nullptr;
 }
 
-void Flow::join(Flow other) {
+void PathSet::join(PathSet other) {
   if (paths.empty())
     std::swap(*this, other);
   if (other.paths.empty())
     return;
   for (const auto &[slot, value] : other.constants)
-    constants.try_emplace(slot, constantIn(*slot));
+    constants.try_emplace(slot, constantValueOf(*slot));
   for (auto &[slot, value] : constants)
-    if (!areSameConstant(value, other.constantIn(*slot)))
+    if (!areSameConstant(value, other.constantValueOf(*slot)))
       value = nullptr;
   llvm::move(other.paths, std::back_inserter(paths));
   hasInput |= other.hasInput;
-  hasAccess |= other.hasAccess;
-  hasMixedDepths |= other.hasMixedDepths || atomicDepth != other.atomicDepth;
+  hasConcurrentAccess |= other.hasConcurrentAccess;
+  hasMixedAtomicDepths |= other.hasMixedAtomicDepths || atomicDepth != other.atomicDepth;
 }
 
 void StepWriter::abandonTranslation(llvm::StringRef what) {
-  if (isReached())
-    result.obstacle = {what.str(), place};
+  if (isCurrentPointReachable())
+    result.obstacle = {what.str(), currentSourceRange};
 }
 
 void StepWriter::beginUnit(std::string name) {
-  unit = static_cast<uint32_t>(result.units.size());
+  currentUnit = static_cast<uint32_t>(result.units.size());
   result.units.push_back({.name = std::move(name), .body = ir::block({})});
   states() = {{.name = "Start"}, {.name = "End", .isEnd = true}};
-  flow = {{Flow::StepPath()}, std::move(flow.constants)};
+  flow = {{PathSet::StepPath()}, std::move(flow.constants)};
 }
 
 void StepWriter::finishUnit() {
-  halt(takeFlow());
+  haltThread(takeFlow());
   llvm::DenseSet<const ir::Variable *> assigned;
   auto noteRead = [&](const ir::Expr &e) {
     std::shared_ptr<ir::Variable> read = temporaries.lookup(e.variable.get());
     if (read && !assigned.contains(read.get())) {
       read->storage = ir::Storage::Local;
-      read->initial = ir::leastOf(read->type)->constant;
+      read->initial = ir::literalNearestZero(read->type)->constant;
     }
   };
   for (const ir::State &state : states())
     for (const ir::State::Transition &step : state.transitions) {
       assigned.clear();
       for (const ir::StmtRef &statement : step.action->children) {
-        for (const ExprRef &value : valuesOf(*statement))
+        for (const ExprRef &value : evaluatedExpressionsOf(*statement))
           walk(*value, {.expression = noteRead});
         if (statement->target)
-          assigned.insert(rootOf(*statement->target));
+          assigned.insert(rootVariableOf(*statement->target));
       }
     }
 }
 
-void StepWriter::add(const ir::StmtRef &statement) {
-  for (Flow::StepPath &way : flow.paths)
-    way.statements.push_back(statement);
+void StepWriter::appendToAllPaths(const ir::StmtRef &statement) {
+  for (PathSet::StepPath &path : flow.paths)
+    path.statements.push_back(statement);
 }
 
 void StepWriter::store(const ExprRef &target, const ExprRef &value) {
-  add(ir::simple(ir::Stmt::Kind::Store, {}, target, value));
+  appendToAllPaths(ir::simpleStmt(ir::Stmt::Kind::Store, {}, target, value));
 }
 
 ExprRef StepWriter::newTemporary(DataType type) {
   auto variable = ir::newVariable("$" + std::to_string(temporaries.size() + 1), type, ir::Storage::Temporary);
   temporaries[variable.get()] = variable;
-  return ir::use(variable);
+  return ir::variableExpr(variable);
 }
 
 ExprRef StepWriter::snapshot(const ExprRef &value) {
@@ -94,14 +95,14 @@ ExprRef StepWriter::snapshot(const ExprRef &value) {
   return kept;
 }
 
-ExprRef StepWriter::receive(InputChannel intake) {
+ExprRef StepWriter::receiveInput(InputChannel intake) {
   if (flow.hasInput)
-    endSteps();
+    endStepsInNewState();
   flow.hasInput = true;
   ExprRef value = newTemporary();
   auto channel = static_cast<uint32_t>(result.inputChannels.size());
   result.inputChannels.push_back(std::move(intake));
-  add(ir::make(ir::Stmt{.kind = ir::Stmt::Kind::Receive, .target = value, .channel = channel}));
+  appendToAllPaths(ir::make(ir::Stmt{.kind = ir::Stmt::Kind::Receive, .target = value, .channel = channel}));
   return value;
 }
 
@@ -110,7 +111,7 @@ void StepWriter::check(const ExprRef &condition) {
   if (holds->isConstantBool(false))
     jumpTo(ir::ErrorTarget);
   else if (!holds->constant)
-    add(ir::simple(ir::Stmt::Kind::Assert, {}, nullptr, holds));
+    appendToAllPaths(ir::simpleStmt(ir::Stmt::Kind::Assert, {}, nullptr, holds));
 }
 
 void StepWriter::checkOptimistically(const ExprRef &condition) {
@@ -118,64 +119,65 @@ void StepWriter::checkOptimistically(const ExprRef &condition) {
   check(condition);
 }
 
-ExprRef StepWriter::checkOrReturn(const ExprRef &condition, bool isRequired) {
+ExprRef StepWriter::checkOrKeepCondition(const ExprRef &condition, bool isRequired) {
   if (!isRequired && (!options.isOptimistic || condition->constant))
     return condition;
   result.usesOptimism |= !isRequired;
   check(condition);
-  return ir::truth(true);
+  return ir::boolLiteral(true);
 }
 
 void StepWriter::assume(const ExprRef &condition) {
   if (ExprRef holds = orOf(notOf(guard), condition); !holds->isConstantBool(true))
-    add(ir::assume(holds));
+    appendToAllPaths(ir::assume(holds));
 }
 
-Flow StepWriter::branch(const ExprRef &condition) {
-  constexpr size_t FewWays = 4, FewStatements = 64, MostWays = 256;
-  if (condition->constant || !isReached())
-    return condition->isConstantBool(false) ? takeFlow() : Flow();
-  bool isLarge = flow.paths.size() > FewWays || flow.paths.front().statements.size() > FewStatements;
-  if (flow.atomicDepth == 0 ? isLarge : flow.paths.size() > MostWays)
-    endSteps();
-  Flow other = flow;
-  add(ir::assume(notOf(condition)));
+PathSet StepWriter::branch(const ExprRef &condition) {
+  if (condition->constant || !isCurrentPointReachable())
+    return condition->isConstantBool(false) ? takeFlow() : PathSet();
+  bool isLarge = flow.paths.size() > tuning::MaxPathsPerCStep ||
+                 flow.paths.front().statements.size() > tuning::MaxStatementsPerCStep;
+  if (flow.atomicDepth == 0 ? isLarge : flow.paths.size() > tuning::MaxPathsPerAtomicCStep)
+    endStepsInNewState();
+  PathSet other = flow;
+  appendToAllPaths(ir::assume(notOf(condition)));
   std::swap(flow, other);
-  add(ir::assume(condition));
+  appendToAllPaths(ir::assume(condition));
   return other;
 }
 
 /// Ending a step inside an atomic section lets other threads interleave there. That is sound, since it only adds runs.
-uint32_t StepWriter::endSteps(llvm::SMRange loop) {
-  if (!isReached())
+uint32_t StepWriter::endStepsInNewState(llvm::SMRange loop) {
+  if (!isCurrentPointReachable())
     return HaltedState;
   auto state = static_cast<uint32_t>(states().size());
   states().push_back({.name = {}, .range = loop});
   jumpTo(state);
   flow.paths = {{state}};
-  flow.hasInput = flow.hasAccess = false;
+  flow.hasInput = flow.hasConcurrentAccess = false;
   return state;
 }
 
 void StepWriter::jumpTo(uint32_t state) {
-  if (flow.hasMixedDepths)
+  if (flow.hasMixedAtomicDepths)
     abandonTranslation("an atomic section that is open in only some of the runs");
-  for (Flow::StepPath &way : std::exchange(flow.paths, {}))
-    states()[way.from].transitions.push_back({ir::atomic({}, std::move(way.statements)), state});
+  for (PathSet::StepPath &path : std::exchange(flow.paths, {}))
+    states()[path.sourceState].transitions.push_back({ir::atomic({}, std::move(path.statements)), state});
 }
 
-/// The steps under construction are still emitted, because they may fail or write what other threads read. But a step that halts inside an atomic section is disabled, so that no thread sees half of the section.
-void StepWriter::halt(Flow ended) {
+/// The steps under construction are still emitted, because they may fail or write what other threads read. But a step
+/// that halts inside an atomic section is disabled, so that no thread sees half of the section.
+void StepWriter::haltThread(PathSet ended) {
   std::swap(flow, ended);
   if (flow.atomicDepth != 0)
-    add(ir::assume(ir::truth(false)));
+    appendToAllPaths(ir::assume(ir::boolLiteral(false)));
   jumpTo(HaltedState);
   flow = std::move(ended);
 }
 
 void StepWriter::beginAtomic() {
-  if (flow.atomicDepth == 0 && flow.hasAccess)
-    endSteps();
+  if (flow.atomicDepth == 0 && flow.hasConcurrentAccess)
+    endStepsInNewState();
   ++flow.atomicDepth;
 }
 
@@ -185,12 +187,12 @@ void StepWriter::endAtomic() {
   --flow.atomicDepth;
 }
 
-void StepWriter::noteConcurrentAccess() {
+void StepWriter::recordConcurrentAccess() {
   if (!hasThreads())
     return;
-  if (std::exchange(isAccessNew, false) && flow.hasAccess && flow.atomicDepth == 0)
-    endSteps();
-  flow.hasAccess = true;
+  if (std::exchange(isAtStartOfAccess, false) && flow.hasConcurrentAccess && flow.atomicDepth == 0)
+    endStepsInNewState();
+  flow.hasConcurrentAccess = true;
 }
 
 } // namespace tenon::seq::lowering

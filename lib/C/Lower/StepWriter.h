@@ -15,29 +15,31 @@
 
 namespace tenon::seq::lowering {
 
-/// The control-flow paths that reach one program point, each as an automaton step under construction. There are no paths if the point is unreachable.
-struct Flow {
+/// The control-flow paths that reach one program point, each as an automaton step under construction. There are no
+/// paths if the point is unreachable.
+struct PathSet {
   struct StepPath {
-    uint32_t from = 0;
+    uint32_t sourceState = 0;
     std::vector<ir::StmtRef> statements = {};
   };
 
   /// Returns the constant value that a slot has here, or null.
-  ExprRef constantIn(const Slot &slot) const;
-  void join(Flow other);
+  ExprRef constantValueOf(const Slot &slot) const;
+  void join(PathSet other);
 
   std::vector<StepPath> paths;
-  llvm::DenseMap<const Slot *, ExprRef> constants{}; ///< Null if a slot is not constant. Unlisted slots have their initial values.
-  bool hasInput = false, hasAccess = false;
-  unsigned atomicDepth = 0;    ///< The number of open atomic sections.
-  bool hasMixedDepths = false; ///< True if the paths disagree on `atomicDepth`.
+  llvm::DenseMap<const Slot *, ExprRef>
+      constants{}; ///< Null if a slot is not constant. Unlisted slots have their initial values.
+  bool hasInput = false, hasConcurrentAccess = false;
+  unsigned atomicDepth = 0;          ///< The number of open atomic sections.
+  bool hasMixedAtomicDepths = false; ///< True if the paths disagree on `atomicDepth`.
 };
 
 class StepWriter {
 public:
   StepWriter(const TranslationOptions &options, Translation &result) : options(options), result(result) {}
 
-  bool isReached() const { return !flow.paths.empty() && !result.obstacle; }
+  bool isCurrentPointReachable() const { return !flow.paths.empty() && !result.obstacle; }
   /// Returns true if a thread may have been started by now.
   bool hasThreads() const { return result.units.size() > 1; }
   /// Abandons the translation. `what` describes the unsupported construct, which is at `currentSourceRange`.
@@ -52,49 +54,53 @@ public:
   ExprRef newTemporary(DataType type = {});
   /// Returns an expression that keeps the current value of `value` across later stores.
   ExprRef snapshot(const ExprRef &value);
-  Value snapshot(const Value &value) { return {snapshot(value.expr), value.targets}; }
-  /// Stores an expression in a temporary unless it is a single variable or constant, so that the result is cheap to duplicate.
-  ExprRef nameIfCompound(const ExprRef &value) { return value->operands.empty() ? value : snapshot(value); }
-  ExprRef receive(InputChannel intake);
+  Value snapshot(const Value &value) { return {snapshot(value.expr), value.pointsTo}; }
+  /// Stores an expression in a temporary unless it is a single variable or constant, so that the result is cheap to
+  /// duplicate.
+  ExprRef snapshotIfCompound(const ExprRef &value) { return value->operands.empty() ? value : snapshot(value); }
+  ExprRef receiveInput(InputChannel intake);
 
   /// Makes the step go to ERROR unless the condition holds.
   void check(const ExprRef &condition);
-  /// Emits a check of a condition that valid C may violate, but that the optimistic translation assumes. Sets Translation::usesOptimism.
+  /// Emits a check of a condition that valid C may violate, but that the optimistic translation assumes. Sets
+  /// Translation::usesOptimism.
   void checkOptimistically(const ExprRef &condition);
-  /// If `isRequired` or the translation is optimistic, emits a check of the condition and returns the constant `true`. Otherwise returns the condition itself, and the caller must model both cases.
-  ExprRef checkOrReturn(const ExprRef &condition, bool isRequired = false);
+  /// If `isRequired` or the translation is optimistic, emits a check of the condition and returns the constant `true`.
+  /// Otherwise returns the condition itself, and the caller must model both cases.
+  ExprRef checkOrKeepCondition(const ExprRef &condition, bool isRequired = false);
   /// Enables the step only if the condition holds.
   void assume(const ExprRef &condition);
 
   /// Splits the current paths on a condition. Keeps the paths on which it holds, and returns the others.
-  Flow branch(const ExprRef &condition);
-  Flow takeFlow() { return std::exchange(flow, {}); }
+  PathSet branch(const ExprRef &condition);
+  PathSet takeFlow() { return std::exchange(flow, {}); }
   /// Ends all steps under construction in a new automaton state, continues from that state, and returns it.
-  uint32_t endSteps(llvm::SMRange loop = {});
+  uint32_t endStepsInNewState(llvm::SMRange loop = {});
   void jumpTo(uint32_t state);
   /// Ends the thread on the paths of this flow.
-  void halt(Flow ended);
+  void haltThread(PathSet ended);
 
   void beginAtomic();
   void endAtomic();
   /// Begins a new memory access of the source. It counts as one access for interleaving, however many slots it uses.
-  void beginAccess() { isAccessNew = true; }
-  /// Records that the current access uses a slot that another thread may access concurrently. Ends the step first if it already has such an access.
-  void noteConcurrentAccess();
+  void beginAccess() { isAtStartOfAccess = true; }
+  /// Records that the current access uses a slot that another thread may access concurrently. Ends the step first if it
+  /// already has such an access.
+  void recordConcurrentAccess();
 
   const TranslationOptions &options;
-  Flow flow;
-  uint32_t unit = 0;
-  ExprRef guard = ir::truth(true); ///< The condition under which emitted checks and assumptions apply.
-  llvm::SMRange place;             ///< The innermost statement or call that the user has written.
+  PathSet flow;
+  uint32_t currentUnit = 0;
+  ExprRef guard = ir::boolLiteral(true); ///< The condition under which emitted checks and assumptions apply.
+  llvm::SMRange currentSourceRange;      ///< The innermost statement or call that the user has written.
 
 private:
-  void add(const ir::StmtRef &statement);
-  std::vector<ir::State> &states() { return result.units[unit].states; }
+  void appendToAllPaths(const ir::StmtRef &statement);
+  std::vector<ir::State> &states() { return result.units[currentUnit].states; }
 
   Translation &result;
   llvm::DenseMap<const ir::Variable *, std::shared_ptr<ir::Variable>> temporaries;
-  bool isAccessNew = false;
+  bool isAtStartOfAccess = false;
 };
 
 } // namespace tenon::seq::lowering

@@ -22,177 +22,185 @@ static FunctionId pointedFunction(const Program &program, int64_t bits) {
                                                                               : None;
 }
 
-static int64_t byteOfCell(const Program &program, const Variable &variable, int64_t cell) {
-  return variable.isAggregate ? program.byteOfCell(variable.layout, cell) : cell * variable.type.bytes();
+static int64_t byteOffsetOfScalar(const Program &program, const Variable &variable, int64_t cell) {
+  return variable.isAggregate ? program.byteOfCell(variable.aggregateType, cell) : cell * variable.type.bytes();
 }
 
 namespace {
 
 class FunctionCompiler {
 public:
-  FunctionCompiler(const Program &program, Purpose purpose, const Substitution &mutants, FunctionId id, Bytecode &out)
+  FunctionCompiler(const Program &program, CompilationPurpose purpose, const Substitution &mutants, FunctionId id,
+                   Bytecode &out)
       : program(program), purpose(purpose), mutants(mutants), function(id), out(out) {}
 
   void run(ArrayRef<VarId> locals) {
     const Function &source = program.functions[function];
     for (VarId variable : concat<const VarId>(source.parameters, locals))
-      nextRegister += variables.try_emplace(variable, nextRegister).second;
-    Address first = here();
+      nextRegister += registerOfVariable.try_emplace(variable, nextRegister).second;
+    Address first = nextAddress();
     if (function == program.entry) {
       out.start = first;
-      statement(program.start);
+      compileStatement(program.startupStatement);
     }
-    out.routines[function].entry = here();
+    out.routines[function].entry = nextAddress();
     if (source.isAtomic)
-      primitive(ThreadPrimitive::Begin);
-    out.statements[source.body] = here();
+      emitThreadPrimitive(ThreadPrimitive::BeginAtomic);
+    out.addressOfStatement[source.body] = nextAddress();
     if (const Stmt &body = program.stmt(source.body); body.kind == StmtKind::Block) {
-      block(body, /*returns=*/true);
+      compileBlock(body, /*returns=*/true);
     } else {
-      statement(source.body);
-      leave(None, None);
+      compileStatement(source.body);
+      compileReturn(None, None);
     }
     for (Instruction &made : drop_begin(out.instructions, first))
       if (made.target != None)
         made.target = labels[made.target].address;
-    out.routines[function].registers = registers;
+    out.routines[function].registerCount = registerCount;
   }
 
 private:
   using LabelId = uint32_t;
   struct Label {
-    size_t objects; ///< The number of local objects that are live at the label.
+    size_t liveObjectCount; ///< The number of local objects that are live at the label.
     Address address = None;
   };
 
-  Address here() const { return static_cast<Address>(out.instructions.size()); }
+  Address nextAddress() const { return static_cast<Address>(out.instructions.size()); }
   LabelId newLabel() {
-    labels.push_back({living.size()});
+    labels.push_back({liveLocalObjects.size()});
     return static_cast<LabelId>(labels.size() - 1);
   }
-  void place(LabelId label) { labels[label] = {living.size(), here()}; }
+  void placeLabel(LabelId label) { labels[label] = {liveLocalObjects.size(), nextAddress()}; }
   Register newRegister() {
-    registers = std::max(registers, nextRegister + 1);
+    registerCount = std::max(registerCount, nextRegister + 1);
     return nextRegister++;
   }
 
   Register emit(Instruction instruction) {
     instruction.function = function;
-    instruction.expr = current;
-    instruction.within = currentStatement;
+    instruction.expr = currentExpr;
+    instruction.enclosingStatement = currentStatement;
     if (instruction.statement != None) {
       const Stmt &source = program.stmt(instruction.statement);
       instruction.range = instruction.code == Code::Branch ? program.expr(source.expr).source.range : source.range;
-    } else if (current != None) {
-      instruction.range = program.expr(current).source.range;
+    } else if (currentExpr != None) {
+      instruction.range = program.expr(currentExpr).source.range;
     }
-    return out.instructions.emplace_back(std::move(instruction)).to;
+    return out.instructions.emplace_back(std::move(instruction)).destination;
   }
-  Register produce(Instruction instruction) {
-    instruction.to = newRegister();
+  Register emitWithResult(Instruction instruction) {
+    instruction.destination = newRegister();
     return emit(std::move(instruction));
   }
-  Register constant(int64_t number) { return produce({.code = Code::Constant, .constant = number}); }
-  void primitive(ThreadPrimitive which) { produce({.code = Code::Thread, .constant = static_cast<int64_t>(which)}); }
+  Register emitConstant(int64_t number) { return emitWithResult({.code = Code::Constant, .constant = number}); }
+  void emitThreadPrimitive(ThreadPrimitive which) {
+    emitWithResult({.code = Code::Thread, .constant = static_cast<int64_t>(which)});
+  }
 
   bool isLocal(VarId id) const { return id != None && program.variables[id].function != None; }
   bool isInRegister(VarId id) const { return isLocal(id) && !program.variables[id].isObject(); }
   /// Returns the expression `site`, or its replacement if a mutation has changed it.
-  const Expr &nodeAt(ExprId site) const {
+  const Expr &exprOrMutant(ExprId site) const {
     auto mutant = mutants.find(site);
     return program.expr(mutant == mutants.end() ? site : mutant->second);
   }
-  /// Returns the type in which the interpreter computes values of `type`. With mathematical integers, every integer type becomes a 64-bit one, whose results grow into big integers instead of overflowing.
-  ScalarType computed(ScalarType type) const {
-    return program.isMath && type.width > 1 && !type.isPointer() ? ScalarType::wide() : type;
+  /// Returns the type in which the interpreter computes values of `type`. With mathematical integers, every integer
+  /// type becomes a 64-bit one, whose results grow into big integers instead of overflowing.
+  ScalarType computationTypeOf(ScalarType type) const {
+    return program.usesUnboundedIntegers && type.width > 1 && !type.isPointer() ? ScalarType::int64() : type;
   }
 
   //===-- Memory ----------------------------------------------------------===//
 
-  Register locate(VarId id) {
+  Register emitVariableAddress(VarId id) {
     if (isLocal(id))
-      return variables.at(id);
-    return produce(
+      return registerOfVariable.at(id);
+    return emitWithResult(
         {.code = program.variables[id].isThreadLocal ? Code::ThreadLocalAddress : Code::GlobalAddress, .constant = id});
   }
 
-  void expectAligned(Register pointer, int64_t alignment) {
+  void emitAlignmentCheck(Register pointer, int64_t alignment) {
     if (program.hasPointerCasts && alignment > 1 && !program.functions[function].isLibrary)
-      emit({.code = Code::ExpectObject, .from = {pointer}, .size = alignment});
+      emit({.code = Code::CheckPointer, .operands = {pointer}, .size = alignment});
   }
 
-  /// Emits the address that a node reads or writes. `addressOperands` holds the node's index or pointer operand, if it has one.
-  Register pointerOf(const Expr &node, ArrayRef<ExprId> way) {
+  /// Emits the address that a node reads or writes. `addressOperands` holds the node's index or pointer operand, if it
+  /// has one.
+  Register emitAccessAddress(const Expr &node, ArrayRef<ExprId> addressOperands) {
     if (node.op == Op::Load || node.op == Op::Store) {
-      Register pointer = value(way.front());
-      expectAligned(pointer, node.type.bytes());
+      Register pointer = compileExpr(addressOperands.front());
+      emitAlignmentCheck(pointer, node.type.bytes());
       return pointer;
     }
-    Register whole = locate(node.variable);
-    if (way.empty())
+    Register whole = emitVariableAddress(node.variable);
+    if (addressOperands.empty())
       return whole;
-    return produce({.code = Code::Offset,
-                    .from = {whole, value(way.front())},
-                    .constant = node.type.bytes(),
-                    .operandType = computed(nodeAt(way.front()).type)});
+    return emitWithResult({.code = Code::Offset,
+                           .operands = {whole, compileExpr(addressOperands.front())},
+                           .constant = node.type.bytes(),
+                           .operandType = computationTypeOf(exprOrMutant(addressOperands.front()).type)});
   }
 
-  /// Emits the division that converts a number of scalars (cells) into a number of values of the type `element`, such as structs.
-  Register elementsOf(Register cells, const ObjectType &element) {
-    if (element.cells == 1)
+  /// Emits the division that converts a number of scalars (cells) into a number of values of the type `element`, such
+  /// as structs.
+  Register scalarCountToElements(Register cells, const ObjectType &element) {
+    if (element.sizeInCells == 1)
       return cells;
-    return produce({.code = Code::Compute,
-                    .op = Op::Divide,
-                    .from = {cells, constant(element.cells)},
-                    .type = ScalarType::wide(),
-                    .operandType = ScalarType::wide()});
+    return emitWithResult({.code = Code::Compute,
+                           .op = Op::Divide,
+                           .operands = {cells, emitConstant(element.sizeInCells)},
+                           .type = ScalarType::int64(),
+                           .operandType = ScalarType::int64()});
   }
 
-  Register offset(const Expr &node) {
-    Register pointer = value(node.operands[0]);
+  Register compilePointerOffset(const Expr &node) {
+    Register pointer = compileExpr(node.operands[0]);
     const ObjectType &pointee = program.types[node.type.pointee];
-    if (node.isMember) {
-      TypeId whole = nodeAt(node.operands[0]).type.pointee;
-      expectAligned(pointer, program.types[whole].alignment);
-      int64_t byte = program.byteOfCell(whole, nodeAt(node.operands[1]).constant);
-      return produce({.code = Code::Member,
-                      .isChecked = true,
-                      .isFlexibleArray = program.isFlexibleArray(node),
-                      .from = {pointer},
-                      .constant = byte,
-                      .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0});
+    if (node.isMemberAccess) {
+      TypeId whole = exprOrMutant(node.operands[0]).type.pointee;
+      emitAlignmentCheck(pointer, program.types[whole].alignment);
+      int64_t byte = program.byteOfCell(whole, exprOrMutant(node.operands[1]).constant);
+      return emitWithResult({.code = Code::Member,
+                             .mustStayInObject = true,
+                             .isFlexibleArray = program.isFlexibleArray(node),
+                             .operands = {pointer},
+                             .constant = byte,
+                             .size = pointee.kind == ObjectType::Kind::Array ? pointee.sizeInBytes : 0});
     }
-    // If the pointee is a variable-length array, the index has already been multiplied by that array's number of scalars.
-    const ObjectType &step = pointee.cells ? pointee : program.types[program.innermost(node.type.pointee)];
-    Register index = value(node.operands[1]);
-    return produce({.code = Code::Offset,
-                    .isChecked = true,
-                    .usesPlusOrMinus = !node.isImplicit,
-                    .from = {pointer, pointee.cells ? index : elementsOf(index, step)},
-                    .constant = node.constant < 0 ? -step.bytes : step.bytes,
-                    .operandType = computed(nodeAt(node.operands[1]).type)});
+    // If the pointee is a variable-length array, the index has already been multiplied by that array's number of
+    // scalars.
+    const ObjectType &step =
+        pointee.sizeInCells ? pointee : program.types[program.innermostElementType(node.type.pointee)];
+    Register index = compileExpr(node.operands[1]);
+    return emitWithResult({.code = Code::Offset,
+                           .mustStayInObject = true,
+                           .usesPlusOrMinus = !node.isImplicit,
+                           .operands = {pointer, pointee.sizeInCells ? index : scalarCountToElements(index, step)},
+                           .constant = node.constant < 0 ? -step.sizeInBytes : step.sizeInBytes,
+                           .operandType = computationTypeOf(exprOrMutant(node.operands[1]).type)});
   }
 
-  Instruction access(Code code, const Expr &node) const {
+  Instruction makeAccessInstruction(Code code, const Expr &node) const {
     return {.code = code, .size = std::min(node.type.bytes(), MaxValueBytes), .type = node.type};
   }
 
-  Register read(const Expr &node) {
-    bool isCopied = &node == copied;
+  Register compileRead(const Expr &node) {
+    bool isCopied = &node == copyOnlyRead;
     if (isInRegister(node.variable))
-      return produce({.code = Code::Read,
-                      .isCopied = isCopied,
-                      .from = {variables.at(node.variable)},
-                      .constant = node.variable,
-                      .type = node.type});
-    Instruction load = access(Code::Load, node);
-    load.isCopied = isCopied;
-    load.from = {pointerOf(node, node.operands)};
+      return emitWithResult({.code = Code::ReadVariable,
+                             .isOnlyCopied = isCopied,
+                             .operands = {registerOfVariable.at(node.variable)},
+                             .constant = node.variable,
+                             .type = node.type});
+    Instruction load = makeAccessInstruction(Code::Load, node);
+    load.isOnlyCopied = isCopied;
+    load.operands = {emitAccessAddress(node, node.operands)};
     if (node.isAtomic)
-      primitive(ThreadPrimitive::Begin);
-    Register result = produce(std::move(load));
+      emitThreadPrimitive(ThreadPrimitive::BeginAtomic);
+    Register result = emitWithResult(std::move(load));
     if (node.isAtomic)
-      primitive(ThreadPrimitive::End);
+      emitThreadPrimitive(ThreadPrimitive::EndAtomic);
     return result;
   }
 
@@ -202,125 +210,132 @@ private:
     return converts ? withoutConversions(node.operands[0]) : id;
   }
 
-  /// If an assignment only copies one byte, as in `*to = *from` on `char`, returns its right side, and otherwise null. That byte may be uninitialized, since C allows copying any object bytewise, including its padding.
-  const Expr *copiedByte(const Expr &assignment) const {
+  /// If an assignment only copies one byte, as in `*to = *from` on `char`, returns its right side, and otherwise null.
+  /// That byte may be uninitialized, since C allows copying any object bytewise, including its padding.
+  const Expr *sourceOfByteCopy(const Expr &assignment) const {
     const Expr &source = program.expr(withoutConversions(assignment.operands[0]));
     bool isCopy = program.hasPointerCasts && assignment.type.width == 8 && source.type.width == 8 &&
-                  (source.op != Op::Variable || byteCopies.contains(source.variable)) &&
-                  &nodeAt(assignment.operands[0]) == &source && currentStatement != None &&
+                  (source.op != Op::Variable || variablesWithCopiedByte.contains(source.variable)) &&
+                  &exprOrMutant(assignment.operands[0]) == &source && currentStatement != None &&
                   program.stmt(currentStatement).kind == StmtKind::Evaluate &&
-                  program.stmt(currentStatement).expr == current;
+                  program.stmt(currentStatement).expr == currentExpr;
     return isCopy ? &source : nullptr;
   }
 
   /// Compiles an assignment. A compound one such as `*p += y` evaluates `p` once, then `y`, and only then reads `*p`.
-  Register assign(const Expr &node) {
-    SaveAndRestore outer(evaluated);
-    SaveAndRestore copying(copied, copiedByte(node));
-    if (copied && node.variable != None)
-      byteCopies.insert(node.variable);
-    auto evaluateOnce = [&](ExprId id) { return evaluated.emplace_back(id, value(id)).second; };
-    ArrayRef<ExprId> way = ArrayRef(node.operands).drop_front();
-    for (ExprId id : way)
+  Register compileAssignment(const Expr &node) {
+    SaveAndRestore outer(evaluatedOperands);
+    SaveAndRestore copying(copyOnlyRead, sourceOfByteCopy(node));
+    if (copyOnlyRead && node.variable != None)
+      variablesWithCopiedByte.insert(node.variable);
+    auto evaluateOnce = [&](ExprId id) { return evaluatedOperands.emplace_back(id, compileExpr(id)).second; };
+    ArrayRef<ExprId> addressOperands = ArrayRef(node.operands).drop_front();
+    for (ExprId id : addressOperands)
       evaluateOnce(id);
     ExprId operation = withoutConversions(node.operands[0]);
-    if (nodeAt(operation).isCompound)
-      evaluateOnce(nodeAt(operation).operands[1]);
+    if (exprOrMutant(operation).isInCompoundAssignment)
+      evaluateOnce(exprOrMutant(operation).operands[1]);
     else if (node.isAtomic)
       evaluateOnce(node.operands[0]);
     if (node.isAtomic)
-      primitive(ThreadPrimitive::Begin);
+      emitThreadPrimitive(ThreadPrimitive::BeginAtomic);
     Register before = node.isPostfix ? evaluateOnce(withoutConversions(program.expr(operation).operands[0])) : None;
-    Register now = value(node.operands[0]);
+    Register now = compileExpr(node.operands[0]);
     if (isInRegister(node.variable)) {
-      emit({.code = Code::Write,
-            .to = variables.at(node.variable),
-            .from = {now},
+      emit({.code = Code::WriteVariable,
+            .destination = registerOfVariable.at(node.variable),
+            .operands = {now},
             .constant = node.variable,
             .type = node.type});
     } else {
-      Instruction store = access(Code::Store, node);
-      store.from = {pointerOf(node, way), now};
+      Instruction store = makeAccessInstruction(Code::Store, node);
+      store.operands = {emitAccessAddress(node, addressOperands), now};
       emit(std::move(store));
     }
     if (node.isAtomic)
-      primitive(ThreadPrimitive::End);
+      emitThreadPrimitive(ThreadPrimitive::EndAtomic);
     return node.isPostfix ? before : now;
   }
 
   //===-- Expressions -----------------------------------------------------===//
 
   /// Translates `&&`, `||` and `?:`.
-  Register choice(const Expr &node) {
+  Register compileShortCircuit(const Expr &node) {
     Register result = newRegister();
     LabelId otherwise = newLabel(), end = newLabel();
-    Register condition = value(node.operands[0]);
-    emit({.code = Code::Branch, .target = otherwise, .from = {condition}});
-    emit({.to = result, .from = {node.op == Op::Or ? constant(1) : value(node.operands[1])}});
+    Register condition = compileExpr(node.operands[0]);
+    emit({.code = Code::Branch, .target = otherwise, .operands = {condition}});
+    emit({.destination = result, .operands = {node.op == Op::Or ? emitConstant(1) : compileExpr(node.operands[1])}});
     jump(end);
-    place(otherwise);
-    emit({.to = result, .from = {node.op == Op::And ? constant(0) : value(node.operands.back())}});
-    place(end);
+    placeLabel(otherwise);
+    emit({.destination = result,
+          .operands = {node.op == Op::And ? emitConstant(0) : compileExpr(node.operands.back())}});
+    placeLabel(end);
     return result;
   }
 
-  Register apply(Instruction made, ArrayRef<ExprId> operands) {
+  Register emitWithOperands(Instruction made, ArrayRef<ExprId> operands) {
     for (ExprId operand : operands)
-      made.from.push_back(value(operand));
+      made.operands.push_back(compileExpr(operand));
     if (made.code == Code::Fill || made.code == Code::Copy)
-      made.from.append({constant(0), constant(0), constant(0)});
-    return produce(std::move(made));
+      made.operands.append({emitConstant(0), emitConstant(0), emitConstant(0)});
+    return emitWithResult(std::move(made));
   }
 
-  Register compute(const Expr &node) {
-    ScalarType from = nodeAt(node.operands[0]).type;
+  Register compileOperator(const Expr &node) {
+    ScalarType from = exprOrMutant(node.operands[0]).type;
     Instruction made{.code = Code::Compute,
                      .op = node.op,
-                     .wraps = node.isCompound && node.op <= Op::Subtract && nodeAt(node.operands[0]).isAtomic,
+                     .overflowWraps = node.isInCompoundAssignment && node.op <= Op::Subtract &&
+                                      exprOrMutant(node.operands[0]).isAtomic,
                      .constant = node.constant,
-                     .type = computed(node.type),
-                     .operandType = computed(from)};
-    // Compile `p < q` as `p - q < 0`, which checks that both point into the same object, as C requires. Programs with threads are exempt, since they sort locks by address.
+                     .type = computationTypeOf(node.type),
+                     .operandType = computationTypeOf(from)};
+    // Compile `p < q` as `p - q < 0`, which checks that both point into the same object, as C requires. Programs with
+    // threads are exempt, since they sort locks by address.
     if (!from.isPointer() || node.op < Op::Less || node.op > Op::GreaterEqual || program.startsThreads)
-      return apply(std::move(made), node.operands);
-    made.from = {apply({.code = Code::Distance, .constant = 1}, node.operands), constant(0)};
-    return produce(std::move(made));
+      return emitWithOperands(std::move(made), node.operands);
+    made.operands = {emitWithOperands({.code = Code::PointerDifference, .constant = 1}, node.operands),
+                     emitConstant(0)};
+    return emitWithResult(std::move(made));
   }
 
   Register convert(const Expr &node) {
-    ScalarType from = computed(nodeAt(node.operands[0]).type), to = computed(node.type);
+    ScalarType from = computationTypeOf(exprOrMutant(node.operands[0]).type), to = computationTypeOf(node.type);
     if (to.isPointer()) {
-      bool tellsType = program.types[to.pointee].bytes > 1 && from.pointee != to.pointee;
-      return tellsType ? apply({.code = Code::Cast, .type = to}, node.operands) : value(node.operands[0]);
+      bool tellsType = program.types[to.pointee].sizeInBytes > 1 && from.pointee != to.pointee;
+      return tellsType ? emitWithOperands({.code = Code::Cast, .type = to}, node.operands)
+                       : compileExpr(node.operands[0]);
     }
     bool keepsValue = !from.isFloat && !to.isFloat && !from.isPointer() &&
                       (from == to || (from.width < to.width && to.width > 1 && (to.isSigned || !from.isSigned)));
-    return keepsValue ? value(node.operands[0]) : compute(node);
+    return keepsValue ? compileExpr(node.operands[0]) : compileOperator(node);
   }
 
   Register callPrimitive(const Expr &node) {
     if (node.constant == PaddingPrimitive) {
       Instruction made{.code = Code::Primitive, .constant = node.constant};
       for (ExprId operand : node.operands) {
-        SaveAndRestore copying(copied, &nodeAt(operand));
-        made.from.push_back(value(operand));
+        SaveAndRestore copying(copyOnlyRead, &exprOrMutant(operand));
+        made.operands.push_back(compileExpr(operand));
       }
-      return produce(std::move(made));
+      return emitWithResult(std::move(made));
     }
     switch (static_cast<Primitive>(node.constant)) {
     case Primitive::Fill:
-      return apply({.code = Code::Fill, .type = node.type}, node.operands);
+      return emitWithOperands({.code = Code::Fill, .type = node.type}, node.operands);
     case Primitive::Copy:
-      return apply({.code = Code::Copy, .type = node.type}, node.operands);
+      return emitWithOperands({.code = Code::Copy, .type = node.type}, node.operands);
     case Primitive::Allocate:
-      return apply({.code = Code::Allocate, .size = program.largestBlock(node.type.pointee), .type = node.type},
-                   node.operands);
+      return emitWithOperands(
+          {.code = Code::Allocate, .size = program.maxHeapBlockBytes(node.type.pointee), .type = node.type},
+          node.operands);
     default:
-      return apply({.code = Code::Primitive, .constant = node.constant}, node.operands);
+      return emitWithOperands({.code = Code::Primitive, .constant = node.constant}, node.operands);
     }
   }
 
-  Register callThread(const Expr &node) {
+  Register compileThreadPrimitive(const Expr &node) {
     Instruction made{.code = Code::Thread, .constant = node.constant, .type = node.type};
     auto operands = node.operands;
     if (is_contained({ThreadPrimitive::Start, ThreadPrimitive::Defer}, static_cast<ThreadPrimitive>(node.constant))) {
@@ -328,87 +343,94 @@ private:
       made.size = call.callee;
       append_range(operands, call.operands);
     }
-    return apply(std::move(made), operands);
+    return emitWithOperands(std::move(made), operands);
   }
 
-  Register callThrough(const Expr &node) {
+  Register compileIndirectCall(const Expr &node) {
     auto signature = std::ssize(out.signatures);
     std::vector<ScalarType> &types = out.signatures.emplace_back();
     for (ExprId argument : drop_begin(node.operands))
-      types.push_back(computed(nodeAt(argument).type));
-    return apply({.code = Code::CallThrough, .isDiscarded = node.isDiscarded, .constant = signature, .type = node.type},
-                 node.operands);
+      types.push_back(computationTypeOf(exprOrMutant(argument).type));
+    return emitWithOperands({.code = Code::CallIndirect,
+                             .isResultUnused = node.isResultDiscarded,
+                             .constant = signature,
+                             .type = node.type},
+                            node.operands);
   }
 
   Register translate(const Expr &node) {
     switch (node.op) {
     case Op::Constant:
       if (FunctionId pointed = node.type.isPointer() ? pointedFunction(program, node.constant) : None; pointed != None)
-        return produce({.code = Code::FunctionAddress, .constant = pointed});
-      return constant(node.constant);
-    case Op::Unknown:
-      return produce({.code = Code::Unknown, .constant = node.constant, .type = node.type});
+        return emitWithResult({.code = Code::FunctionAddress, .constant = pointed});
+      return emitConstant(node.constant);
+    case Op::UnknownConstant:
+      return emitWithResult({.code = Code::UnknownConstant, .constant = node.constant, .type = node.type});
     case Op::Variable:
     case Op::Element:
     case Op::Load:
-      return read(node);
+      return compileRead(node);
     case Op::Assign:
     case Op::Store:
-      return assign(node);
+      return compileAssignment(node);
     case Op::Input:
-      return produce({.code = Code::Input, .constant = node.input, .type = node.type});
+      return emitWithResult({.code = Code::Input, .constant = node.input, .type = node.type});
     case Op::And:
     case Op::Or:
     case Op::Conditional:
-      return choice(node);
+      return compileShortCircuit(node);
     case Op::Comma:
-      value(node.operands[0]);
-      return value(node.operands[1]);
+      compileExpr(node.operands[0]);
+      return compileExpr(node.operands[1]);
     case Op::Address:
-      return locate(node.variable);
+      return emitVariableAddress(node.variable);
     case Op::Offset:
-      return offset(node);
-    case Op::Distance:
-      return apply({.code = Code::Distance, .constant = program.types[nodeAt(node.operands[0]).type.pointee].bytes},
-                   node.operands);
+      return compilePointerOffset(node);
+    case Op::PointerDifference:
+      return emitWithOperands({.code = Code::PointerDifference,
+                               .constant = program.types[exprOrMutant(node.operands[0]).type.pointee].sizeInBytes},
+                              node.operands);
     case Op::Convert:
       return convert(node);
     case Op::Call:
-      return apply({.code = Code::Call, .isDiscarded = node.isDiscarded, .constant = node.callee}, node.operands);
-    case Op::CallThrough:
-      return callThrough(node);
-    case Op::Statements:
-      statement(static_cast<StmtId>(node.constant));
-      return constant(0);
+      return emitWithOperands({.code = Code::Call, .isResultUnused = node.isResultDiscarded, .constant = node.callee},
+                              node.operands);
+    case Op::IndirectCall:
+      return compileIndirectCall(node);
+    case Op::StatementExpression:
+      compileStatement(static_cast<StmtId>(node.constant));
+      return emitConstant(0);
     case Op::Primitive:
       return callPrimitive(node);
-    case Op::Thread:
-      return callThread(node);
+    case Op::ThreadOperation:
+      return compileThreadPrimitive(node);
     default:
-      return compute(node);
+      return compileOperator(node);
     }
   }
 
-  Register value(ExprId site) {
-    for (auto [id, known] : evaluated)
+  Register compileExpr(ExprId site) {
+    for (auto [id, known] : evaluatedOperands)
       if (id == site)
         return known;
-    SaveAndRestore within(current, site);
-    return translate(nodeAt(site));
+    SaveAndRestore within(currentExpr, site);
+    return translate(exprOrMutant(site));
   }
 
-  /// When compiling for a search, returns an expression's value if it is constant there. This folds the conditions under which the library skips work that only test runs need, such as formatting the digits of `printf`.
-  std::optional<int64_t> knownValue(ExprId id) const {
+  /// When compiling for a search, returns an expression's value if it is constant there. This folds the conditions
+  /// under which the library skips work that only test runs need, such as formatting the digits of `printf`.
+  std::optional<int64_t> constantValueInSearch(ExprId id) const {
     const Expr &node = program.expr(id);
-    if (purpose != Purpose::Search)
+    if (purpose != CompilationPurpose::Search)
       return std::nullopt;
     if (node.op == Op::Constant)
       return node.constant;
-    if (node.op == Op::Primitive && static_cast<Primitive>(node.constant) == Primitive::Text)
+    if (node.op == Op::Primitive && static_cast<Primitive>(node.constant) == Primitive::TestInput)
       return 0;
     if (!is_contained({Op::Not, Op::Or, Op::NotEqual}, node.op))
       return std::nullopt;
-    std::optional<int64_t> a = knownValue(node.operands.front()), b = knownValue(node.operands.back());
+    std::optional<int64_t> a = constantValueInSearch(node.operands.front()),
+                           b = constantValueInSearch(node.operands.back());
     if (!a || !b)
       return std::nullopt;
     return node.op == Op::Not ? !*a : node.op == Op::Or ? *a || *b : *a != *b;
@@ -416,154 +438,160 @@ private:
 
   //===-- Statements ------------------------------------------------------===//
 
-  void releaseDownTo(size_t objects) {
-    for (VarId object : reverse(drop_begin(living, objects)))
-      emit({.code = Code::Release, .from = {variables.at(object)}});
+  void releaseLocalsAbove(size_t objects) {
+    for (VarId object : reverse(drop_begin(liveLocalObjects, objects)))
+      emit({.code = Code::Release, .operands = {registerOfVariable.at(object)}});
   }
 
   void jump(LabelId label) {
-    releaseDownTo(labels[label].objects);
+    releaseLocalsAbove(labels[label].liveObjectCount);
     emit({.code = labels[label].address == None ? Code::Jump : Code::BackJump, .target = label});
   }
 
-  void leave(ExprId result, StmtId id) {
-    Register given = result == None ? produce({.code = Code::Forget}) : value(result);
-    releaseDownTo(0);
+  void compileReturn(ExprId result, StmtId id) {
+    Register given = result == None ? emitWithResult({.code = Code::MakeUninitialized}) : compileExpr(result);
+    releaseLocalsAbove(0);
     if (function == program.entry)
-      emit({.code = Code::LeaveEntry, .from = {given}, .statement = id});
+      emit({.code = Code::ExitIfOutermostCall, .operands = {given}, .statement = id});
     if (program.functions[function].isAtomic)
-      primitive(ThreadPrimitive::End);
-    emit({.code = Code::Return, .from = {given}, .statement = id});
+      emitThreadPrimitive(ThreadPrimitive::EndAtomic);
+    emit({.code = Code::Return, .operands = {given}, .statement = id});
   }
 
   /// Compiles a block. Each of its declarations must come either before all its labels and the jumps to them, or after
   /// all its labels.
-  void block(const Stmt &source, bool returns = false) {
-    size_t outer = living.size();
+  void compileBlock(const Stmt &source, bool returns = false) {
+    size_t outer = liveLocalObjects.size();
     SmallVector<LabelId> ahead;
     for (StmtId item : source.items)
       if (program.stmt(item).kind == StmtKind::Label)
-        ahead.push_back(named[item] = newLabel());
+        ahead.push_back(labelOfStatement[item] = newLabel());
     for (StmtId item : source.items) {
-      statement(item);
+      compileStatement(item);
       for (LabelId label : ahead)
         if (labels[label].address == None)
-          labels[label].objects = living.size();
+          labels[label].liveObjectCount = liveLocalObjects.size();
     }
     if (returns)
-      leave(None, None);
+      compileReturn(None, None);
     else
-      releaseDownTo(outer);
-    living.resize(outer);
+      releaseLocalsAbove(outer);
+    liveLocalObjects.resize(outer);
   }
 
-  void test(StmtId id, LabelId otherwise) {
+  void compileCondition(StmtId id, LabelId otherwise) {
     if (ExprId condition = program.stmt(id).expr; condition != None) {
-      Register holds = value(condition);
-      emit({.code = Code::Branch, .target = otherwise, .from = {holds}, .statement = id});
+      Register holds = compileExpr(condition);
+      emit({.code = Code::Branch, .target = otherwise, .operands = {holds}, .statement = id});
     }
   }
 
-  void branches(StmtId id, const Stmt &source) {
-    if (std::optional<int64_t> known = knownValue(source.expr); known && program.functions[function].isLibrary)
-      return statement(*known ? source.first : source.second);
+  void compileIf(StmtId id, const Stmt &source) {
+    if (std::optional<int64_t> known = constantValueInSearch(source.expr);
+        known && program.functions[function].isLibrary)
+      return compileStatement(*known ? source.first : source.second);
     LabelId otherwise = newLabel(), end = newLabel();
-    test(id, otherwise);
-    statement(source.first);
+    compileCondition(id, otherwise);
+    compileStatement(source.first);
     if (source.second != None)
       jump(end);
-    place(otherwise);
-    statement(source.second);
-    place(end);
+    placeLabel(otherwise);
+    compileStatement(source.second);
+    placeLabel(end);
   }
 
-  void loop(StmtId id, const Stmt &source) {
-    Register rounds = purpose == Purpose::Run && !source.isUnbounded ? constant(0) : None;
-    bool isTested = source.expr != None && knownValue(source.expr).value_or(0) == 0;
+  void compileLoop(StmtId id, const Stmt &source) {
+    Register iterationCount =
+        purpose == CompilationPurpose::Run && !source.ignoresUnwindingBound ? emitConstant(0) : None;
+    bool isTested = source.expr != None && constantValueInSearch(source.expr).value_or(0) == 0;
     LabelId head = newLabel();
-    SaveAndRestore outerEnd(loopEnd, newLabel()), outerNext(loopNext, newLabel());
-    // Emit a jump to the next instruction, so that this loop's head gets a different address from an enclosing loop's. Loops are identified by that address.
+    SaveAndRestore outerEnd(breakLabel, newLabel()), outerNext(continueLabel, newLabel());
+    // Emit a jump to the next instruction, so that this loop's head gets a different address from an enclosing loop's.
+    // Loops are identified by that address.
     jump(head);
-    place(head);
+    placeLabel(head);
     if (isTested && !source.isDoWhile)
-      test(id, loopEnd);
-    if (rounds != None)
-      emit({.code = Code::Count, .to = rounds, .from = {rounds}, .statement = id});
-    statement(source.first);
-    place(loopNext);
-    statement(source.second);
+      compileCondition(id, breakLabel);
+    if (iterationCount != None)
+      emit(
+          {.code = Code::CountIteration, .destination = iterationCount, .operands = {iterationCount}, .statement = id});
+    compileStatement(source.first);
+    placeLabel(continueLabel);
+    compileStatement(source.second);
     if (isTested && source.isDoWhile)
-      test(id, loopEnd);
+      compileCondition(id, breakLabel);
     jump(head);
-    place(loopEnd);
+    placeLabel(breakLabel);
   }
 
   void declare(StmtId id, const Stmt &source) {
     const Variable &variable = program.variables[source.variable];
-    Instruction made{.code = variable.isObject() ? Code::Declare : Code::Forget,
-                     .to = variables.at(source.variable),
+    Instruction made{.code = variable.isObject() ? Code::Declare : Code::MakeUninitialized,
+                     .destination = registerOfVariable.at(source.variable),
                      .constant = source.variable,
                      .size = out.storage[source.variable].bytes,
                      .statement = id};
     if (source.expr != None) {
-      const ObjectType &element = program.types[program.innermost(variable.layout)];
-      made.from = {elementsOf(value(source.expr), element)};
-      made.size = element.bytes;
+      const ObjectType &element = program.types[program.innermostElementType(variable.aggregateType)];
+      made.operands = {scalarCountToElements(compileExpr(source.expr), element)};
+      made.size = element.sizeInBytes;
     }
-    SaveAndRestore blamed(current, source.expr);
+    SaveAndRestore blamed(currentExpr, source.expr);
     emit(std::move(made));
     if (variable.isObject())
-      living.push_back(source.variable);
+      liveLocalObjects.push_back(source.variable);
   }
 
-  void arbitrary(StmtId id, const Stmt &source) {
+  void compileArbitraryInput(StmtId id, const Stmt &source) {
     if (source.kind == StmtKind::ArbitraryString) {
-      Register string = value(source.expr);
-      SaveAndRestore blamed(current, source.expr);
-      emit({.code = Code::AnyString, .from = {string}, .constant = source.input, .statement = id});
+      Register string = compileExpr(source.expr);
+      SaveAndRestore blamed(currentExpr, source.expr);
+      emit({.code = Code::FillWithArbitraryString, .operands = {string}, .constant = source.input, .statement = id});
     } else if (isInRegister(source.variable)) {
       emit({.code = Code::Input,
-            .to = variables.at(source.variable),
+            .destination = registerOfVariable.at(source.variable),
             .constant = source.input,
             .type = program.variables[source.variable].type});
     } else {
-      Register whole = locate(source.variable);
-      emit({.code = Code::Arbitrary, .from = {whole}, .constant = source.input, .size = source.variable});
+      Register whole = emitVariableAddress(source.variable);
+      emit({.code = Code::FillWithInputs, .operands = {whole}, .constant = source.input, .size = source.variable});
     }
   }
 
   void translate(StmtId id, const Stmt &source) {
     switch (source.kind) {
     case StmtKind::Evaluate:
-      value(source.expr);
+      compileExpr(source.expr);
       return;
     case StmtKind::If:
-      return branches(id, source);
+      return compileIf(id, source);
     case StmtKind::Loop:
-      return loop(id, source);
+      return compileLoop(id, source);
     case StmtKind::Block:
-      return block(source);
+      return compileBlock(source);
     case StmtKind::Break:
-      return jump(loopEnd);
+      return jump(breakLabel);
     case StmtKind::Continue:
-      return jump(loopNext);
+      return jump(continueLabel);
     case StmtKind::Goto:
-      return jump(named.at(source.label));
+      return jump(labelOfStatement.at(source.label));
     case StmtKind::Label:
-      return place(named.at(id));
+      return placeLabel(labelOfStatement.at(id));
     case StmtKind::Return:
-      return leave(source.expr, id);
+      return compileReturn(source.expr, id);
     case StmtKind::Assume:
     case StmtKind::Assert: {
-      Register holds = value(source.expr);
-      emit({.code = source.kind == StmtKind::Assume ? Code::Assume : Code::Assert, .from = {holds}, .statement = id});
+      Register holds = compileExpr(source.expr);
+      emit({.code = source.kind == StmtKind::Assume ? Code::Assume : Code::Assert,
+            .operands = {holds},
+            .statement = id});
       return;
     }
     case StmtKind::Declare:
       return declare(id, source);
     case StmtKind::Arbitrary:
     case StmtKind::ArbitraryString:
-      return arbitrary(id, source);
+      return compileArbitraryInput(id, source);
     case StmtKind::Exit:
     case StmtKind::Unsupported:
       emit({.code = source.kind == StmtKind::Exit ? Code::Exit : Code::Unsupported, .statement = id});
@@ -572,32 +600,32 @@ private:
   }
 
   /// Compiles a statement. The registers of its expressions are reused afterward.
-  void statement(StmtId id) {
+  void compileStatement(StmtId id) {
     if (id == None)
       return;
-    SaveAndRestore outside(current, None), within(currentStatement, id), used(nextRegister);
-    Address first = here();
+    SaveAndRestore outside(currentExpr, None), within(currentStatement, id), used(nextRegister);
+    Address first = nextAddress();
     translate(id, program.stmt(id));
-    if (here() != first)
-      out.statements[id] = first;
+    if (nextAddress() != first)
+      out.addressOfStatement[id] = first;
   }
 
   const Program &program;
-  Purpose purpose;
+  CompilationPurpose purpose;
   const Substitution &mutants;
   FunctionId function;
   Bytecode &out;
-  Register registers = 0, nextRegister = 0;
-  DenseMap<VarId, Register> variables;
+  Register registerCount = 0, nextRegister = 0;
+  DenseMap<VarId, Register> registerOfVariable;
   /// The operands that the enclosing assignments have already evaluated.
-  SmallVector<std::pair<ExprId, Register>, 4> evaluated;
-  const Expr *copied = nullptr;
-  DenseSet<VarId> byteCopies; ///< The variables that received a copied byte, which may be uninitialized.
+  SmallVector<std::pair<ExprId, Register>, 4> evaluatedOperands;
+  const Expr *copyOnlyRead = nullptr;
+  DenseSet<VarId> variablesWithCopiedByte; ///< The variables that received a copied byte, which may be uninitialized.
   std::vector<Label> labels;
-  DenseMap<StmtId, LabelId> named;
-  std::vector<VarId> living; ///< The local objects that have been declared in the open blocks.
-  LabelId loopEnd = None, loopNext = None;
-  ExprId current = None;
+  DenseMap<StmtId, LabelId> labelOfStatement;
+  std::vector<VarId> liveLocalObjects; ///< The local objects that have been declared in the open blocks.
+  LabelId breakLabel = None, continueLabel = None;
+  ExprId currentExpr = None;
   StmtId currentStatement = None;
 };
 
@@ -605,26 +633,27 @@ private:
 
 static Value initialValueOf(const Program &program, ScalarType type, int64_t bits) {
   if (!type.isPointer())
-    return inMemory({bits}, type, program.isMath);
+    return toMemoryRepresentation({bits}, type, program.usesUnboundedIntegers);
   if (FunctionId function = pointedFunction(program, bits); function != None)
     return {function, Value::Kind::Function};
   int64_t object = objectOf(bits), cell = cellOf(bits);
   if (!looksLikePointer(bits) || object > std::ssize(program.variables) || !program.variables[object - 1].isObject())
     return {bits};
-  int64_t distance = byteOfCell(program, program.variables[object - 1], std::abs(cell));
+  int64_t distance = byteOffsetOfScalar(program, program.variables[object - 1], std::abs(cell));
   return Value::pointer(static_cast<ObjectId>(object), cell < 0 ? -distance : distance);
 }
 
 static Bytecode::Storage storageOf(const Program &program, const Variable &variable) {
-  Bytecode::Storage storage{byteOfCell(program, variable, variable.cells()),
-                            variable.isAggregate ? program.types[variable.layout].alignment : variable.type.bytes()};
+  Bytecode::Storage storage{byteOffsetOfScalar(program, variable, variable.sizeInCells()),
+                            variable.isAggregate ? program.types[variable.aggregateType].alignment
+                                                 : variable.type.bytes()};
   // The x86-64 ABI aligns every array of at least 16 bytes to 16.
-  if (variable.layout != None && program.types[variable.layout].kind == ObjectType::Kind::Array &&
+  if (variable.aggregateType != None && program.types[variable.aggregateType].kind == ObjectType::Kind::Array &&
       (storage.bytes >= 16 || variable.length == 0))
     storage.alignment = 16;
-  for (auto [cell, bits] : enumerate(variable.initial))
+  for (auto [cell, bits] : enumerate(variable.initialValues))
     if (ScalarType type = program.cellType(variable, static_cast<int64_t>(cell)); bits)
-      storage.initial.push_back({byteOfCell(program, variable, static_cast<int64_t>(cell)),
+      storage.initial.push_back({byteOffsetOfScalar(program, variable, static_cast<int64_t>(cell)),
                                  std::min(type.bytes(), MaxValueBytes), initialValueOf(program, type, bits)});
   return storage;
 }
@@ -637,11 +666,11 @@ static std::vector<std::vector<VarId>> localsOfFunctions(const Program &program)
   return locals;
 }
 
-Bytecode compile(const Program &program, Purpose purpose, Bytecode given) {
+Bytecode compile(const Program &program, CompilationPurpose purpose, Bytecode given) {
   Bytecode code = std::move(given);
   code.instructions.reserve(code.instructions.size() + program.exprs.size() + program.stmts.size());
   code.routines.resize(program.functions.size());
-  code.statements.resize(program.stmts.size(), None);
+  code.addressOfStatement.resize(program.stmts.size(), None);
   code.storage.reserve(program.variables.size());
   for (const Variable &variable : program.variables)
     code.storage.push_back(storageOf(program, variable));
@@ -653,7 +682,7 @@ Bytecode compile(const Program &program, Purpose purpose, Bytecode given) {
 }
 
 void recompile(Bytecode &code, const Program &program, FunctionId function, const Substitution &mutants) {
-  FunctionCompiler(program, Purpose::Run, mutants, function, code).run(localsOfFunctions(program)[function]);
+  FunctionCompiler(program, CompilationPurpose::Run, mutants, function, code).run(localsOfFunctions(program)[function]);
 }
 
 } // namespace tenon::seq::bytecode

@@ -2,6 +2,8 @@
 
 #include "FlatMemory.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/Support/Endian.h"
 
 using namespace llvm;
@@ -19,34 +21,34 @@ static uint64_t maskOfBytes(unsigned size) {
 FlatMemory::FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
                        std::function<void()> onOutOfMemory)
     : code(code), pieces(pieces), budget(budget), onOutOfMemory(std::move(onOutOfMemory)),
-      objects(program.variables.size() + 1), globals(objects.size()) {
+      objects(program.variables.size() + 1), globalObjectCount(objects.size()) {
   for (auto [id, variable] : enumerate(program.variables))
     if (variable.function == None)
-      objects[id + 1] = {{code.storage[id].bytes, static_cast<VarId>(id), variable.layout}, 0, true};
+      objects[id + 1] = {{code.storage[id].bytes, static_cast<VarId>(id), variable.aggregateType}, 0, true};
 }
 
 void FlatMemory::reset() {
-  objects.resize(globals);
+  objects.resize(globalObjectCount);
   for (ObjectId id : usedGlobals)
-    objects[id] = {objects[id].facts, 0, true};
+    objects[id] = {objects[id].info, 0, true};
   usedGlobals.clear();
-  others.clear();
+  sideTable.clear();
   pageBytes = 0;
   isOverBudget = false;
 }
 
-/// Accounts for memory that is about to be allocated. The budget is checked only once per tuning::BytesPerRunMemoryCheck, since a check costs a system call.
-void FlatMemory::grow(size_t bytes) {
-  constexpr size_t Portion = size_t(1) << 20;
+/// Accounts for memory that is about to be allocated. The budget is checked only once per
+/// tuning::BytesPerRunMemoryCheck, since a check costs a system call.
+void FlatMemory::accountForAllocation(size_t bytes) {
   bytesSinceCheck += bytes;
-  if (bytesSinceCheck < Portion || budget.allows(std::exchange(bytesSinceCheck, 0)))
+  if (bytesSinceCheck < tuning::BytesPerRunMemoryCheck || budget.allows(std::exchange(bytesSinceCheck, 0)))
     return;
   isOverBudget = true;
   onOutOfMemory();
 }
 
-Value FlatMemory::create(ObjectFacts facts, int byte) {
-  grow(objects.size() == objects.capacity() ? objects.size_in_bytes() : sizeof(Object));
+Value FlatMemory::create(ObjectInfo facts, int byte) {
+  accountForAllocation(objects.size() == objects.capacity() ? objects.size_in_bytes() : sizeof(Object));
   objects.push_back({facts, byte});
   return Value::pointer(static_cast<ObjectId>(objects.size() - 1));
 }
@@ -59,36 +61,36 @@ void FlatMemory::dropPages(Object &object) {
 
 void FlatMemory::destroy(ObjectId id) {
   dropPages(objects[id]);
-  objects[id].facts.bytes = -1;
+  objects[id].info.bytes = -1;
 }
 
 /// Allocates a page, with slack at its end so that eight bytes or tags can always be accessed at once.
 void FlatMemory::addPage(ObjectId id, size_t number) {
   Object &object = objects[id];
-  if (id < globals && object.pages.empty())
+  if (id < globalObjectCount && object.pages.empty())
     usedGlobals.push_back(id);
   auto size = static_cast<size_t>(object.pageSize());
   size_t pageCount = std::max(object.pages.size(), number + 1);
-  grow(2 * size + MaxValueBytes + (pageCount - object.pages.size()) * sizeof(void *));
+  accountForAllocation(2 * size + MaxValueBytes + (pageCount - object.pages.size()) * sizeof(void *));
   object.pages.resize(pageCount);
   pageBytes += size;
   uint8_t *page = new uint8_t[2 * size + MaxValueBytes];
   object.pages[number].reset(page);
-  std::fill_n(page, size, object.byte);
-  std::fill_n(page + size, size + MaxValueBytes, object.byte == NoByte ? UnsetTag : NumberTag);
+  std::fill_n(page, size, object.fillByte);
+  std::fill_n(page + size, size + MaxValueBytes, object.fillByte == UninitializedByte ? UninitializedTag : NumberTag);
   if (!object.hasInitialValues)
     return;
-  int64_t first = static_cast<int64_t>(number) * PageSize;
-  const std::vector<Bytecode::InitialValue> &all = code.storage[object.facts.variable].initial;
+  int64_t first = static_cast<int64_t>(number) * tuning::CRunPageBytes;
+  const std::vector<Bytecode::InitialValue> &all = code.storage[object.info.variable].initial;
   for (auto next = partition_point(all, [&](const auto &initial) { return initial.offset < first; });
-       next != all.end() && next->offset < first + PageSize; ++next)
-    put(Value::pointer(id, next->offset), next->size, next->value);
+       next != all.end() && next->offset < first + tuning::CRunPageBytes; ++next)
+    writeWithoutSplitting(Value::pointer(id, next->offset), next->size, next->value);
 }
 
 FlatMemory::Span FlatMemory::spanAt(Value pointer) {
   Object &object = objects[pointer.object()];
-  auto number = static_cast<size_t>(pointer.offset()) / PageSize,
-       within = static_cast<size_t>(pointer.offset()) % PageSize;
+  auto number = static_cast<size_t>(pointer.offset()) / tuning::CRunPageBytes,
+       within = static_cast<size_t>(pointer.offset()) % tuning::CRunPageBytes;
   if (number >= object.pages.size() || !object.pages[number])
     addPage(pointer.object(), number);
   uint8_t *bytes = object.pages[number].get() + within;
@@ -96,12 +98,12 @@ FlatMemory::Span FlatMemory::spanAt(Value pointer) {
 }
 
 /// Returns the value that begins at a byte, with its size. Numbers are returned one byte at a time.
-FlatMemory::Stored FlatMemory::storedAt(Value start) {
+FlatMemory::SizedValue FlatMemory::valueStartingAt(Value start) {
   Span span = spanAt(start);
-  if (*span.tags == OtherTag)
-    return others.lookup(start.bits);
+  if (*span.tags == SideTableTag)
+    return sideTable.lookup(start.bits);
   if (*span.tags != PointerTag)
-    return {*span.tags == UnsetTag ? Value{0, Value::Kind::Unset} : Value{lowBytes(*span.bytes, 1)}, 1};
+    return {*span.tags == UninitializedTag ? Value{0, Value::Kind::Uninitialized} : Value{lowBytes(*span.bytes, 1)}, 1};
   uint64_t bits = 0;
   for (unsigned i = 0; i < MaxValueBytes; ++i)
     bits |= uint64_t(*spanAt(start.movedBy(i)).bytes) << 8 * i;
@@ -113,7 +115,7 @@ Value FlatMemory::readPieces(Value pointer, unsigned size) {
   unsigned before = tag < PointerTag ? 0 : tag % MaxValueBytes;
   Pieces all;
   while (all.size() < before + size) {
-    Stored stored = storedAt(pointer.movedBy(std::ssize(all) - before));
+    SizedValue stored = valueStartingAt(pointer.movedBy(std::ssize(all) - before));
     if (all.empty() && before == 0 && stored.size == size)
       return stored.value;
     pieces.split(stored.value, stored.size, all);
@@ -122,7 +124,7 @@ Value FlatMemory::readPieces(Value pointer, unsigned size) {
 }
 
 Value FlatMemory::read(Value pointer, unsigned size) {
-  if (Span span = spanAt(pointer); size <= span.room) {
+  if (Span span = spanAt(pointer); size <= span.bytesLeftInPage) {
     uint64_t tags = read64le(span.tags) & maskOfBytes(size);
     auto bits = static_cast<int64_t>(read64le(span.bytes));
     if (tags == (NumberTags & maskOfBytes(size)))
@@ -134,18 +136,18 @@ Value FlatMemory::read(Value pointer, unsigned size) {
 }
 
 /// Stores a value. No existing value may straddle either end of these bytes.
-void FlatMemory::put(Value pointer, unsigned size, Value value) {
+void FlatMemory::writeWithoutSplitting(Value pointer, unsigned size, Value value) {
   uint64_t tags = PointerTags + PointerTag * NumberTags;
   if (value.kind == Value::Kind::Number && value.bits == lowBytes(value.bits, size))
     tags = NumberTags;
-  else if (value.kind == Value::Kind::Unset)
-    tags = UnsetTag;
-  else if (value.kind == Value::Kind::Pointer && !value.end && size == MaxValueBytes)
+  else if (value.kind == Value::Kind::Uninitialized)
+    tags = UninitializedTag;
+  else if (value.kind == Value::Kind::Pointer && !value.boundsEnd && size == MaxValueBytes)
     tags = PointerTags;
   else
-    others[pointer.bits] = {value, size};
+    sideTable[pointer.bits] = {value, size};
   auto bits = static_cast<uint64_t>(value.bits);
-  if (Span span = spanAt(pointer); size <= span.room) {
+  if (Span span = spanAt(pointer); size <= span.bytesLeftInPage) {
     uint64_t mask = maskOfBytes(size);
     write64le(span.bytes, (read64le(span.bytes) & ~mask) | (bits & mask));
     write64le(span.tags, (read64le(span.tags) & ~mask) | (tags & mask));
@@ -161,36 +163,36 @@ void FlatMemory::put(Value pointer, unsigned size, Value value) {
 /// Splits into single bytes any value that straddles either end of the `count` bytes at `pointer`.
 void FlatMemory::splitStraddlingValues(Value pointer, int64_t count) {
   for (Value edge : {pointer, pointer.movedBy(count)}) {
-    uint8_t tag = edge.offset() < objects[edge.object()].facts.bytes ? *spanAt(edge).tags : uint8_t(UnsetTag);
+    uint8_t tag = edge.offset() < objects[edge.object()].info.bytes ? *spanAt(edge).tags : uint8_t(UninitializedTag);
     if (tag < PointerTag || tag % MaxValueBytes == 0)
       continue;
     Value start = edge.movedBy(-int64_t(tag % MaxValueBytes));
-    Stored stored = storedAt(start);
+    SizedValue stored = valueStartingAt(start);
     for (unsigned i = 0; i < stored.size; ++i)
-      put(start.movedBy(i), 1, pieces.slice(stored.value, stored.size, i, 1));
+      writeWithoutSplitting(start.movedBy(i), 1, pieces.slice(stored.value, stored.size, i, 1));
   }
 }
 
 void FlatMemory::write(Value pointer, unsigned size, Value value) {
   Span span = spanAt(pointer);
   uint64_t tags = read64le(span.tags) & maskOfBytes(size);
-  if (size > span.room || ((tags & ~NumberTags) && tags != PointerTags))
+  if (size > span.bytesLeftInPage || ((tags & ~NumberTags) && tags != PointerTags))
     splitStraddlingValues(pointer, size);
-  put(pointer, size, value);
+  writeWithoutSplitting(pointer, size, value);
 }
 
 void FlatMemory::fill(Value to, int byte, int64_t count) {
-  if (Object &object = objects[to.object()]; count == object.facts.bytes && count > PageSize) {
+  if (Object &object = objects[to.object()]; count == object.info.bytes && count > tuning::CRunPageBytes) {
     dropPages(object);
     if (std::exchange(object.hasInitialValues, false))
       usedGlobals.push_back(to.object());
-    object.byte = byte;
+    object.fillByte = byte;
     return;
   }
   splitStraddlingValues(to, count);
   for (int64_t done = 0; done < count && !isExhausted();) {
     Span span = spanAt(to.movedBy(done));
-    int64_t part = std::min(span.room, count - done);
+    int64_t part = std::min(span.bytesLeftInPage, count - done);
     std::fill_n(span.bytes, part, byte);
     std::fill_n(span.tags, part, NumberTag);
     done += part;
@@ -202,24 +204,24 @@ void FlatMemory::copy(Value to, Value from, int64_t count) {
   splitStraddlingValues(to, count);
   copiedBytes.clear();
   copiedTags.clear();
-  grow(2 * static_cast<size_t>(count));
+  accountForAllocation(2 * static_cast<size_t>(count));
   while (std::ssize(copiedBytes) < count) {
     if (isOverBudget)
       return;
     Span span = spanAt(from.movedBy(std::ssize(copiedBytes)));
-    int64_t part = std::min(span.room, count - std::ssize(copiedBytes));
+    int64_t part = std::min(span.bytesLeftInPage, count - std::ssize(copiedBytes));
     copiedBytes.insert(copiedBytes.end(), span.bytes, span.bytes + part);
     copiedTags.insert(copiedTags.end(), span.tags, span.tags + part);
   }
-  SmallVector<std::pair<int64_t, Stored>> copiedOthers;
-  for (int64_t i = 0; i < count && !others.empty(); ++i)
-    if (copiedTags[i] == OtherTag)
-      copiedOthers.emplace_back(to.bits + i, others.lookup(from.bits + i));
+  SmallVector<std::pair<int64_t, SizedValue>> copiedOthers;
+  for (int64_t i = 0; i < count && !sideTable.empty(); ++i)
+    if (copiedTags[i] == SideTableTag)
+      copiedOthers.emplace_back(to.bits + i, sideTable.lookup(from.bits + i));
   for (const auto &[start, stored] : copiedOthers)
-    others[start] = stored;
+    sideTable[start] = stored;
   for (int64_t done = 0; done < count && !isOverBudget;) {
     Span span = spanAt(to.movedBy(done));
-    int64_t part = std::min(span.room, count - done);
+    int64_t part = std::min(span.bytesLeftInPage, count - done);
     std::copy_n(&copiedBytes[done], part, span.bytes);
     std::copy_n(&copiedTags[done], part, span.tags);
     done += part;

@@ -4,6 +4,7 @@
 
 #include "tenon/C/Machine/LongDouble.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
+#include "tenon/Support/Tuning.h"
 
 #include <cerrno>
 
@@ -20,46 +21,46 @@ static bool hasLongDouble(const Instruction &now) {
 }
 
 DynamicAPInt Machine::integerOf(Value value, ScalarType type) const {
-  if (value.kind == Kind::Big)
-    return *bigNumberList[value.bits];
-  return program.isMath ? DynamicAPInt(value.bits) : WordArithmetic::toNumber(type, value.bits);
+  if (value.kind == Kind::BigInteger)
+    return *bigIntegerByIndex[value.bits];
+  return program.usesUnboundedIntegers ? DynamicAPInt(value.bits) : WordArithmetic::toNumber(type, value.bits);
 }
 
 Value Machine::valueOf(const DynamicAPInt &integer) {
-  constexpr size_t MostBigNumbers = 1 << 22;
   if (integer >= INT64_MIN && integer <= INT64_MAX)
     return {static_cast<int64_t>(integer)};
-  if (bigNumberList.size() == MostBigNumbers) {
-    cut(Gap::Kind::Width);
+  if (bigIntegerByIndex.size() == tuning::MaxCBigIntegers) {
+    cutOffRun(Gap::Kind::TooManyBigIntegers);
     return {};
   }
-  auto [entry, isNew] = bigNumbers.try_emplace(integer, bigNumberList.size());
+  auto [entry, isNew] = indexOfBigInteger.try_emplace(integer, bigIntegerByIndex.size());
   if (isNew)
-    bigNumberList.push_back(&entry->first);
-  return {entry->second, Kind::Big};
+    bigIntegerByIndex.push_back(&entry->first);
+  return {entry->second, Kind::BigInteger};
 }
 
 Value Machine::computeFloating(const Operation &operation, ScalarType from, int64_t a, int64_t b) {
   errno = 0;
   FloatingResult result = seq::computeFloating(operation, from, a, b);
   if (errno && program.readsErrno)
-    cut(Gap::Kind::Library);
+    cutOffRun(Gap::Kind::UnsupportedLibraryUse);
   if (!result.isDefined)
-    undefined("conversion out of range", printFloating(from, a) + " does not fit into " +
-                                             (operation.type.isSigned ? "a signed" : "an unsigned") + " integer of " +
-                                             Twine(unsigned(operation.type.width)) + " bits");
+    reportUndefinedBehavior("conversion out of range", printFloating(from, a) + " does not fit into " +
+                                                           (operation.type.isSigned ? "a signed" : "an unsigned") +
+                                                           " integer of " + Twine(unsigned(operation.type.width)) +
+                                                           " bits");
   return {result.value};
 }
 
-Value Machine::computeExactly(const Instruction &now, const DynamicAPInt &a, const DynamicAPInt &b) {
+Value Machine::computeOnBigIntegers(const Instruction &now, const DynamicAPInt &a, const DynamicAPInt &b) {
   if (isComparison(now.op))
     return {compareValues(now.op, a, b)};
   if (now.op == Op::Convert)
     return valueOf(MathArithmetic::normalize(now.type, a));
-  if (now.op == Op::Index)
-    return computeNumbers(now, number(0), number(1));
+  if (now.op == Op::CheckedIndex)
+    return computeNumbers(now, operandAsNumber(0), operandAsNumber(1));
   if (const char *what = MathArithmetic::fault(now, a, b))
-    undefined(what, describeOperation(now.op, a, b));
+    reportUndefinedBehavior(what, describeOperation(now.op, a, b));
   return valueOf(now.op == Op::Negate ? -b : MathArithmetic::binary(now.op, now.type, a, b));
 }
 
@@ -75,11 +76,11 @@ Value Machine::computeNumbers(const Instruction &now, int64_t a, int64_t b) {
     return {Program::normalize(now.type, ~a)};
   case Op::Convert:
     return {Program::normalize(now.type, a)};
-  case Op::Index:
+  case Op::CheckedIndex:
     if (int64_t index = WordArithmetic::toIndex(now.type, a); checksBounds && (index < 0 || index >= b)) {
       report(Fault::OutOfBounds, "access outside of the array",
              "index " + Twine(index) + ", but the length is " + Twine(b - now.constant));
-      stop(Stop::Fault);
+      stop(StopReason::Fault);
     }
     return {a};
   case Op::Negate:
@@ -88,12 +89,12 @@ Value Machine::computeNumbers(const Instruction &now, int64_t a, int64_t b) {
   default:
     break;
   }
-  if (const char *what = WordArithmetic::fault(now, a, b); what && !now.wraps) {
-    if (program.isMath)
-      return computeExactly(now, DynamicAPInt(a), DynamicAPInt(b));
+  if (const char *what = WordArithmetic::fault(now, a, b); what && !now.overflowWraps) {
+    if (program.usesUnboundedIntegers)
+      return computeOnBigIntegers(now, DynamicAPInt(a), DynamicAPInt(b));
     if (checksUndefined)
-      undefined(what, describeOperation(now.op, WordArithmetic::toNumber(now.type, a),
-                                        WordArithmetic::toNumber(now.type, b)));
+      reportUndefinedBehavior(what, describeOperation(now.op, WordArithmetic::toNumber(now.type, a),
+                                                      WordArithmetic::toNumber(now.type, b)));
   }
   return {WordArithmetic::binary(now.op == Op::Negate ? Op::Subtract : now.op, now.type, a, b)};
 }
@@ -101,7 +102,7 @@ Value Machine::computeNumbers(const Instruction &now, int64_t a, int64_t b) {
 /// Applies an operator to a platform-dependent number. The result is platform-dependent too, and the run is cut off if
 /// the operator could fail.
 Value Machine::computePlatformDependent(const Instruction &now, Gap::Kind why) {
-  Value last = operand(now.from.size() - 1);
+  Value last = operand(now.operands.size() - 1);
   bool isPlain = last.kind == Kind::Number, isTotal = true;
   if (now.operandType.isFloat)
     isTotal = now.op != Op::Convert || now.type.isFloat;
@@ -111,53 +112,55 @@ Value Machine::computePlatformDependent(const Instruction &now, Gap::Kind why) {
     isTotal =
         isPlain && last.bits >= 0 && last.bits < shiftedWidth(now) && (now.op == Op::ShiftRight || !now.type.isSigned);
   else if (now.op == Op::Negate || (now.op >= Op::Add && now.op <= Op::Multiply))
-    isTotal = !now.type.isSigned || now.wraps;
-  if (now.op == Op::Index || (!isTotal && checksUndefined))
-    cut(why);
+    isTotal = !now.type.isSigned || now.overflowWraps;
+  if (now.op == Op::CheckedIndex || (!isTotal && checksUndefined))
+    cutOffRun(why);
   return {static_cast<int64_t>(why), Kind::PlatformDependent};
 }
 
 Value Machine::computeOnNonNumbers(const Instruction &now) {
-  size_t last = now.from.size() - 1;
+  size_t last = now.operands.size() - 1;
   if (now.isOutputOnly && (operand(0).kind != Kind::Number || operand(last).kind != Kind::Number))
-    return {0, Kind::Forgotten};
-  if (now.isCopied && isUninitialized(operand(0)))
-    return computeOnBits(now);
-  bool mayBeLazy = computesLazily || operand(0).kind != Kind::Number || operand(last).kind != Kind::Number;
-  if (std::optional<Value> result = mayBeLazy ? computeLazily(now) : std::nullopt)
+    return {0, Kind::DroppedOutputValue};
+  if (now.isOnlyCopied && isUninitialized(operand(0)))
+    return computeOnPartlyInitialized(now);
+  bool mayBeLazy = abstractsConcreteNumbers || operand(0).kind != Kind::Number || operand(last).kind != Kind::Number;
+  if (std::optional<Value> result = mayBeLazy ? computeOnAbstractValues(now) : std::nullopt)
     return *result;
-  // Make the operands concrete, except for the abstract ID of a symmetric thread, which areEqual() can compare as it is.
+  // Make the operands concrete, except for the abstract ID of a symmetric thread, which areEqual() can compare as it
+  // is.
   auto plain = [&](size_t position) {
-    return operand(position).kind == Kind::Handle ? operand(position) : decide(operand(position));
+    return operand(position).kind == Kind::SymmetricThreadId ? operand(position) : concretize(operand(position));
   };
   Value a = plain(0), b = plain(last);
-  auto isReal = [](Value value) { return value.kind == Kind::Number || exceedsDouble(value); };
+  auto isReal = [](Value value) { return value.kind == Kind::Number || needsLongDoublePrecision(value); };
   if (hasLongDouble(now) && program.clangBytecode && isReal(a) && isReal(b)) {
-    // If library code converts a `double` to `long double`, it has parsed the number with only `double` precision, so the exact value is unknown.
+    // If library code converts a `double` to `long double`, it has parsed the number with only `double` precision, so
+    // the exact value is unknown.
     if (now.operandType.width <= 64 && program.functions[now.function].isLibrary)
-      return {static_cast<int64_t>(Gap::Kind::Bytes), Kind::PlatformDependent};
+      return {static_cast<int64_t>(Gap::Kind::NumberBytesNeeded), Kind::PlatformDependent};
     errno = 0;
     std::optional<Value> result = computeLongDouble(now, a, b);
     if (errno && program.readsErrno)
-      cut(Gap::Kind::Library);
+      cutOffRun(Gap::Kind::UnsupportedLibraryUse);
     if (!result)
-      undefined("conversion out of range", "the `long double` does not fit into the integer");
-    return result.value_or(Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::PlatformDependent});
+      reportUndefinedBehavior("conversion out of range", "the `long double` does not fit into the integer");
+    return result.value_or(Value{static_cast<int64_t>(Gap::Kind::NumberBytesNeeded), Kind::PlatformDependent});
   }
   if (a.kind == Kind::Number && b.kind == Kind::Number)
     return computeNumbers(now, a.bits, b.bits);
-  auto isInteger = [](Value value) { return value.kind == Kind::Number || value.kind == Kind::Big; };
+  auto isInteger = [](Value value) { return value.kind == Kind::Number || value.kind == Kind::BigInteger; };
   if (isInteger(a) && isInteger(b))
-    return computeExactly(now, integerOf(a, now.type), integerOf(b, now.type));
+    return computeOnBigIntegers(now, integerOf(a, now.type), integerOf(b, now.type));
   if (std::optional<Value> result =
           now.operandType.isFloat || now.type.isFloat ? std::nullopt : computeOnAddress(now, a, b))
     return *result;
-  return computePlatformDependent(now, gapOfNonNumber(isInteger(a) || b.kind == Kind::PlatformDependent ? b : a));
+  return computePlatformDependent(now, gapKindForNonNumber(isInteger(a) || b.kind == Kind::PlatformDependent ? b : a));
 }
 
 Value Machine::compute(const Instruction &now) {
-  Value a = operand(0), b = own[now.from.back()];
-  if (a.kind != Kind::Number || b.kind != Kind::Number || computesLazily || hasLongDouble(now))
+  Value a = operand(0), b = frameRegisters[now.operands.back()];
+  if (a.kind != Kind::Number || b.kind != Kind::Number || abstractsConcreteNumbers || hasLongDouble(now))
     return computeOnNonNumbers(now);
   return computeNumbers(now, a.bits, b.bits);
 }

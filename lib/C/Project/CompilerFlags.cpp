@@ -17,27 +17,28 @@ namespace tenon::seq {
 namespace {
 
 struct FlagWithValue {
-  enum class Use : uint8_t { Dropped, Text, Path, Header };
+  enum class ValueKind : uint8_t { Dropped, Text, Path, Header };
   StringLiteral name;
-  Use use = Use::Dropped;
+  ValueKind valueKind = ValueKind::Dropped;
 };
 
 } // namespace
 
-/// The flags that take a value, either attached or as the next word. The first prefix match wins, so `-include-pch` must precede `-include`.
+/// The flags that take a value, either attached or as the next word. The first prefix match wins, so `-include-pch`
+/// must precede `-include`.
 static constexpr FlagWithValue FlagsWithValues[] = {
-    {"-D", FlagWithValue::Use::Text},
-    {"-U", FlagWithValue::Use::Text},
-    {"-x", FlagWithValue::Use::Text},
-    {"--std=", FlagWithValue::Use::Text},
-    {"-I", FlagWithValue::Use::Path},
-    {"-isystem", FlagWithValue::Use::Path},
-    {"-iquote", FlagWithValue::Use::Path},
-    {"-idirafter", FlagWithValue::Use::Path},
+    {"-D", FlagWithValue::ValueKind::Text},
+    {"-U", FlagWithValue::ValueKind::Text},
+    {"-x", FlagWithValue::ValueKind::Text},
+    {"--std=", FlagWithValue::ValueKind::Text},
+    {"-I", FlagWithValue::ValueKind::Path},
+    {"-isystem", FlagWithValue::ValueKind::Path},
+    {"-iquote", FlagWithValue::ValueKind::Path},
+    {"-idirafter", FlagWithValue::ValueKind::Path},
     {"-include-pch"},
-    {"-include", FlagWithValue::Use::Header},
-    {"-imacros", FlagWithValue::Use::Header},
-    {"--sysroot=", FlagWithValue::Use::Path},
+    {"-include", FlagWithValue::ValueKind::Header},
+    {"-imacros", FlagWithValue::ValueKind::Header},
+    {"--sysroot=", FlagWithValue::ValueKind::Path},
     {"-L"},
     {"-l"},
     {"-MF"},
@@ -54,7 +55,7 @@ static constexpr FlagWithValue FlagsWithValues[] = {
 };
 
 /// The `-f` features that change the meaning of a source. Each also has a `-fno-` form.
-static constexpr StringLiteral MeaningfulFeatures =
+static constexpr StringLiteral SemanticFeatureFlags =
     "PIC PIE aligned-new builtin char8_t common elide-constructors exceptions exec-charset freestanding gnu89-inline "
     "hosted macro-prefix-map ms-extensions openmp pack-struct pic pie rtti short-enums short-wchar signed-char "
     "sized-deallocation "
@@ -63,7 +64,7 @@ static constexpr StringLiteral MeaningfulFeatures =
 
 /// Prefixes of the `-f` and `-m` flags that affect only diagnostics, optimization, hardening, instrumentation or code
 /// layout, or only permit more of the language. They do not change a run without undefined behavior.
-static constexpr StringLiteral HarmlessFeatures =
+static constexpr StringLiteral HarmlessFlagPrefixes =
     "64 accumulate addrsig align- ansi-escape asm asynchronous-unwind bracket-depth branch- caret cmodel color "
     "compare-debug concepts constexpr- coroutines coverage data-sections debug- delete-null-pointer deps- devirtualize "
     "diagnostics dump- elide-type eliminate- error-limit fat-lto function-sections gcse harden- ident indirect-branch "
@@ -84,9 +85,9 @@ static const FlagWithValue *flagWithValue(StringRef word) {
   return found == std::end(FlagsWithValues) ? nullptr : found;
 }
 
-static bool isMeaningful(StringRef word) {
+static bool isSemanticFlag(StringRef word) {
   if (word.consume_front("-fno-") || word.consume_front("-f"))
-    return is_contained(split(MeaningfulFeatures, ' '), word.split('=').first) || word.starts_with("builtin-");
+    return is_contained(split(SemanticFeatureFlags, ' '), word.split('=').first) || word.starts_with("builtin-");
   if (is_contained({"-pthread", "-ansi", "-trigraphs", "-nostdinc", "-nostdinc++", "-m32", "-mx32", "-mms-bitfields"},
                    word) ||
       word.starts_with("-std=") || word.starts_with("-stdlib="))
@@ -98,8 +99,8 @@ static bool isMeaningful(StringRef word) {
                 [&](StringRef start) { return word.starts_with(start); });
 }
 
-bool isPassedOn(StringRef flag) {
-  return flagWithValue(flag) || isMeaningful(flag);
+bool isPassedToClang(StringRef flag) {
+  return flagWithValue(flag) || isSemanticFlag(flag);
 }
 
 SmallVector<StringRef> macrosOfFlag(StringRef flag) {
@@ -124,7 +125,7 @@ static bool redirectsSymbol(StringRef words) {
 }
 
 /// Returns true if a flag that is not passed to Clang may still change the program's behavior.
-static bool mayMatter(StringRef word) {
+static bool droppedFlagMayChangeBehavior(StringRef word) {
   if (word.starts_with("-O"))
     return word != "-O0";
   if (word.starts_with("-Wl,"))
@@ -133,7 +134,7 @@ static bool mayMatter(StringRef word) {
     return false;
   if (word.consume_front("-f") || word.consume_front("-m")) {
     word.consume_front("no-");
-    return none_of(split(HarmlessFeatures, ' '), [&](StringRef start) { return word.starts_with(start); });
+    return none_of(split(HarmlessFlagPrefixes, ' '), [&](StringRef start) { return word.starts_with(start); });
   }
   // GCC treats an unknown `--name` as `-fname`, so assume that any unlisted long flag matters.
   if (word.consume_front("--"))
@@ -144,18 +145,19 @@ static bool mayMatter(StringRef word) {
                 [&](StringRef start) { return word.starts_with(start); });
 }
 
-size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
+size_t wordCountOfFirstFlag(ArrayRef<StringRef> words) {
   StringRef word = words.front();
   if (const FlagWithValue *flag = flagWithValue(word))
     return word == flag->name && words.size() > 1 ? 2 : 1;
   bool isOfFamily = word.size() >= 2 && word[0] == '-' && StringRef("OWMfgm").contains(word[1]);
-  return isOfFamily || isMeaningful(word) ||
+  return isOfFamily || isSemanticFlag(word) ||
          is_contained({"-c", "-w", "-pipe", "-pedantic", "-pedantic-errors", "-static", "-rdynamic", "-no-pie"}, word);
 }
 
 /// Normalizes flags: replaces long names with short ones, and unwraps flags that are forwarded, as with `-Wp,`.
-static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
-  // GCC also accepts abbreviations of these long flags. The first match wins, so `--include` must precede `--include-directory`.
+static SmallVector<StringRef> normalizeFlags(ArrayRef<StringRef> words) {
+  // GCC also accepts abbreviations of these long flags. The first match wins, so `--include` must precede
+  // `--include-directory`.
   constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {
       {"--define-macro", "-D"},      {"--undefine-macro", "-U"},  {"--include", "-include"},
       {"--include-directory", "-I"}, {"--imacros", "-imacros"},   {"--language", "-x"},
@@ -179,36 +181,37 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
   }
   // Forwarded flags go last, since compilers apply them after their own `-D` and `-U`.
   if (!passedOn.empty())
-    usual.append(inUsualSpelling(passedOn));
+    usual.append(normalizeFlags(passedOn));
   return usual;
 }
 
-std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef folder) {
-  using Use = FlagWithValue::Use;
-  SmallVector<StringRef> usual = inUsualSpelling(given);
+std::vector<std::string> extractSemanticFlags(ArrayRef<StringRef> given, StringRef folder) {
+  using Use = FlagWithValue::ValueKind;
+  SmallVector<StringRef> usual = normalizeFlags(given);
   ArrayRef<StringRef> words = usual;
   std::vector<std::string> kept;
   for (size_t length = 0; !(words = words.drop_front(length)).empty();) {
     length =
-        words.front() == "-o" ? std::min<size_t>(words.size(), 2) : std::max<size_t>(lengthOfCompilerFlag(words), 1);
+        words.front() == "-o" ? std::min<size_t>(words.size(), 2) : std::max<size_t>(wordCountOfFirstFlag(words), 1);
     const FlagWithValue *flag = flagWithValue(words.front());
-    // Reduce `-ffile-prefix-map` to its effect on `__FILE__`, since reports need the real paths in the debug information.
+    // Reduce `-ffile-prefix-map` to its effect on `__FILE__`, since reports need the real paths in the debug
+    // information.
     if (StringRef mapping = words.front(); mapping.consume_front("-ffile-prefix-map="))
       kept.push_back("-fmacro-prefix-map=" + mapping.str());
-    else if (!flag && (isMeaningful(words.front()) || mayMatter(words.front())))
+    else if (!flag && (isSemanticFlag(words.front()) || droppedFlagMayChangeBehavior(words.front())))
       kept.push_back(words.front().str());
     StringRef value = !flag ? "" : length == 2 ? words[1] : words.front().drop_front(flag->name.size());
     if (!value.empty() && flag->name == "-Xlinker" && redirectsSymbol(value))
       kept.push_back("-Wl," + value.str());
-    if (value.empty() || flag->use == Use::Dropped ||
+    if (value.empty() || flag->valueKind == Use::Dropped ||
         (flag->name == "-x" && !is_contained({"c", "c++", "none"}, value)))
       continue;
     // Prefix a relative path with a folder or a dot, so that it cannot combine with the flag's name into another flag.
     SmallString<128> path(sys::path::is_absolute(value) ? "" : folder.empty() ? "." : folder);
     sys::path::append(path, value);
     // If a forced header does not exist at that path, quote it so that it is looked up on the include path.
-    bool isPath = flag->use == Use::Path || (flag->use == Use::Header && sys::fs::exists(path));
-    StringRef quote = flag->use == Use::Header && !isPath ? "\"" : "";
+    bool isPath = flag->valueKind == Use::Path || (flag->valueKind == Use::Header && sys::fs::exists(path));
+    StringRef quote = flag->valueKind == Use::Header && !isPath ? "\"" : "";
     kept.push_back((flag->name + quote + (isPath ? path.str() : value) + quote).str());
   }
   return kept;
@@ -223,7 +226,7 @@ bool needsClang(StringRef flag) {
   // C89 has different scope rules, and no line comments.
   if (StringRef standard = standardNamedBy(flag); !standard.empty())
     return is_contained({"c89", "c90", "gnu89", "gnu90", "iso9899:1990", "iso9899:199409"}, standard);
-  return isPassedOn(flag) && flag != "-pthread" && flag != "-fno-wrapv" && flag.lower() != "-fpic" &&
+  return isPassedToClang(flag) && flag != "-pthread" && flag != "-fno-wrapv" && flag.lower() != "-fpic" &&
          flag.lower() != "-fpie";
 }
 

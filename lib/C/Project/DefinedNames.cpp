@@ -22,7 +22,8 @@ static void addDeclarators(ArrayRef<StringRef> declaration, SetVector<StringRef>
   for (auto [i, token] : enumerate(declaration.drop_back())) {
     StringRef next = declaration[i + 1];
     depth += (token == "(") - (token == ")");
-    // A name before `(` is defined only if a body follows, or if `::` precedes it, as for a static member with constructor arguments. Inside parentheses, only a function pointer's `(*name)` counts.
+    // A name before `(` is defined only if a body follows, or if `::` precedes it, as for a static member with
+    // constructor arguments. Inside parentheses, only a function pointer's `(*name)` counts.
     bool isDeclarator = depth == 0 ? is_contained({"=", ";", ",", "[", "{", ":", "<"}, next) ||
                                          (next == "(" && (hasBody || isDefaulted || (i && declaration[i - 1] == ":")))
                                    : next == ")" && i > 1 && declaration[i - 1] == "*" && declaration[i - 2] == "(";

@@ -9,7 +9,8 @@
 
 namespace tenon::seq {
 
-/// Guesses the functions and global variables that a C or C++ text defines, in linear time. The guess only selects files for Clang to compile, so it errs toward listing too many names. Any operator is listed as `operator`.
+/// Guesses the functions and global variables that a C or C++ text defines, in linear time. The guess only selects
+/// files for Clang to compile, so it errs toward listing too many names. Any operator is listed as `operator`.
 std::vector<llvm::StringRef> namesDefinedIn(llvm::StringRef text);
 
 } // namespace tenon::seq

@@ -32,7 +32,7 @@ void addDoubtsOnFlags(const TranslationUnit &unit, unsigned clang, const SourceM
   }
   constexpr unsigned FirstWithC23 = 18;
   bool isDraft = clang && clang < FirstWithC23 && !unit.isCxx() && unit.standard().ends_with("23");
-  if (!isDraft && unit.origin != TranslationUnit::Standard::Guessed)
+  if (!isDraft && unit.standardOrigin != TranslationUnit::StandardOrigin::Guessed)
     return;
   SMRange mention = unit.isCxx() ? findMention({"__cpp_", "__cplusplus >", "__cplusplus <", "__cplusplus =="}, sources)
                                  : findMention({"__STDC_VERSION__"}, sources);

@@ -10,7 +10,9 @@
 
 namespace tenon::seq {
 
-/// Records reasons to distrust a proof (Doubts): one for each of the unit's flags that Clang did not get, and one if the language standard may differ from the user's. A flag that only defines macros counts only if the program's own files mention them. `clang` is the version that read the unit, or 0.
+/// Records reasons to distrust a proof (Doubts): one for each of the unit's flags that Clang did not get, and one if
+/// the language standard may differ from the user's. A flag that only defines macros counts only if the program's own
+/// files mention them. `clang` is the version that read the unit, or 0.
 void addDoubtsOnFlags(const TranslationUnit &unit, unsigned clang, const llvm::SourceMgr &sources, Program &program);
 
 } // namespace tenon::seq

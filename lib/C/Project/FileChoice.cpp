@@ -17,19 +17,20 @@ static std::string quotedPath(StringRef path) {
   return ("'" + path + "'").str();
 }
 
-void FileChoice::noteDoubt(StringRef file) {
-  for (const std::string &reason : database.doubts.lookup(realPathOf(file)))
-    if (std::string sentence = quotedPath(file) + " " + reason; !is_contained(doubts, sentence))
-      doubts.push_back(sentence);
+void FileChoice::addWarningsForFile(StringRef file) {
+  for (const std::string &reason : database.flagWarningsByPath.lookup(realPathOf(file)))
+    if (std::string sentence = quotedPath(file) + " " + reason; !is_contained(uncertainFileWarnings, sentence))
+      uncertainFileWarnings.push_back(sentence);
 }
 
 std::vector<TranslationUnit> FileChoice::withUserFlags(std::vector<TranslationUnit> units) const {
   for (TranslationUnit &unit : units)
-    unit = complete(std::move(unit));
+    unit = addUserFlags(std::move(unit));
   return units;
 }
 
-/// Adds the project's source folders to a unit's include path, after its `-I` folders and only for `#include "…"`. A library's sources find the headers next to them without a flag, but a test in another folder does not.
+/// Adds the project's source folders to a unit's include path, after its `-I` folders and only for `#include "…"`. A
+/// library's sources find the headers next to them without a flag, but a test in another folder does not.
 static void addSourceFolders(TranslationUnit &unit, const CompilationDatabase &database) {
   std::vector<std::string> folders;
   for (StringRef flag : unit.flags)
@@ -41,17 +42,17 @@ static void addSourceFolders(TranslationUnit &unit, const CompilationDatabase &d
 }
 
 void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUnit> &units) {
-  TranslationUnit unit = complete(database.unitFor(file));
+  TranslationUnit unit = addUserFlags(database.unitFor(file));
   bool isPart = unit.path != file;
-  noteDoubt(file);
+  addWarningsForFile(file);
   if (isPart) {
-    noteDoubt(unit.path);
+    addWarningsForFile(unit.path);
     namedFilesNote += formatv("; '{0}' is read as a part of {1}", file, quotedPath(unit.path));
-  } else if (!database.lists(file)) {
-    StringRef nearest = database.nearestTo(file).path;
+  } else if (!database.containsSource(file)) {
+    StringRef nearest = database.nearestUnitTo(file).path;
     namedFilesNote += formatv("; '{0}' has no command, and gets the flags of {1}", file, quotedPath(nearest));
-    noteDoubt(nearest);
-    doubts.push_back(
+    addWarningsForFile(nearest);
+    uncertainFileWarnings.push_back(
         formatv("the macros and headers of '{0}' are a guess, since it has no command; add it to the build", file));
     addSourceFolders(unit, database);
   }
@@ -60,22 +61,23 @@ void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUn
 }
 
 void FileChoice::configureRequest(ClangRequest &request) {
-  for (const std::string &file : request.namedFiles)
+  for (const std::string &file : request.userNamedFiles)
     addNamedFile(file, request.units);
-  request.definersOf = [this](StringRef name, bool allMentions) {
-    return withUserFlags(allMentions ? database.mentionsOf(name) : database.definersOf(name));
+  request.findUnitsDefining = [this](StringRef name, bool allMentions) {
+    return withUserFlags(allMentions ? database.unitsMentioning(name) : database.unitsDefining(name));
   };
-  request.companionsOf = [this](ArrayRef<std::string> headers, StringRef name) {
-    return withUserFlags(database.companionsOf(headers, name));
+  request.findUnitsForHeaders = [this](ArrayRef<std::string> headers, StringRef name) {
+    return withUserFlags(database.unitsForHeaders(headers, name));
   };
-  request.onCandidate = [this](StringRef path) { noteDoubt(path); };
-  request.onAddition = [this](StringRef path) {
-    if (!is_contained(added, quotedPath(path)))
-      added.push_back(quotedPath(path));
-    noteDoubt(path);
+  request.onCandidateFile = [this](StringRef path) { addWarningsForFile(path); };
+  request.onFileAdded = [this](StringRef path) {
+    if (!is_contained(addedFiles, quotedPath(path)))
+      addedFiles.push_back(quotedPath(path));
+    addWarningsForFile(path);
   };
-  request.onOmission = [this](StringRef path, StringRef name) {
-    doubts.push_back(formatv("{0} replaces `{1}`, and is left out unless you name it", quotedPath(path), name));
+  request.onFileOmitted = [this](StringRef path, StringRef name) {
+    uncertainFileWarnings.push_back(
+        formatv("{0} replaces `{1}`, and is left out unless you name it", quotedPath(path), name));
   };
 }
 
@@ -83,7 +85,7 @@ std::string FileChoice::describe() const {
   std::string text;
   if (!database.missingFiles.empty())
     text = "; the database may be out of date, since '" + database.missingFiles.front() + "' is missing";
-  return text + namedFilesNote + (added.empty() ? "" : "; the database adds " + join(added, ", "));
+  return text + namedFilesNote + (addedFiles.empty() ? "" : "; the database adds " + join(addedFiles, ", "));
 }
 
 } // namespace tenon::seq

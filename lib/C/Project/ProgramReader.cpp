@@ -20,7 +20,7 @@ using namespace llvm;
 namespace tenon::seq {
 
 ProgramReader::ProgramReader(ReaderOptions given)
-    : options(std::move(given)), frontend(options.macros, options.folders) {
+    : options(std::move(given)), frontend(options.macros, options.includeFolders) {
   frontend.arguments = options.arguments;
   frontend.homeFolder = options.homeFolder;
 }
@@ -36,7 +36,8 @@ std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> f
   return options.reader == Reader::Clang ? std::optional("--reader=clang") : std::nullopt;
 }
 
-/// Adds a `-std=` flag with the default language standard of the unit's compiler. If that compiler cannot be queried, guesses the standard from the system's `cc` or `c++`.
+/// Adds a `-std=` flag with the default language standard of the unit's compiler. If that compiler cannot be queried,
+/// guesses the standard from the system's `cc` or `c++`.
 void ProgramReader::addDefaultStandard(TranslationUnit &unit) {
   auto ask = [&](const std::string &compiler) {
     auto [entry, isNew] = defaultStandards.try_emplace({compiler, unit.isCxx()});
@@ -47,31 +48,32 @@ void ProgramReader::addDefaultStandard(TranslationUnit &unit) {
   bool isKnown = standard || unit.compiler.empty();
   standard = standard.or_else([&] { return ask(usual); });
   unit.flags.insert(unit.flags.begin(), "-std=" + standard.value_or(unit.isCxx() ? "gnu++17" : "gnu17"));
-  unit.origin = isKnown ? TranslationUnit::Standard::Default : TranslationUnit::Standard::Guessed;
+  unit.standardOrigin = isKnown ? TranslationUnit::StandardOrigin::Default : TranslationUnit::StandardOrigin::Guessed;
 }
 
 /// Adds the user's flags to a unit. Include folders go first and other flags last, so that they take precedence. A
 /// standard for the other language (C or C++) is dropped.
 TranslationUnit ProgramReader::addUserFlags(TranslationUnit unit) {
   std::vector<std::string> folders;
-  for (const std::string &folder : options.folders)
-    append_range(folders, meaningfulFlags({"-I", folder}, ""));
+  for (const std::string &folder : options.includeFolders)
+    append_range(folders, extractSemanticFlags({"-I", folder}, ""));
   auto namesFolder = [](StringRef flag) {
     return flag.starts_with("-isystem") || flag.starts_with("-iquote") || flag.starts_with("-idirafter");
   };
   copy_if(options.flags, std::back_inserter(folders), namesFolder);
   if (options.homeFolder)
-    append_range(folders, meaningfulFlags({"-iquote", *options.homeFolder}, ""));
+    append_range(folders, extractSemanticFlags({"-iquote", *options.homeFolder}, ""));
   unit.flags.insert(unit.flags.begin(), folders.begin(), folders.end());
-  // Assume `-fno-common` unless the database's flags override it. With `-fcommon`, each global variable without an initializer would start a search of all files for a stronger definition.
+  // Assume `-fno-common` unless the database's flags override it. With `-fcommon`, each global variable without an
+  // initializer would start a search of all files for a stronger definition.
   if (!options.database.empty())
     unit.flags.insert(unit.flags.begin(), "-fno-common");
   // The project's own assertions are checked too, even if its database is that of a release build.
-  unit.flags.emplace_back(CancelsNdebug);
+  unit.flags.emplace_back(UndefineNdebugFlag);
   copy_if(options.flags, std::back_inserter(unit.flags), std::not_fn(namesFolder));
   bool isCxx = unit.isCxx();
   erase_if(unit.flags, [&](StringRef flag) { return !standardNamedBy(flag).empty() && flag.contains("++") != isCxx; });
-  auto isDropped = [](StringRef flag) { return !isPassedOn(flag) && flag != CancelsNdebug; };
+  auto isDropped = [](StringRef flag) { return !isPassedToClang(flag) && flag != UndefineNdebugFlag; };
   copy_if(unit.flags, std::back_inserter(unit.droppedFlags), isDropped);
   erase_if(unit.flags, isDropped);
   if (unit.standard().empty())
@@ -90,19 +92,19 @@ const Program *ProgramReader::readBuiltIn(ArrayRef<std::string> files) {
       frontend.parseText(*text, file);
     else
       frontend.parse(file);
-  const Program *program = frontend.analyze(options.isMath);
+  const Program *program = frontend.analyze(options.usesMathIntegers);
   hasSyntaxTrees = program;
   return program;
 }
 
 Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std::string> files, StringRef reason,
                                     const Budget &budget) {
-  byClang = std::make_unique<ClangResult>(frontend.sourceManager());
+  clangResult = std::make_unique<ClangResult>(frontend.sourceManager());
   readerNote = ("read by Clang " + Twine(clang.version) + (reason.empty() ? "" : ", since ") + reason).str();
   ClangRequest request{{}, options.macros, options.arguments, options.overlay, options.overlaidFiles};
-  request.namedFiles = files;
+  request.userNamedFiles = files;
   std::vector<TranslationUnit> units;
-  request.onUnit = [&](const TranslationUnit &unit) { units.push_back(unit); };
+  request.onUnitLinked = [&](const TranslationUnit &unit) { units.push_back(unit); };
   std::optional<FileChoice> project;
   if (options.database.empty()) {
     for (const std::string &file : files)
@@ -111,21 +113,22 @@ Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std
     project.emplace(std::move(*database), [this](TranslationUnit unit) { return addUserFlags(std::move(unit)); });
     project->configureRequest(request);
   } else {
-    byClang->diagnostics.error(SMRange(), toString(database.takeError()));
+    clangResult->diagnostics.error(SMRange(), toString(database.takeError()));
     return nullptr;
   }
-  byClang->program = readWithClang(clang, request, frontend.sourceManager(), byClang->diagnostics, budget);
-  Program *program = byClang->program.get();
+  clangResult->program = readWithClang(clang, request, frontend.sourceManager(), clangResult->diagnostics, budget);
+  Program *program = clangResult->program.get();
   if (!program)
     return nullptr;
   for (const TranslationUnit &unit : units)
     addDoubtsOnFlags(unit, clang.version, frontend.sourceManager(), *program);
   if (project) {
     readerNote += project->describe();
-    for (const std::string &doubt : project->doubts)
-      byClang->diagnostics.remark(Warning::UncertainFile, program->functions[program->entry].range, doubt);
+    for (const std::string &doubt : project->uncertainFileWarnings)
+      clangResult->diagnostics.remark(Warning::UncertainFile, program->functions[program->entry].range, doubt);
   }
-  // If the built-in reader saw threads, mark Clang's version as having threads too, so that both readers give the same list of goals.
+  // If the built-in reader saw threads, mark Clang's version as having threads too, so that both readers give the same
+  // list of goals.
   program->hasThreads |= any_of(frontend.files(), std::mem_fn(&ast::CFile::hasThreads));
   return program;
 }
@@ -138,10 +141,11 @@ static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
   return findClang();
 }
 
-/// Returns the first macro that Clang defines differently from the built-in reader, in a way that can change which code is read. Returns null if there is none.
+/// Returns the first macro that Clang defines differently from the built-in reader, in a way that can change which code
+/// is read. Returns null if there is none.
 Expected<const MacroName *> ProgramReader::findDivergentMacro(ArrayRef<std::string> files, const Budget &budget) {
   for (auto [file, directives] : zip(files, frontend.followedDirectives())) {
-    if (!dependsOnCompiler(directives))
+    if (!mayDependOnCompilerMacros(directives))
       continue;
     if (Expected<const MacroName *> macro = findBranchChangingMacro(addUserFlags({file}), directives, budget);
         !macro || *macro)
@@ -150,8 +154,9 @@ Expected<const MacroName *> ProgramReader::findDivergentMacro(ArrayRef<std::stri
   return nullptr;
 }
 
-/// Finds a call of `strdup` under a strict standard such as `-std=c11`. The headers then do not declare `strdup`, so a compiler truncates its result to `int`. No other nonstandard function of the built-in library returns a pointer.
-static std::optional<MacroName> findHiddenDeclaration(const Program &program, const TranslationUnit &unit) {
+/// Finds a call of `strdup` under a strict standard such as `-std=c11`. The headers then do not declare `strdup`, so a
+/// compiler truncates its result to `int`. No other nonstandard function of the built-in library returns a pointer.
+static std::optional<MacroName> findStrdupUnderStrictStandard(const Program &program, const TranslationUnit &unit) {
   if (unit.standard().empty() || unit.standard().starts_with("gnu"))
     return std::nullopt;
   for (const Expr &expr : program.exprs)
@@ -166,50 +171,56 @@ std::optional<Doubt> ProgramReader::findReaderMismatch(ArrayRef<std::string> fil
   const MacroName *macro = nullptr;
   bool hasFailed = errorToBool(findDivergentMacro(files, budget).moveInto(macro));
   bool hasClang = hasFailed && !errorToBool(clangFor(files).takeError());
-  // If Clang gave no answer, guess which macro differs. If Clang is not installed, suspect only reserved names, so that not every `#ifdef DEBUG` makes the verdict unknown.
+  // If Clang gave no answer, guess which macro differs. If Clang is not installed, suspect only reserved names, so that
+  // not every `#ifdef DEBUG` makes the verdict unknown.
   if (hasFailed)
     macro = guessBranchChangingMacro(frontend.followedDirectives(), /*onlyReserved=*/!hasClang);
-  std::optional<MacroName> strictness = findHiddenDeclaration(frontend.program(), {files.front(), options.flags});
+  std::optional<MacroName> strictness =
+      findStrdupUnderStrictStandard(frontend.program(), {files.front(), options.flags});
   if (!macro && strictness)
     macro = &*strictness;
-  // Clang may have failed because of a flag that changes the predefined macros, so also suspect any tested macro that the built-in reader predefines.
+  // Clang may have failed because of a flag that changes the predefined macros, so also suspect any tested macro that
+  // the built-in reader predefines.
   if (!macro && hasClang)
-    macro = firstStandardMacro(frontend.followedDirectives());
-  if (!macro || frontend.program().allows(Warning::CompilerMacro, macro->place))
+    macro = firstTestedPredefinedMacro(frontend.followedDirectives());
+  if (!macro || frontend.program().isWarningAllowed(Warning::CompilerMacro, macro->range))
     return std::nullopt;
   std::string verb = hasFailed ? "may define" : "defines";
-  return Doubt{Warning::CompilerMacro, macro->place,
+  return Doubt{Warning::CompilerMacro, macro->range,
                "a real compiler " + verb + " `" + macro->name + "`" +
-                   (macro->origin == MacroName::Origin::Missing ? "" : " in another way or not at all")};
+                   (macro->origin == MacroName::Origin::Undefined ? "" : " in another way or not at all")};
 }
 
-/// Reads a program again with Clang after the built-in reader has accepted it, and keeps the built-in reader's warnings. Returns null if Clang is missing or rejects the program.
+/// Reads a program again with Clang after the built-in reader has accepted it, and keeps the built-in reader's
+/// warnings. Returns null if Clang is missing or rejects the program.
 Program *ProgramReader::rereadWithClang(ArrayRef<std::string> files, const Budget &budget) {
   std::optional<ClangInstallation> clang = expectedToStdOptional(clangFor(files));
   Program *program = clang ? readByClang(*clang, files, "", budget) : nullptr;
   if (!program)
     return nullptr;
-  bool hasSameText = none_of(frontend.followedDirectives(), dependsOnCompiler);
+  bool hasSameText = none_of(frontend.followedDirectives(), mayDependOnCompilerMacros);
   for (const Diagnostic &own : frontend.diagnosticEngine().all())
     if (own.severity == Severity::Warning && (hasSameText || own.name != warningName(Warning::WarningDirective)))
-      byClang->diagnostics.add(own);
+      clangResult->diagnostics.add(own);
   return program;
 }
 
 /// Returns true if the program reads input or calls `rand`, so that deciding it may take a symbolic proof.
-static bool needsProofs(const Program &program) {
-  return program.hasInput() || any_of(program.inputs, [](const Input &one) { return one.most.has_value(); });
+static bool needsSymbolicProof(const Program &program) {
+  return program.dependsOnInput() || any_of(program.inputs, [](const Input &one) { return one.maxValue.has_value(); });
 }
 
-/// Chooses between Clang's and the built-in reader's version of a program that the built-in reader has accepted. The built-in version is kept if the options or a symbolic proof need it, or if Clang rejects the text, as when headers or `main` are missing.
-const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const Budget &budget) {
+/// Chooses between Clang's and the built-in reader's version of a program that the built-in reader has accepted. The
+/// built-in version is kept if the options or a symbolic proof need it, or if Clang rejects the text, as when headers
+/// or `main` are missing.
+const Program *ProgramReader::choosePrimaryVersion(ArrayRef<std::string> files, const Budget &budget) {
   Program &own = frontend.program();
-  bool mayHandOver = options.reader == Reader::Auto && !options.needsTrees && !options.isMath &&
+  bool mayHandOver = options.reader == Reader::Auto && !options.needsSyntaxTrees && !options.usesMathIntegers &&
                      own.functions[own.entry].name == "main";
   Program *other = mayHandOver ? rereadWithClang(files, budget) : nullptr;
-  if (other && !needsProofs(own)) {
-    other->secondReading = &own;
-    other->trustsSecondReading = [this, files = files.vec()](Program::Evidence evidence) {
+  if (other && !needsSymbolicProof(own)) {
+    other->otherReaderVersion = &own;
+    other->trustsOtherReaderVersion = [this, files = files.vec()](Program::Evidence evidence) {
       auto findDoubt = evidence == Program::Evidence::Proof ? findUncheckedConstruct : findIgnoredConstruct;
       return !findDoubt(frontend) && !findReaderMismatch(files, Budget());
     };
@@ -224,19 +235,20 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
     return other;
   }
   // Fail with Clang's errors, since the built-in reader's verdict would be about a branch that no compiler takes.
-  if (byClang && doubt && doubt->kind == Warning::CompilerMacro) {
+  if (clangResult && doubt && doubt->warning == Warning::CompilerMacro) {
     diagnostics().remark(Warning::CompilerMacro, SMRange(), "Clang reads this program, since " + doubt->reason);
     return nullptr;
   }
-  secondaryClang = std::move(byClang);
+  secondaryClangResult = std::move(clangResult);
   readerNote.clear();
-  // Do not keep Clang's version as a second one if the program has an arbitrary string input, since Clang reads its placeholder as an ordinary pointer.
+  // Do not keep Clang's version as a second one if the program has an arbitrary string input, since Clang reads its
+  // placeholder as an ordinary pointer.
   if (!is_contained(map_range(own.stmts, std::mem_fn(&Stmt::kind)), StmtKind::ArbitraryString))
-    own.secondReading = other;
+    own.otherReaderVersion = other;
   if (doubt)
     own.doubts.push_back(*doubt);
   TranslationUnit unit;
-  copy_if(options.flags, std::back_inserter(unit.droppedFlags), std::not_fn(isPassedOn));
+  copy_if(options.flags, std::back_inserter(unit.droppedFlags), std::not_fn(isPassedToClang));
   addDoubtsOnFlags(unit, /*clang=*/0, frontend.sourceManager(), own);
   return &own;
 }
@@ -249,7 +261,9 @@ static std::optional<std::pair<std::string, unsigned>> lineOf(const Diagnostic &
                    sources.FindLineNumber(diagnostic.range.Start, buffer));
 }
 
-/// Tries Clang after the built-in reader has reported errors, which may be real or may only show that reader's limits. If Clang fails too, the built-in reader's errors are shown when Clang rejects the same line, names no line, or misses `main`.
+/// Tries Clang after the built-in reader has reported errors, which may be real or may only show that reader's limits.
+/// If Clang fails too, the built-in reader's errors are shown when Clang rejects the same line, names no line, or
+/// misses `main`.
 const Program *ProgramReader::retryWithClang(ArrayRef<std::string> files, const Budget &budget) {
   DiagnosticEngine &own = frontend.diagnosticEngine();
   std::vector<Diagnostic> errors = own.reported();
@@ -258,8 +272,8 @@ const Program *ProgramReader::retryWithClang(ArrayRef<std::string> files, const 
   // Do not retry for mismatched calls: Clang compiles some of them as intended where GCC does not, which would hide the
   // fault.
   bool hasOnlyWrongCalls = all_of(errors, [](const Diagnostic &one) { return one.cause == ErrorCause::WrongCall; });
-  if (options.reader == Reader::BuiltIn || options.isMath || first.cause == ErrorCause::NoEntry || hasOnlyWrongCalls ||
-      !first.range.isValid())
+  if (options.reader == Reader::BuiltIn || options.usesMathIntegers || first.cause == ErrorCause::NoEntry ||
+      hasOnlyWrongCalls || !first.range.isValid())
     return nullptr;
   Expected<ClangInstallation> clang = clangFor(files);
   if (!clang) {
@@ -277,11 +291,11 @@ const Program *ProgramReader::retryWithClang(ArrayRef<std::string> files, const 
           readByClang(*clang, files, "the built-in reader refuses the program (" + first.message + ")", budget))
     return program;
   auto line = lineOf(first, own.sourceManager());
-  if (any_of(byClang->diagnostics.all(), [&](const Diagnostic &other) {
+  if (any_of(clangResult->diagnostics.all(), [&](const Diagnostic &other) {
         bool agrees = !other.range.isValid() || lineOf(other, own.sourceManager()) == line;
         return other.cause == ErrorCause::NoEntry || (first.cause != ErrorCause::OutsideSubset && agrees);
       })) {
-    byClang.reset();
+    clangResult.reset();
     readerNote.clear();
   }
   return nullptr;
@@ -290,7 +304,7 @@ const Program *ProgramReader::retryWithClang(ArrayRef<std::string> files, const 
 const Program *ProgramReader::read(ArrayRef<std::string> files, const Budget &budget) {
   std::optional<std::string> reason = reasonForClang(files);
   if (!reason)
-    return readBuiltIn(files) ? chooseReading(files, budget) : retryWithClang(files, budget);
+    return readBuiltIn(files) ? choosePrimaryVersion(files, budget) : retryWithClang(files, budget);
   DiagnosticEngine &own = frontend.diagnosticEngine();
   for (const std::string &file : files)
     if (std::error_code error =
@@ -298,9 +312,9 @@ const Program *ProgramReader::read(ArrayRef<std::string> files, const Budget &bu
       own.error(SMRange(), "cannot read '" + file + "': " + error.message());
   if (is_contained(options.flags, "-xc") && is_contained(options.flags, "-xc++"))
     own.error(SMRange(), "-x is for all files, so it can name only one language");
-  if (options.reader == Reader::BuiltIn || options.isMath)
-    own.error(SMRange(), *reason + " needs Clang, and " + (options.isMath ? "--int=math" : "--reader=built-in") +
-                             " rules that out");
+  if (options.reader == Reader::BuiltIn || options.usesMathIntegers)
+    own.error(SMRange(), *reason + " needs Clang, and " +
+                             (options.usesMathIntegers ? "--int=math" : "--reader=built-in") + " rules that out");
   if (own.hasErrors())
     return nullptr;
   Expected<ClangInstallation> clang = clangFor(files);

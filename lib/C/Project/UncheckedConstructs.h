@@ -11,7 +11,9 @@ namespace tenon::seq {
 /// it.
 std::optional<Doubt> findIgnoredConstruct(CFrontend &frontend);
 
-/// Returns the result of findIgnoredConstruct(), or else the first construct in which only Clang's version of the program could show a fault. Constructs with a `// tenon: allow` comment are skipped. The time is the program's size times the depth of its expressions and calls.
+/// Returns the result of findIgnoredConstruct(), or else the first construct in which only Clang's version of the
+/// program could show a fault. Constructs with a `// tenon: allow` comment are skipped. The time is the program's size
+/// times the depth of its expressions and calls.
 std::optional<Doubt> findUncheckedConstruct(CFrontend &frontend);
 
 } // namespace tenon::seq

@@ -2,6 +2,8 @@
 
 #include "LongRun.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::seq {
@@ -13,12 +15,13 @@ static bool asksForInput(const Program &program) {
 
 std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
                                       const Budget &budget) {
-  constexpr uint64_t MostSteps = 200'000'000, ShownSteps = 100;
+  constexpr uint64_t ShownSteps = 100;
   if (asksForInput(program) || budget.exceeded() != Budget::Limit::None)
     return std::nullopt;
-  RunOptions running = unboundedRun(options);
-  running.maxSteps = MostSteps;
-  // Always stop at an uninitialized read. If undefined behavior is ignored, such a read acts as an input, and a single run cannot decide the program.
+  RunOptions running = unboundedRunOptions(options);
+  running.maxSteps = tuning::MaxLongCRunSteps;
+  // Always stop at an uninitialized read. If undefined behavior is ignored, such a read acts as an input, and a single
+  // run cannot decide the program.
   running.checkUnset = true;
   Outcome outcome = Runner(program, budget).run({}, running);
   bool hasEnded =
@@ -37,7 +40,7 @@ std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &s
   running.maxSteps = ShownSteps;
   SourcePlace fault = placeOfError(program, sources, outcome);
   answer.counterexample = describeRun(program, sources, {}, running, Substitution(), {}, outcome, budget);
-  answer.counterexample->fault = std::move(fault);
+  answer.counterexample->faultLocation = std::move(fault);
   return answer;
 }
 

@@ -4,6 +4,7 @@
 
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Core/Program/LinearForm.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -12,7 +13,7 @@ using namespace llvm;
 namespace tenon::seq {
 
 /// Removes the lemmas that follow from the others, preferring to keep equations and short conditions.
-static void tidy(std::vector<Lemma> &lemmas, SmtSolver &solver, const Budget &budget) {
+static void removeRedundantLemmas(std::vector<Lemma> &lemmas, SmtSolver &solver, const Budget &budget) {
   TermContext &terms = solver.terms();
   for (Lemma &lemma : lemmas)
     if (std::optional<LinearConstraint> linear = linearConstraint(lemma.condition))
@@ -36,9 +37,8 @@ std::vector<std::string> describeLoopInvariants(const ProgramSystem &system, con
     for (ProgramLocation &location : thread.locations)
       if (location.range.isValid())
         location.name = placeOf(sources, location.range);
-  constexpr uint64_t EffortOfLemma = 5000;
   SmtContext smt(*system.terms);
-  SmtSolver solver(smt, EffortOfLemma);
+  SmtSolver solver(smt, tuning::CLemmaRedundancyEffort);
   Budget little;
   little.limitWork(30 * WorkPerMillisecond);
   ProgramInvariant atLoops;
@@ -48,7 +48,7 @@ std::vector<std::string> describeLoopInvariants(const ProgramSystem &system, con
       return location != ErrorLocation && thread.value().locations[location].range.isValid();
     };
     if (any_of(enumerate(system.components), isAtLoop))
-      tidy(atLoops.entries.emplace_back(entry).lemmas, solver, little);
+      removeRedundantLemmas(atLoops.entries.emplace_back(entry).lemmas, solver, little);
   }
   return describeInvariant(shown, atLoops);
 }

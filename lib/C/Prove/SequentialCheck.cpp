@@ -7,33 +7,35 @@
 #include "tenon/C/Prove/ProofSearch.h"
 
 #include "tenon/Support/Stopwatch.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon::seq {
 
-static bool hasOwnLoops(const Program &program) {
-  return any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Loop && !s.isUnbounded; });
+static bool hasUserLoops(const Program &program) {
+  return any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Loop && !s.ignoresUnwindingBound; });
 }
 
-static Answer checkInTurns(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
-                           bool hasTimeLimit, const Budget &budget) {
-  // Give the bounded check a short time limit first. It cannot be paused, so if it times out, it is run again from the start after the other methods.
-  constexpr double SecondsOfFirstTurn = 1.5;
+static Answer alternateBoundedAndProvers(const Program &program, const SourceMgr &sources,
+                                         const BoundedOptions &options, bool hasTimeLimit, const Budget &budget) {
+  // Give the bounded check a short time limit first. It cannot be paused, so if it times out, it is run again from the
+  // start after the other methods.
   Budget firstTurn;
   firstTurn.inherit(budget);
-  if (hasOwnLoops(program))
-    firstTurn.limitTo(SecondsOfFirstTurn);
+  if (hasUserLoops(program))
+    firstTurn.limitTo(tuning::FirstBoundedCCheckSeconds);
   Answer bounded = checkBounded(program, sources, options, firstTurn);
   bool wasInterrupted = firstTurn.exceeded() != Budget::Limit::None;
-  if (bounded.verdict != Verdict::Unknown || lacksFormula(bounded) || budget.exceeded() != Budget::Limit::None)
+  if (bounded.verdict != Verdict::Unknown || isUnknownForLackOfFormula(bounded) ||
+      budget.exceeded() != Budget::Limit::None)
     return bounded;
 
   auto replay = [&](const InputValues &inputs) {
     return findViolationOnInputs(program, sources, options, inputs, budget);
   };
   ProofSearch search(program, sources, options, replay, budget);
-  if (std::optional<Answer> answer = search.runRoundsUpTo(1))
+  if (std::optional<Answer> answer = search.runAttemptsUpTo(1))
     return *answer;
   if (std::optional<InputValues> inputs = sampleFailingInputs(program, options, budget))
     if (std::optional<Answer> answer = replay(*inputs))
@@ -44,7 +46,7 @@ static Answer checkInTurns(const Program &program, const SourceMgr &sources, con
     bounded = checkBounded(program, sources, options, budget);
   if (bounded.verdict != Verdict::Unknown)
     return bounded;
-  if (std::optional<Answer> answer = search.runRoundsUpTo(hasTimeLimit ? UINT_MAX : 1))
+  if (std::optional<Answer> answer = search.runAttemptsUpTo(hasTimeLimit ? UINT_MAX : 1))
     return *answer;
   bounded.notes.push_back(search.whyUndecided());
   return bounded;
@@ -52,10 +54,10 @@ static Answer checkInTurns(const Program &program, const SourceMgr &sources, con
 
 Answer checkSequential(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
                        bool hasTimeLimit, const Budget &budget) {
-  if (options.isBoundGiven || !hasSolver() || program.floating.isValid())
+  if (options.isBoundGiven || !hasSolver() || program.firstFloatingPointUse.isValid())
     return checkBounded(program, sources, options, budget);
   Stopwatch watch;
-  Answer answer = checkInTurns(program, sources, options, hasTimeLimit, budget);
+  Answer answer = alternateBoundedAndProvers(program, sources, options, hasTimeLimit, budget);
   answer.kind = CheckKind::Safety;
   if (answer.method.empty())
     answer.method = "symbolic";

@@ -32,7 +32,7 @@ static std::optional<tenon::Program> lowerUnit(ir::Unit unit, const Model &model
 }
 
 /// Returns a component that owns the shared variables of these threads.
-static tenon::Program memoryFor(ArrayRef<tenon::Program> threads) {
+static tenon::Program makeSharedMemoryComponent(ArrayRef<tenon::Program> threads) {
   tenon::Program memory;
   memory.name = "shared memory";
   memory.isShared = true;
@@ -62,16 +62,17 @@ std::optional<TranslatedSystem> TranslatedSystem::of(const Translation &translat
     std::optional<tenon::Program> thread = lowerUnit(unit, model, *system.terms);
     if (!thread)
       return std::nullopt;
-    // A step synchronizes only with the environment, which uses no variables. So drop `halves`, the form of the step that is split at the synchronization.
+    // A step synchronizes only with the environment, which uses no variables. So drop `halves`, the form of the step
+    // that is split at the synchronization.
     for (ProgramTransition &transition : thread->transitions)
       transition.action.halves.clear();
     system.components.push_back(std::move(*thread));
   }
-  if (tenon::Program memory = memoryFor(system.components); !memory.variables.empty())
+  if (tenon::Program memory = makeSharedMemoryComponent(system.components); !memory.variables.empty())
     system.components.push_back(std::move(memory));
   gatherVariables(system);
   for (ProgramVariable &variable : system.variables)
-    variable.name = variable.written->root;
+    variable.name = variable.sourcePath->variableName;
   return result;
 }
 
@@ -88,7 +89,7 @@ InputValues TranslatedSystem::inputsOf(const Program &program, const ProgramRun 
       continue;
     if (!intake->array) {
       std::vector<Number> &row = intake->input == None ? values.back() : values[intake->input];
-      row.push_back(InputRange(program, intake->type).nearestTo(move.inputs[0].scalar().numerator));
+      row.push_back(InputRange(program, intake->type).clamp(move.inputs[0].scalar().numerator));
       continue;
     }
     std::vector<Rational> cells(intake->array->type.size());
@@ -98,7 +99,7 @@ InputValues TranslatedSystem::inputsOf(const Program &program, const ProgramRun 
     const Variable &array = program.variables[program.inputs[intake->input].array];
     for (auto [cell, value] : enumerate(cells)) {
       InputRange range(program, program.cellType(array, static_cast<int64_t>(cell)));
-      values[intake->input].push_back(range.nearestTo(value.numerator));
+      values[intake->input].push_back(range.clamp(value.numerator));
     }
   }
   return values;

@@ -22,7 +22,7 @@ using namespace ast;
 //===----------------------------------------------------------------------===//
 
 namespace {
-enum Word { CharWord, ShortWord, IntWord, LongWord, SignedWord, UnsignedWord, VoidWord, BoolWord };
+enum TypeKeyword { CharWord, ShortWord, IntWord, LongWord, SignedWord, UnsignedWord, VoidWord, BoolWord };
 } // namespace
 
 template <typename Node>
@@ -205,7 +205,8 @@ void CAstBuilder::typeInParentheses(P::SpecifierContext *rule, Specifiers &resul
   result.type.size = expression(rule->value);
 }
 
-/// Builds a function type without its parameter types, which are not needed: a call through a pointer converts its arguments to the parameter types of the function that is actually called.
+/// Builds a function type without its parameter types, which are not needed: a call through a pointer converts its
+/// arguments to the parameter types of the function that is actually called.
 CType CAstBuilder::functionType(const CType &result, llvm::SMRange where) {
   CType type;
   type.kind = CType::Kind::Function;
@@ -849,7 +850,8 @@ const CExpr *CAstBuilder::primary(P::PrimaryContext *rule) {
   return node;
 }
 
-/// Builds an integer literal. Its type is the first one that C allows for its base and suffix and that can represent its value (C11 6.4.4.1).
+/// Builds an integer literal. Its type is the first one that C allows for its base and suffix and that can represent
+/// its value (C11 6.4.4.1).
 const CExpr *CAstBuilder::integer(const CToken &number) {
   CExpr *node = make(Kind::Integer, number.source, number.source);
   llvm::StringRef digits = number.text.rtrim("uUlL");

@@ -13,16 +13,17 @@ namespace tenon {
 
 namespace {
 
-/// Evaluates the condition of an `#if` with signed or unsigned 64-bit numbers. The methods' parameter `isUsed` is false within an operand that is not evaluated, such as `x` in `0 && x`.
+/// Evaluates the condition of an `#if` with signed or unsigned 64-bit numbers. The methods' parameter `isUsed` is false
+/// within an operand that is not evaluated, such as `x` in `0 && x`.
 class CConditionReader {
 public:
   CConditionReader(llvm::ArrayRef<CToken> tokens, llvm::SMRange directive, DiagnosticEngine &engine)
-      : rest(tokens), where(directive), diagnostics(engine) {}
+      : remainingTokens(tokens), directiveRange(directive), diagnostics(engine) {}
 
   bool run() {
-    Value value = expression(0, true);
-    if (!rest.empty())
-      value = unexpected();
+    Value value = evaluateExpression(0, true);
+    if (!remainingTokens.empty())
+      value = reportUnexpectedToken();
     return !hasFailed && !value.isZero();
   }
 
@@ -32,25 +33,26 @@ private:
   Value fail(llvm::SMRange place, const llvm::Twine &message) {
     if (!std::exchange(hasFailed, true))
       diagnostics.error(place, message);
-    rest = {};
+    remainingTokens = {};
     return Value::get(0);
   }
-  Value unexpected() {
-    return rest.empty() ? fail(where, "the condition of this directive is not complete")
-                        : fail(rest.front().source.range, "unexpected `" + rest.front().text + "` in the condition");
+  Value reportUnexpectedToken() {
+    return remainingTokens.empty() ? fail(directiveRange, "the condition of this directive is not complete")
+                                   : fail(remainingTokens.front().source.range,
+                                          "unexpected `" + remainingTokens.front().text + "` in the condition");
   }
-  bool take(llvm::StringRef text) {
-    bool isThere = !rest.empty() && rest.front().text == text;
-    rest = rest.drop_front(isThere);
+  bool consumeToken(llvm::StringRef text) {
+    bool isThere = !remainingTokens.empty() && remainingTokens.front().text == text;
+    remainingTokens = remainingTokens.drop_front(isThere);
     return isThere;
   }
-  static void convert(Value &a, Value &b) {
+  static void unifySignedness(Value &a, Value &b) {
     a.setIsUnsigned(a.isUnsigned() || b.isUnsigned());
     b.setIsUnsigned(a.isUnsigned());
   }
 
-  static constexpr unsigned UnaryBinding = 11;
-  static unsigned bindingOf(llvm::StringRef op) {
+  static constexpr unsigned UnaryPrecedence = 11;
+  static unsigned precedenceOf(llvm::StringRef op) {
     return llvm::StringSwitch<unsigned>(op)
         .Case("||", 1)
         .Case("&&", 2)
@@ -66,30 +68,30 @@ private:
   }
 
   /// Reads an expression whose operators have a higher precedence than `outer`.
-  Value expression(unsigned outer, bool isUsed) {
-    llvm::SaveAndRestore nested(depth, depth + 1);
-    if (depth > MaxNesting)
-      return fail(where, "the condition of this directive is nested too deeply");
-    Value left = operand(isUsed);
-    while (!rest.empty() && bindingOf(rest.front().text) > outer) {
-      const CToken &op = rest.front();
-      rest = rest.drop_front();
+  Value evaluateExpression(unsigned outer, bool isUsed) {
+    llvm::SaveAndRestore nested(nestingDepth, nestingDepth + 1);
+    if (nestingDepth > MaxNesting)
+      return fail(directiveRange, "the condition of this directive is nested too deeply");
+    Value left = evaluateOperand(isUsed);
+    while (!remainingTokens.empty() && precedenceOf(remainingTokens.front().text) > outer) {
+      const CToken &op = remainingTokens.front();
+      remainingTokens = remainingTokens.drop_front();
       bool isDecided = op.text == (left.isZero() ? "&&" : "||");
-      left = apply(op, left, expression(bindingOf(op.text), isUsed && !isDecided), isUsed);
+      left = applyBinaryOperator(op, left, evaluateExpression(precedenceOf(op.text), isUsed && !isDecided), isUsed);
     }
-    if (outer > 0 || !take("?"))
+    if (outer > 0 || !consumeToken("?"))
       return left;
-    Value yes = expression(0, isUsed && !left.isZero());
-    Value no = take(":") ? expression(0, isUsed && left.isZero()) : unexpected();
-    convert(yes, no);
+    Value yes = evaluateExpression(0, isUsed && !left.isZero());
+    Value no = consumeToken(":") ? evaluateExpression(0, isUsed && left.isZero()) : reportUnexpectedToken();
+    unifySignedness(yes, no);
     return left.isZero() ? no : yes;
   }
 
-  Value apply(const CToken &token, Value a, Value b, bool isUsed) {
+  Value applyBinaryOperator(const CToken &token, Value a, Value b, bool isUsed) {
     llvm::StringRef op = token.text;
     bool isShift = op == "<<" || op == ">>", isDivision = op == "/" || op == "%";
     if (!isShift)
-      convert(a, b);
+      unifySignedness(a, b);
     if ((isShift && b.uge(64)) || (isDivision && b.isZero()))
       return isUsed ? fail(token.source.range, isShift ? "this shift is out of range" : "division by 0") : a;
     if (auto count = static_cast<unsigned>(b.getZExtValue()); isShift)
@@ -115,27 +117,27 @@ private:
         .Default(Value::get(truth));
   }
 
-  Value operand(bool isUsed) {
-    if (take("!"))
-      return Value::get(expression(UnaryBinding, isUsed).isZero());
-    if (take("-"))
-      return -expression(UnaryBinding, isUsed);
-    if (take("~"))
-      return ~expression(UnaryBinding, isUsed);
-    if (take("+"))
-      return expression(UnaryBinding, isUsed);
-    if (take("(")) {
-      Value inner = expression(0, isUsed);
-      return take(")") ? inner : unexpected();
+  Value evaluateOperand(bool isUsed) {
+    if (consumeToken("!"))
+      return Value::get(evaluateExpression(UnaryPrecedence, isUsed).isZero());
+    if (consumeToken("-"))
+      return -evaluateExpression(UnaryPrecedence, isUsed);
+    if (consumeToken("~"))
+      return ~evaluateExpression(UnaryPrecedence, isUsed);
+    if (consumeToken("+"))
+      return evaluateExpression(UnaryPrecedence, isUsed);
+    if (consumeToken("(")) {
+      Value inner = evaluateExpression(0, isUsed);
+      return consumeToken(")") ? inner : reportUnexpectedToken();
     }
-    std::optional<Value> value = rest.empty() ? std::nullopt : literal(rest.front().text);
+    std::optional<Value> value = remainingTokens.empty() ? std::nullopt : parseLiteral(remainingTokens.front().text);
     if (!value)
-      return unexpected();
-    rest = rest.drop_front();
+      return reportUnexpectedToken();
+    remainingTokens = remainingTokens.drop_front();
     return *value;
   }
 
-  static std::optional<Value> literal(llvm::StringRef text) {
+  static std::optional<Value> parseLiteral(llvm::StringRef text) {
     uint64_t bits = 0;
     if (llvm::isAlpha(text.front()) || text.front() == '_')
       return Value::get(0);
@@ -151,10 +153,10 @@ private:
     return text.getAsInteger(radix, bits) ? std::nullopt : std::optional(Value::get(static_cast<int8_t>(bits)));
   }
 
-  llvm::ArrayRef<CToken> rest;
-  llvm::SMRange where;
+  llvm::ArrayRef<CToken> remainingTokens;
+  llvm::SMRange directiveRange;
   DiagnosticEngine &diagnostics;
-  unsigned depth = 0;
+  unsigned nestingDepth = 0;
   bool hasFailed = false;
 };
 

@@ -20,13 +20,14 @@ using TypeKind = ObjectType::Kind;
 // Names
 //===----------------------------------------------------------------------===//
 
-CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
+CElaborator::Symbol *CElaborator::findSymbol(llvm::StringRef name) {
   Symbol *declared = findDeclared(name);
-  if (isLibrary)
+  if (isInLibrary)
     return declared;
   program.readsErrno |= name == "__errno_location";
   // With errno.h, `errno` is a macro, so it always means the library's variable, whatever the program declares.
-  if (name == "errno" && (!declared || (file < standardHeaders.size() && standardHeaders[file].contains("errno.h")))) {
+  if (name == "errno" &&
+      (!declared || (currentFile < standardHeaders.size() && standardHeaders[currentFile].contains("errno.h")))) {
     program.readsErrno = true;
     return findInLibrary(name);
   }
@@ -37,10 +38,10 @@ CElaborator::Symbol *CElaborator::findDeclared(llvm::StringRef name) {
   for (Scope &scope : llvm::reverse(scopes))
     if (auto found = scope.find(name); found != scope.end())
       return &found->second;
-  if (isLibrary)
+  if (isInLibrary)
     return findInLibrary(name);
-  if (file < statics.size())
-    if (auto found = statics[file].find(name); found != statics[file].end())
+  if (currentFile < staticScopeOfFile.size())
+    if (auto found = staticScopeOfFile[currentFile].find(name); found != staticScopeOfFile[currentFile].end())
       return &found->second;
   auto found = globals.find(name);
   return found == globals.end() ? nullptr : &found->second;
@@ -50,11 +51,11 @@ CElaborator::Symbol *CElaborator::findInLibrary(llvm::StringRef name) {
   if (auto found = libraryGlobals.find(name); found != libraryGlobals.end())
     return &found->second;
   const ast::CDeclaration *declaration = libraryDeclaration(name);
-  if (!declaration && extension)
-    declaration = declarationsIn(extension->variables).lookup(name);
+  if (!declaration && libraryExtension)
+    declaration = declarationsIn(libraryExtension->variableDeclarations).lookup(name);
   if (!declaration)
     return nullptr;
-  llvm::SaveAndRestore inLibrary(isLibrary, true);
+  llvm::SaveAndRestore inLibrary(isInLibrary, true);
   llvm::SaveAndRestore constants(scopes, std::vector<Scope>(1));
   declareGlobals(*declaration);
   for (const auto &[word, symbol] : scopes.back())
@@ -65,13 +66,16 @@ CElaborator::Symbol *CElaborator::findInLibrary(llvm::StringRef name) {
   return &libraryGlobals[name];
 }
 
-/// Returns the scope that an `extern` declaration or a prototype of `name` refers to: the current file's scope if the file has declared the name `static`, and otherwise the global scope.
-CElaborator::Scope &CElaborator::linkedScope(llvm::StringRef name) {
-  auto own = statics[file].find(name);
-  return own != statics[file].end() && own->second.kind != Symbol::Kind::Constant ? statics[file] : globals;
+/// Returns the scope that an `extern` declaration or a prototype of `name` refers to: the current file's scope if the
+/// file has declared the name `static`, and otherwise the global scope.
+CElaborator::Scope &CElaborator::linkageScopeOf(llvm::StringRef name) {
+  auto own = staticScopeOfFile[currentFile].find(name);
+  return own != staticScopeOfFile[currentFile].end() && own->second.kind != Symbol::Kind::Constant
+             ? staticScopeOfFile[currentFile]
+             : globals;
 }
 
-void CElaborator::bind(Scope &scope, const ast::CName &name, const Symbol &symbol) {
+void CElaborator::bindName(Scope &scope, const ast::CName &name, const Symbol &symbol) {
   auto [entry, isNew] = scope.insert({name.name, symbol});
   if (isNew)
     return;
@@ -81,7 +85,7 @@ void CElaborator::bind(Scope &scope, const ast::CName &name, const Symbol &symbo
   entry->second = symbol;
 }
 
-llvm::StringRef CElaborator::suggestion(llvm::StringRef name) const {
+llvm::StringRef CElaborator::findSimilarName(llvm::StringRef name) const {
   llvm::StringRef nearest;
   unsigned best = static_cast<unsigned>(name.size()) / 3 + 2;
   auto look = [&](const Scope &scope) {
@@ -94,8 +98,8 @@ llvm::StringRef CElaborator::suggestion(llvm::StringRef name) const {
   };
   for (const Scope &scope : scopes)
     look(scope);
-  if (file < statics.size())
-    look(statics[file]);
+  if (currentFile < staticScopeOfFile.size())
+    look(staticScopeOfFile[currentFile]);
   look(globals);
   return nearest;
 }
@@ -107,48 +111,48 @@ llvm::StringRef CElaborator::suggestion(llvm::StringRef name) const {
 void CElaborator::setType(VarId id, TypeId type) {
   Variable &variable = program.variables[id];
   const ObjectType &info = program.types[type];
-  variable.type = valueType(program.innermost(type));
+  variable.type = valueType(program.innermostElementType(type));
   variable.isAtomic = info.isAtomic;
   if (info.kind == TypeKind::Scalar)
     return;
-  variable.layout = type;
-  variable.length = static_cast<uint64_t>(info.cells);
-  variable.isArray = is(info.element, TypeKind::Scalar);
+  variable.aggregateType = type;
+  variable.length = static_cast<uint64_t>(info.sizeInCells);
+  variable.isArray = hasTypeKind(info.element, TypeKind::Scalar);
   variable.isAggregate = !variable.isArray;
 }
 
 VarId CElaborator::addVariable(TypeId type, const ast::CName &name) {
   auto id = static_cast<VarId>(program.variables.size());
   Variable &variable = program.variables.emplace_back();
-  variable.name = name.name.empty() ? "#" + std::to_string(++hidden) : name.name.str();
-  variable.isHidden = name.name.empty() || isLibrary;
-  variable.function = function;
-  variable.range = shown(name.source).range;
+  variable.name = name.name.empty() ? "#" + std::to_string(++generatedVariableCount) : name.name.str();
+  variable.isGenerated = name.name.empty() || isInLibrary;
+  variable.function = currentFunction;
+  variable.range = spanUnlessInLibrary(name.source).range;
   setType(id, type);
-  noteFloating(variable.type, variable.range);
+  recordFloatingPointUse(variable.type, variable.range);
   return id;
 }
 
-VarId CElaborator::temporary(TypeId type) {
+VarId CElaborator::addTemporary(TypeId type) {
   VarId id = addVariable(type, {});
-  if (function != None) {
-    temporaries.push_back(add(StmtKind::Declare, {}));
+  if (currentFunction != None) {
+    temporaryDeclarations.push_back(addStatement(StmtKind::Declare, {}));
     program.stmts.back().variable = id;
   }
   return id;
 }
 
-StmtId CElaborator::arbitrary(VarId id, StmtKind kind) {
+StmtId CElaborator::makeArbitraryValueStmt(VarId id, StmtKind kind) {
   const Variable &variable = program.variables[id];
-  StmtId made = add(kind, variable.range);
+  StmtId made = addStatement(kind, variable.range);
   program.stmts[made].variable = id;
-  if (variable.cells() > 0 && variable.cells() <= MostArbitraryCells) {
+  if (variable.sizeInCells() > 0 && variable.sizeInCells() <= MaxArbitraryCells) {
     program.stmts[made].input = static_cast<InputId>(program.inputs.size());
     program.inputs.push_back({variable.name, variable.type, variable.isScalar() ? None : id, variable.range});
   } else if (kind == StmtKind::Arbitrary) {
     diagnostics.error(variable.range, "`" + variable.name + "` is too large to take arbitrary values");
   }
-  for (int64_t i = 0; kind == StmtKind::Arbitrary && i < std::min(variable.cells(), MostArbitraryCells); ++i)
+  for (int64_t i = 0; kind == StmtKind::Arbitrary && i < std::min(variable.sizeInCells(), MaxArbitraryCells); ++i)
     if (program.cellType(variable, i).isPointer()) {
       diagnostics.error(variable.range, "it is not known what `" + program.cellName(variable, i) + "` points to")
           .note("write a `main` that says so");
@@ -158,33 +162,36 @@ StmtId CElaborator::arbitrary(VarId id, StmtKind kind) {
 }
 
 /// Returns true if two array types have different known lengths in some dimension.
-static bool hasOtherLength(const Program &program, TypeId a, TypeId b) {
+static bool haveDifferentLengths(const Program &program, TypeId a, TypeId b) {
   const ObjectType &x = program.types[a], &y = program.types[b];
   return x.kind == TypeKind::Array && y.kind == TypeKind::Array &&
-         ((x.length && y.length && x.length != y.length) || hasOtherLength(program, x.element, y.element));
+         ((x.length && y.length && x.length != y.length) || haveDifferentLengths(program, x.element, y.element));
 }
 
 void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast::CDeclarator &item) {
   Symbol symbol;
   symbol.range = item.name.source.range;
   symbol.isConst = item.type.isConst;
-  Scope &scope = isLibrary ? libraryGlobals : declaration.isStatic ? statics[file] : linkedScope(item.name.name);
+  Scope &scope = isInLibrary            ? libraryGlobals
+                 : declaration.isStatic ? staticScopeOfFile[currentFile]
+                                        : linkageScopeOf(item.name.name);
   bool mayBeIncomplete = item.type.kind == ast::CType::Kind::Struct && !item.initial;
-  TypeId type = mayBeIncomplete ? resolve(item.type) : declaredType(item);
+  TypeId type = mayBeIncomplete ? resolveType(item.type) : declaredType(item);
   if (type == None)
-    return bind(scope, item.name, symbol);
-  llvm::SaveAndRestore outer(function, None);
+    return bindName(scope, item.name, symbol);
+  llvm::SaveAndRestore outer(currentFunction, None);
   auto known = scope.find(item.name.name);
   if (known != scope.end() && known->second.kind == Symbol::Kind::Variable) {
     symbol.id = known->second.id;
-    TypeId before = whole(symbol.id).type;
-    int64_t cells = program.types[type].cells, cellsBefore = program.types[before].cells;
+    TypeId before = lvalueOfVariable(symbol.id).type;
+    int64_t cells = program.types[type].sizeInCells, cellsBefore = program.types[before].sizeInCells;
     bool isSame =
         isSameInAllFiles(before, type) && program.variables[symbol.id].isThreadLocal == declaration.isThreadLocal;
-    llvm::StringRef clash = hasOtherLength(program, before, type) ? "is declared with another size"
-                            : !isSame                             ? "is declared with another type"
-                            : item.initial && !program.variables[symbol.id].initial.empty() ? "has two initial values"
-                                                                                            : "";
+    llvm::StringRef clash = haveDifferentLengths(program, before, type) ? "is declared with another size"
+                            : !isSame                                   ? "is declared with another type"
+                            : item.initial && !program.variables[symbol.id].initialValues.empty()
+                                ? "has two initial values"
+                                : "";
     if (!clash.empty()) {
       diagnostics.error(symbol.range, "`" + item.name.name + "` " + clash)
           .note(known->second.range, "it is declared here, too");
@@ -196,13 +203,13 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
     symbol.kind = Symbol::Kind::Variable;
     symbol.id = addVariable(type, item.name);
     program.variables[symbol.id].isThreadLocal = declaration.isThreadLocal;
-    bind(scope, item.name, symbol);
+    bindName(scope, item.name, symbol);
   }
   program.variables[symbol.id].isLiteral |= item.type.isConst;
   isGlobalDefined[symbol.id] |= !declaration.isExtern || item.initial;
   initializeStatic(symbol.id, item.initial);
-  if (outer.get() == None && !isLibrary)
-    program.variables[symbol.id].declared.push_back(symbol.range);
+  if (outer.get() == None && !isInLibrary)
+    program.variables[symbol.id].declarationRanges.push_back(symbol.range);
 }
 
 void CElaborator::declareGlobals(const ast::CDeclaration &declaration) {
@@ -214,14 +221,14 @@ void CElaborator::declareGlobals(const ast::CDeclaration &declaration) {
 void CElaborator::checkGlobalSizes() {
   for (auto [id, isDefined] : isGlobalDefined) {
     const Variable &variable = program.variables[id];
-    if (variable.cells() != 0)
+    if (variable.sizeInCells() != 0)
       continue;
-    if (!is(variable.layout, TypeKind::Struct))
+    if (!hasTypeKind(variable.aggregateType, TypeKind::Struct))
       diagnostics.error(variable.range, "the size of the array `" + variable.name + "` is not declared");
-    else if (isDefined || variable.isAddressed)
-      hasSize(variable.layout, variable.range);
+    else if (isDefined || variable.isAddressTaken)
+      checkCompleteType(variable.aggregateType, variable.range);
     else // The variable is unused and its struct is incomplete. Give it one `char`, since no object may be empty.
-      setType(id, arrayOf(typeFor(ScalarType::character()), 1));
+      setType(id, arrayOf(typeIdOfScalar(ScalarType::character()), 1));
   }
 }
 
@@ -239,12 +246,12 @@ void CElaborator::declareFunction(const ast::CFunction &declared) {
   Symbol symbol;
   symbol.kind = Symbol::Kind::Function;
   symbol.range = declared.name.source.range;
-  Scope &scope = declared.isStatic ? statics[file] : linkedScope(declared.name.name);
+  Scope &scope = declared.isStatic ? staticScopeOfFile[currentFile] : linkageScopeOf(declared.name.name);
   auto known = scope.find(declared.name.name);
   if (known != scope.end() && known->second.kind == Symbol::Kind::Function) {
     Callable &callable = callables[known->second.id];
-    callable.declared.push_back(symbol.range);
-    callable.prototypes.push_back({declared, file, prototypeCount++});
+    callable.declarationRanges.push_back(symbol.range);
+    callable.prototypes.push_back({declared, currentFile, prototypeCount++});
     const ast::CFunction &before = callable.declaration;
     if (callable.isDefined && declared.body)
       diagnostics.error(symbol.range, "`" + declared.name.name + "` is defined twice")
@@ -259,7 +266,7 @@ void CElaborator::declareFunction(const ast::CFunction &declared) {
     if (declared.body && !callable.isDefined) {
       callable.declaration = declared;
       callable.isDefined = true;
-      callable.file = file;
+      callable.fileIndex = currentFile;
       known->second.range = symbol.range;
     }
     return;
@@ -268,23 +275,23 @@ void CElaborator::declareFunction(const ast::CFunction &declared) {
   Callable callable;
   callable.declaration = declared;
   callable.isDefined = declared.body != nullptr;
-  callable.file = file;
-  callable.declared.push_back(symbol.range);
-  callable.prototypes.push_back({declared, file, prototypeCount++});
+  callable.fileIndex = currentFile;
+  callable.declarationRanges.push_back(symbol.range);
+  callable.prototypes.push_back({declared, currentFile, prototypeCount++});
   callables.push_back(callable);
-  bind(scope, declared.name, symbol);
+  bindName(scope, declared.name, symbol);
 }
 
 void CElaborator::resolveSignature(Callable &callable) {
   callable.id = static_cast<FunctionId>(program.functions.size());
   program.functions.emplace_back();
   llvm::SaveAndRestore ownScope(scopes, std::vector<Scope>(1));
-  callable.result = resolve(callable.declaration.result);
-  if (callable.result != None && !is(callable.result, TypeKind::Void) &&
-      !hasSize(callable.result, callable.declaration.result.range))
-    callable.result = None;
+  callable.resultType = resolveType(callable.declaration.result);
+  if (callable.resultType != None && !hasTypeKind(callable.resultType, TypeKind::Void) &&
+      !checkCompleteType(callable.resultType, callable.declaration.result.range))
+    callable.resultType = None;
   for (const ast::CDeclarator &formal : callable.declaration.parameters)
-    callable.parameters.push_back(parameterType(formal.type, nullptr));
+    callable.parameterTypes.push_back(parameterType(formal.type, nullptr));
 }
 
 /// Declares the parameters, and returns the statements that compute the variable lengths in their types.
@@ -293,73 +300,75 @@ std::vector<StmtId> CElaborator::defineParameters(const ast::CFunction &declared
   for (const ast::CDeclarator &formal : declared.parameters) {
     Symbol symbol;
     symbol.range = formal.name.source.range;
-    if (TypeId type = parameterType(formal.type, &items); hasSize(type, symbol.range)) {
+    if (TypeId type = parameterType(formal.type, &items); checkCompleteType(type, symbol.range)) {
       symbol.kind = Symbol::Kind::Variable;
       symbol.id = addVariable(type, formal.name);
-      program.functions[function].parameters.push_back(symbol.id);
+      program.functions[currentFunction].parameters.push_back(symbol.id);
     }
     if (!formal.name.name.empty())
-      bind(scopes.back(), formal.name, symbol);
+      bindName(scopes.back(), formal.name, symbol);
   }
   return items;
 }
 
-/// Copies each parameter that must live in memory (a struct, or one whose address is taken) into a local variable, so that calls pass only scalars.
-void CElaborator::copyParameters(std::vector<StmtId> &items) {
-  UnitScope scope(*this, None);
-  for (VarId &parameter : program.functions[function].parameters) {
+/// Copies each parameter that must live in memory (a struct, or one whose address is taken) into a local variable, so
+/// that calls pass only scalars.
+void CElaborator::copyObjectParameters(std::vector<StmtId> &items) {
+  RepairUnitScope scope(*this, None);
+  for (VarId &parameter : program.functions[currentFunction].parameters) {
     if (!program.variables[parameter].isObject())
       continue;
-    Place local = whole(parameter);
-    items.push_back(add(StmtKind::Declare, {}));
+    Lvalue local = lvalueOfVariable(parameter);
+    items.push_back(addStatement(StmtKind::Declare, {}));
     program.stmts.back().variable = parameter;
-    parameter = addVariable(typeFor(ScalarType::integer()), {});
+    parameter = addVariable(typeIdOfScalar(ScalarType::integer()), {});
     program.variables[parameter].type = valueType(local.type);
     program.variables[parameter].name = program.variables[local.variable].name;
-    unit = newUnit(UnitKind::Assignment, {}, true);
-    ExprId given = make(Op::Variable, valueType(local.type), {}, {});
+    currentRepairUnit = addRepairUnit(RepairUnitKind::Assignment, {}, true);
+    ExprId given = makeExpr(Op::Variable, valueType(local.type), {}, {});
     program.exprs[given].variable = parameter;
-    items.push_back(evaluation(assign(local, given, &noSource), {}));
+    items.push_back(makeEvaluateStmt(makeAssignment(local, given, &noSource), {}));
   }
 }
 
 /// The SV-COMP functions whose call is itself the error, whatever their bodies do.
 static constexpr llvm::StringLiteral ErrorFunctions[] = {"reach_error", "__VERIFIER_error", "__assert_fail"};
 
-static bool mentions(const ast::CExpr *expr, llvm::StringRef name) {
+static bool mentionsName(const ast::CExpr *expr, llvm::StringRef name) {
   return expr && (expr->name == name ||
-                  llvm::any_of(expr->operands, [&](const ast::CExpr *part) { return mentions(part, name); }));
+                  llvm::any_of(expr->operands, [&](const ast::CExpr *part) { return mentionsName(part, name); }));
 }
 
-static bool namesFailure(const ast::CStmt *stmt) {
-  auto isNamed = [&](llvm::StringRef name) { return mentions(stmt->expr, name); };
-  return stmt && (isNamed("assert") || llvm::any_of(ErrorFunctions, isNamed) || namesFailure(stmt->first) ||
-                  namesFailure(stmt->second) || llvm::any_of(stmt->items, namesFailure));
+static bool mentionsAssertOrError(const ast::CStmt *stmt) {
+  auto isNamed = [&](llvm::StringRef name) { return mentionsName(stmt->expr, name); };
+  return stmt && (isNamed("assert") || llvm::any_of(ErrorFunctions, isNamed) || mentionsAssertOrError(stmt->first) ||
+                  mentionsAssertOrError(stmt->second) || llvm::any_of(stmt->items, mentionsAssertOrError));
 }
 
-/// Returns an assertion to insert at the start of an SV-COMP function, or None: `assert(0)` for `reach_error` and the like, and `assert(c)` for a `__VERIFIER_assert(c)` whose body does not report the failure itself.
+/// Returns an assertion to insert at the start of an SV-COMP function, or None: `assert(0)` for `reach_error` and the
+/// like, and `assert(c)` for a `__VERIFIER_assert(c)` whose body does not report the failure itself.
 StmtId CElaborator::implicitAssertionOf(const ast::CFunction &declared) {
   bool isError = llvm::is_contained(ErrorFunctions, declared.name.name);
   if (!isError && (declared.name.name != "__VERIFIER_assert" || declared.parameters.size() != 1 ||
-                   declared.parameters.front().name.name.empty() || namesFailure(declared.body)))
+                   declared.parameters.front().name.name.empty() || mentionsAssertOrError(declared.body)))
     return None;
   llvm::SaveAndRestore isFixed(isInAssertion, true);
   ast::CExpr claimed;
   claimed.source = claimed.mark = declared.name.source;
   ExprId test = None;
   if (isError) {
-    UnitScope scope(*this, newUnit(UnitKind::Condition, claimed.source.range, true));
-    test = truth(number(0, ScalarType::integer(), &claimed, true));
+    RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Condition, claimed.source.range, true));
+    test = toTruthValue(makeConstant(0, ScalarType::integer(), &claimed, true));
   } else {
     claimed.kind = ast::CExpr::Kind::Name;
     claimed.name = declared.parameters.front().name.name;
-    test = condition(&claimed, UnitKind::Condition, true);
+    test = elaborateCondition(&claimed, RepairUnitKind::Condition, true);
   }
   if (test == None)
     return None;
   // Give the assertion the location of the body's first statement, which is usually the one that reports the error.
   llvm::ArrayRef<const ast::CStmt *> items = declared.body->items;
-  StmtId id = add(StmtKind::Assert, items.empty() ? claimed.source.range : items.front()->range);
+  StmtId id = addStatement(StmtKind::Assert, items.empty() ? claimed.source.range : items.front()->range);
   program.stmts[id].expr = test;
   return id;
 }
@@ -367,50 +376,51 @@ StmtId CElaborator::implicitAssertionOf(const ast::CFunction &declared) {
 void CElaborator::defineFunction(uint32_t number) {
   const Callable &callable = callables[number];
   const ast::CFunction &declared = callable.declaration;
-  file = callable.file;
-  caller = number;
-  function = callable.id;
-  instance = callable.instance;
-  llvm::SaveAndRestore inLibrary(isLibrary, callable.isLibrary);
+  currentFile = callable.fileIndex;
+  currentCallable = number;
+  currentFunction = callable.id;
+  currentInstantiation = callable.instantiation;
+  llvm::SaveAndRestore inLibrary(isInLibrary, callable.isLibrary);
   llvm::SaveAndRestore isFixed(isInAssertion, isAssertOrAssume(declared.name.name));
-  undeclared.clear();
+  reportedUndeclaredNames.clear();
   scopes.assign(1, Scope());
   std::vector<StmtId> prologue = defineParameters(declared);
-  Function &result = program.functions[function];
+  Function &result = program.functions[currentFunction];
   result.name = declared.name.name.str();
-  result.isLibrary = isLibrary;
-  result.isAtomic = !isLibrary && declared.name.name.starts_with("__VERIFIER_atomic_");
-  result.range = shown(declared.name.source).range;
-  result.declared = callable.declared;
-  if (callable.result != None && !is(callable.result, TypeKind::Void)) {
-    result.result = valueType(callable.result);
+  result.isLibrary = isInLibrary;
+  result.isAtomic = !isInLibrary && declared.name.name.starts_with("__VERIFIER_atomic_");
+  result.range = spanUnlessInLibrary(declared.name.source).range;
+  result.declarationRanges = callable.declarationRanges;
+  if (callable.resultType != None && !hasTypeKind(callable.resultType, TypeKind::Void)) {
+    result.resultType = valueType(callable.resultType);
     // The caller allocates a struct result, and passes its address as the last argument.
-    TypeId type = result.result->isStruct ? typeFor(ScalarType::pointer(callable.result)) : callable.result;
-    if (result.result->isStruct)
+    TypeId type =
+        result.resultType->isStruct ? typeIdOfScalar(ScalarType::pointer(callable.resultType)) : callable.resultType;
+    if (result.resultType->isStruct)
       result.parameters.push_back(addVariable(type, {}));
     result.resultVariable = addVariable(type, {declared.name.name, {}});
-    program.variables.back().isHidden = true;
+    program.variables.back().isGenerated = true;
   }
-  if (StmtId assertOrAssume = isLibrary ? None : implicitAssertionOf(declared); assertOrAssume != None)
+  if (StmtId assertOrAssume = isInLibrary ? None : implicitAssertionOf(declared); assertOrAssume != None)
     prologue.push_back(assertOrAssume);
-  StmtId body = block(declared.body);
-  std::vector<StmtId> first = std::exchange(temporaries, {});
-  copyParameters(first);
+  StmtId body = elaborateBlock(declared.body);
+  std::vector<StmtId> first = std::exchange(temporaryDeclarations, {});
+  copyObjectParameters(first);
   llvm::append_range(first, prologue);
   std::vector<StmtId> &items = program.stmts[body].items;
   items.insert(items.begin(), first.begin(), first.end());
-  program.functions[function].body = body;
+  program.functions[currentFunction].body = body;
   scopes.clear();
-  function = None;
-  caller = None;
+  currentFunction = None;
+  currentCallable = None;
 }
 
 //===----------------------------------------------------------------------===//
 // The whole program
 //===----------------------------------------------------------------------===//
 
-void CElaborator::declareAll(const ast::CFile &source) {
-  statics.emplace_back();
+void CElaborator::declareFileItems(const ast::CFile &source) {
+  staticScopeOfFile.emplace_back();
   standardHeaders.push_back(source.headers);
   for (const ast::CExternal &item : source.items) {
     if (item.function) {
@@ -423,43 +433,44 @@ void CElaborator::declareAll(const ast::CFile &source) {
 }
 
 /// Makes `callable` the entry function. Its parameters, and the variables that no file defines, get arbitrary values.
-void CElaborator::makeEntry(Callable &callable) {
+void CElaborator::setEntryFunction(Callable &callable) {
   program.entry = callable.id;
-  file = callable.file;
+  currentFile = callable.fileIndex;
   auto isUsed = [&](VarId id) {
     return llvm::any_of(program.exprs, [&](const Expr &use) { return use.variable == id; });
   };
   std::vector<StmtId> items;
   for (auto [id, isDefined] : isGlobalDefined)
     if (!isDefined && isUsed(id))
-      items.push_back(arbitrary(id, StmtKind::Arbitrary));
+      items.push_back(makeArbitraryValueStmt(id, StmtKind::Arbitrary));
   auto pointToNew = [&](VarId parameter, TypeId type, const ast::CName &name) {
     VarId object = addVariable(type, name);
-    UnitScope scope(*this, newUnit(UnitKind::Assignment, {}, true));
+    RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Assignment, {}, true));
     ScalarType pointer = program.variables[parameter].type;
-    ExprId given = make(Op::Assign, pointer, {}, {}, address(whole(object), pointer, &noSource));
+    ExprId given = makeExpr(Op::Assign, pointer, {}, {}, makeAddressOf(lvalueOfVariable(object), pointer, &noSource));
     program.exprs[given].variable = parameter;
-    items.push_back(evaluation(given, {}));
+    items.push_back(makeEvaluateStmt(given, {}));
     return object;
   };
   const std::vector<VarId> parameters = program.functions[program.entry].parameters;
-  // Give `main` the user's command-line arguments if the program has threads or reads `argv`. Otherwise `argc` is arbitrary.
+  // Give `main` the user's command-line arguments if the program has threads or reads `argv`. Otherwise `argc` is
+  // arbitrary.
   bool readsWords =
       firstArgvAccess.isValid() && llvm::any_of(llvm::drop_begin(parameters, !parameters.empty()), isUsed);
   program.takesArguments = (program.hasThreads || readsWords) && callable.declaration.name.name == "main";
   if (program.takesArguments) {
-    items.push_back(passArguments(parameters));
-    program.start = sequence(std::move(items));
+    items.push_back(passArgumentsToMain(parameters));
+    program.startupStatement = makeBlock(std::move(items));
     return;
   }
   for (auto [formal, id] : llvm::zip(callable.declaration.parameters, parameters)) {
     ScalarType type = program.variables[id].type;
     if (!type.isPointer()) {
-      items.push_back(arbitrary(id, StmtKind::Arbitrary));
+      items.push_back(makeArbitraryValueStmt(id, StmtKind::Arbitrary));
     } else if (type.isStruct || formal.type.size) {
-      if (TypeId object = resolve(formal.type); object != None)
-        items.push_back(arbitrary(pointToNew(id, object, formal.name), StmtKind::Arbitrary));
-    } else if (spell(type.pointee) != "char *") {
+      if (TypeId object = resolveType(formal.type); object != None)
+        items.push_back(makeArbitraryValueStmt(pointToNew(id, object, formal.name), StmtKind::Arbitrary));
+    } else if (spellType(type.pointee) != "char *") {
       diagnostics.error(formal.name.source.range, "the size of `" + formal.name.name +
                                                       "` is not known: nothing calls `" +
                                                       callable.declaration.name.name + "`");
@@ -471,9 +482,9 @@ void CElaborator::makeEntry(Callable &callable) {
                               "` can only be passed on");
     }
   }
-  if (is(callable.result, TypeKind::Struct))
-    pointToNew(parameters.back(), callable.result, {});
-  program.start = sequence(std::move(items));
+  if (hasTypeKind(callable.resultType, TypeKind::Struct))
+    pointToNew(parameters.back(), callable.resultType, {});
+  program.startupStatement = makeBlock(std::move(items));
 }
 
 void CElaborator::chooseEntry() {
@@ -482,12 +493,12 @@ void CElaborator::chooseEntry() {
     if (!callable.isDefined || callable.isLibrary)
       continue;
     if (callable.declaration.name.name == "main")
-      return makeEntry(callable);
+      return setEntryFunction(callable);
     if (!callable.isCalled)
       candidates.push_back(&callable);
   }
   if (candidates.size() == 1)
-    return makeEntry(*candidates.front());
+    return setEntryFunction(*candidates.front());
   if (candidates.empty())
     diagnostics.error(ErrorCause::NoEntry, llvm::SMRange(), "there is no function to start with: `main` is missing");
   else
@@ -496,7 +507,7 @@ void CElaborator::chooseEntry() {
                           candidates[0]->declaration.name.name + "` or `" + candidates[1]->declaration.name.name + "`");
 }
 
-void CElaborator::defineAll() {
+void CElaborator::defineAllFunctions() {
   for (uint32_t i = 0; i < callables.size(); ++i)
     if (callables[i].isDefined)
       defineFunction(i);
@@ -508,18 +519,18 @@ void CElaborator::defineAll() {
 void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::string> arguments) {
   programArguments = arguments;
   for (const ast::CFile &source : files) {
-    file = statics.size();
-    declareAll(source);
+    currentFile = staticScopeOfFile.size();
+    declareFileItems(source);
   }
   // Loop by index, since library functions are appended when they are first called.
   for (uint32_t i = 0; i < callables.size(); ++i) // NOLINT(modernize-loop-convert)
     if (callables[i].isDefined && !callables[i].isLibrary) {
-      file = callables[i].file;
+      currentFile = callables[i].fileIndex;
       resolveSignature(callables[i]);
     }
-  defineAll();
-  if (program.isMath && program.floating.isValid())
-    diagnostics.error(ErrorCause::OutsideSubset, program.floating,
+  defineAllFunctions();
+  if (program.usesUnboundedIntegers && program.firstFloatingPointUse.isValid())
+    diagnostics.error(ErrorCause::OutsideSubset, program.firstFloatingPointUse,
                       "floating point numbers are outside the subset of C with `--int=math`");
   if (!diagnostics.hasErrors())
     chooseEntry();
@@ -533,53 +544,53 @@ void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::s
 // Statements of C
 //===----------------------------------------------------------------------===//
 
-StmtId CElaborator::add(StmtKind kind, llvm::SMRange range) {
+StmtId CElaborator::addStatement(StmtKind kind, llvm::SMRange range) {
   Stmt result;
   result.kind = kind;
-  result.range = isLibrary ? llvm::SMRange() : range;
+  result.range = isInLibrary ? llvm::SMRange() : range;
   program.stmts.push_back(std::move(result));
   return static_cast<StmtId>(program.stmts.size() - 1);
 }
 
-StmtId CElaborator::evaluation(ExprId expr, llvm::SMRange range) {
+StmtId CElaborator::makeEvaluateStmt(ExprId expr, llvm::SMRange range) {
   if (expr == None)
     return None;
-  StmtId id = add(StmtKind::Evaluate, range);
+  StmtId id = addStatement(StmtKind::Evaluate, range);
   program.stmts[id].expr = expr;
   return id;
 }
 
-ExprId CElaborator::condition(const ast::CExpr *expr, UnitKind kind, bool isFixed) {
-  UnitScope scope(*this, newUnit(kind, expr->source.range, isFixed));
-  ExprId result = operand(expr, false);
+ExprId CElaborator::elaborateCondition(const ast::CExpr *expr, RepairUnitKind kind, bool isFixed) {
+  RepairUnitScope scope(*this, addRepairUnit(kind, expr->source.range, isFixed));
+  ExprId result = elaborateLogicalOperand(expr, false);
   return result;
 }
 
-StmtId CElaborator::sequence(std::vector<StmtId> items, llvm::SMRange range) {
+StmtId CElaborator::makeBlock(std::vector<StmtId> items, llvm::SMRange range) {
   llvm::erase(items, None);
-  StmtId id = add(StmtKind::Block, range);
+  StmtId id = addStatement(StmtKind::Block, range);
   program.stmts[id].items = std::move(items);
   return id;
 }
 
 /// Elaborates a block, with `items` before its own statements.
-StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
+StmtId CElaborator::elaborateBlock(const ast::CStmt *stmt, std::vector<StmtId> items) {
   scopes.emplace_back();
-  llvm::SaveAndRestore outerLiterals(literals, {});
+  llvm::SaveAndRestore outerLiterals(compoundLiteralDeclarations, {});
   for (const ast::CStmt *item : stmt->items)
     if (item->kind == ast::CStmt::Kind::Label)
-      labelsAhead[item->label] = labels[item] = add(StmtKind::Label, item->range);
+      labelsInScope[item->label] = stmtIdOfLabel[item] = addStatement(StmtKind::Label, item->range);
   for (const ast::CStmt *item : stmt->items) {
     if (item->kind == ast::CStmt::Kind::Declare)
-      declare(item->declaration, items);
-    else if (StmtId made = item->first ? innerStatement(item) : statement(item); made != None)
+      declareLocals(item->declaration, items);
+    else if (StmtId made = item->first ? elaborateSubstatement(item) : elaborateStatement(item); made != None)
       items.push_back(made);
   }
   scopes.pop_back();
   for (const ast::CStmt *item : stmt->items)
     if (item->kind == ast::CStmt::Kind::Label)
-      labelsAhead.erase(item->label);
-  items.insert(items.begin(), literals.begin(), literals.end());
+      labelsInScope.erase(item->label);
+  items.insert(items.begin(), compoundLiteralDeclarations.begin(), compoundLiteralDeclarations.end());
   // Hoist the declarations above the labels, since a variable exists even if a jump skips its declaration.
   auto isLabel = [&](StmtId id) { return program.stmts[id].kind == StmtKind::Label; };
   auto end = std::find_if(items.rbegin(), items.rend(), isLabel).base();
@@ -590,92 +601,94 @@ StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
                         "an array of variable length before a label of its block is outside the subset of C");
     return item.kind == StmtKind::Declare;
   });
-  return sequence(std::move(items), stmt->range);
+  return makeBlock(std::move(items), stmt->range);
 }
 
-StmtId CElaborator::goTo(StmtId label, llvm::SMRange range) {
-  StmtId id = add(StmtKind::Goto, range);
+StmtId CElaborator::makeGoto(StmtId label, llvm::SMRange range) {
+  StmtId id = addStatement(StmtKind::Goto, range);
   program.stmts[id].label = label;
-  program.stmts[id].isBackwardGoto = passedLabels.contains(label);
+  program.stmts[id].isBackwardGoto = elaboratedLabels.contains(label);
   return id;
 }
 
 /// Lowers a `switch` to a chain of comparisons, one for each case.
 StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
-  UnitScope scope(*this, newUnit(UnitKind::Assignment, stmt->expr->source.range));
-  ExprId given = integral(numeric(stmt->expr), stmt->expr);
-  given = given == None ? number(0, ScalarType::integer(), &noSource, true) : promoted(given);
-  Place chosen = whole(temporary(typeFor(node(given).type)));
-  std::vector<StmtId> items{evaluation(implicit(assign(chosen, given, stmt->expr)), stmt->expr->source.range)};
-  llvm::SaveAndRestore outer(switchEnd, add(StmtKind::Label, {}));
-  StmtId otherwise = switchEnd;
-  llvm::SaveAndRestore outerCases(cases, Cases());
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Assignment, stmt->expr->source.range));
+  ExprId given = rejectIfFloating(elaborateAsNumber(stmt->expr), stmt->expr);
+  given = given == None ? makeConstant(0, ScalarType::integer(), &noSource, true) : applyIntegerPromotion(given);
+  Lvalue chosen = lvalueOfVariable(addTemporary(typeIdOfScalar(exprAt(given).type)));
+  std::vector<StmtId> items{
+      makeEvaluateStmt(markImplicit(makeAssignment(chosen, given, stmt->expr)), stmt->expr->source.range)};
+  llvm::SaveAndRestore outer(switchEndLabel, addStatement(StmtKind::Label, {}));
+  StmtId otherwise = switchEndLabel;
+  llvm::SaveAndRestore outerCases(currentSwitchCases, SwitchCases());
   for (const ast::CStmt *item : stmt->first->items) {
     if (item->kind != ast::CStmt::Kind::Case)
       continue;
-    StmtId label = labels[item] = add(StmtKind::Label, item->range);
+    StmtId label = stmtIdOfLabel[item] = addStatement(StmtKind::Label, item->range);
     if (!item->expr) {
       otherwise = label;
       continue;
     }
-    unit = newUnit(UnitKind::Condition, item->range, true);
+    currentRepairUnit = addRepairUnit(RepairUnitKind::Condition, item->range, true);
     SourceSpan source;
     source.range = {item->range.Start, item->expr->source.range.End};
-    ExprId test = make(Op::Equal, ScalarType::truth(), source, source,
-                       {read(chosen, &noSource), number(0, valueType(chosen.type), &noSource, true)});
-    cases.nodes[item] = node(test).operands[1];
-    StmtId leap = goTo(label, {});
-    items.push_back(add(StmtKind::If, item->range));
+    ExprId test = makeExpr(Op::Equal, ScalarType::truthValue(), source, source,
+                           {makeLoad(chosen, &noSource), makeConstant(0, valueType(chosen.type), &noSource, true)});
+    currentSwitchCases.constantNodeOfCase[item] = exprAt(test).operands[1];
+    StmtId leap = makeGoto(label, {});
+    items.push_back(addStatement(StmtKind::If, item->range));
     program.stmts.back().expr = test;
     program.stmts.back().first = leap;
   }
-  items.push_back(goTo(otherwise, {}));
+  items.push_back(makeGoto(otherwise, {}));
   if (stmt->first->kind != ast::CStmt::Kind::Block)
     diagnostics.error(ErrorCause::OutsideSubset, stmt->range, "`switch` without braces is outside the subset of C");
-  return sequence({block(stmt->first, std::move(items)), switchEnd}, stmt->range);
+  return makeBlock({elaborateBlock(stmt->first, std::move(items)), switchEndLabel}, stmt->range);
 }
 
 /// Evaluates a case label. This happens in source order, since it can depend on earlier declarations within the
 /// `switch`.
 void CElaborator::evaluateCase(const ast::CStmt *stmt) {
-  ExprId id = cases.nodes.lookup(stmt);
-  std::optional<int64_t> wanted = constantValue(stmt->expr, "a case", typeFor(node(id).type));
-  if (wanted && !cases.seen.insert(*wanted).second)
+  ExprId id = currentSwitchCases.constantNodeOfCase.lookup(stmt);
+  std::optional<int64_t> wanted = constantValue(stmt->expr, "a case", typeIdOfScalar(exprAt(id).type));
+  if (wanted && !currentSwitchCases.seenValues.insert(*wanted).second)
     error(stmt->expr, "this case is there twice");
   program.exprs[id].constant = wanted.value_or(0);
 }
 
 /// Elaborates a statement in a new scope. An `if`, a `switch`, a loop and their substatements are scopes even without
 /// braces.
-StmtId CElaborator::innerStatement(const ast::CStmt *stmt) {
+StmtId CElaborator::elaborateSubstatement(const ast::CStmt *stmt) {
   scopes.emplace_back();
-  llvm::SaveAndRestore outerLiterals(literals, {});
-  StmtId id = statement(stmt);
+  llvm::SaveAndRestore outerLiterals(compoundLiteralDeclarations, {});
+  StmtId id = elaborateStatement(stmt);
   scopes.pop_back();
-  if (literals.empty())
+  if (compoundLiteralDeclarations.empty())
     return id;
-  literals.push_back(id);
-  return sequence(literals, stmt->range);
+  compoundLiteralDeclarations.push_back(id);
+  return makeBlock(compoundLiteralDeclarations, stmt->range);
 }
 
-StmtId CElaborator::statement(const ast::CStmt *stmt) {
+StmtId CElaborator::elaborateStatement(const ast::CStmt *stmt) {
   switch (stmt->kind) {
   case ast::CStmt::Kind::Block:
-    return block(stmt);
+    return elaborateBlock(stmt);
   case ast::CStmt::Kind::Declare: {
     // This declaration is not a block item, as when it is the body of an `if`, so wrap it in a block.
     std::vector<StmtId> items;
-    StmtId id = add(StmtKind::Block, stmt->range);
-    declare(stmt->declaration, items);
+    StmtId id = addStatement(StmtKind::Block, stmt->range);
+    declareLocals(stmt->declaration, items);
     program.stmts[id].items = std::move(items);
     return id;
   }
   case ast::CStmt::Kind::Expression:
     return stmt == valueStatement ? storeStatementValue(stmt) : expressionStatement(stmt->expr, stmt->range);
   case ast::CStmt::Kind::If: {
-    StmtId id = add(StmtKind::If, stmt->expr->source.range);
-    ExprId test = condition(stmt->expr, UnitKind::Condition);
-    StmtId first = innerStatement(stmt->first), second = stmt->second ? innerStatement(stmt->second) : None;
+    StmtId id = addStatement(StmtKind::If, stmt->expr->source.range);
+    ExprId test = elaborateCondition(stmt->expr, RepairUnitKind::Condition);
+    StmtId first = elaborateSubstatement(stmt->first),
+           second = stmt->second ? elaborateSubstatement(stmt->second) : None;
     program.stmts[id].expr = test;
     program.stmts[id].first = first;
     program.stmts[id].second = second;
@@ -684,28 +697,29 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
   case ast::CStmt::Kind::While:
   case ast::CStmt::Kind::DoWhile:
   case ast::CStmt::Kind::For:
-    return loop(stmt);
+    return elaborateLoop(stmt);
   case ast::CStmt::Kind::Break:
-    return switchEnd != None ? goTo(switchEnd, stmt->range) : jump(stmt, StmtKind::Break, "break");
+    return switchEndLabel != None ? makeGoto(switchEndLabel, stmt->range)
+                                  : elaborateBreakOrContinue(stmt, StmtKind::Break, "break");
   case ast::CStmt::Kind::Switch:
     return switchStatement(stmt);
   case ast::CStmt::Kind::Goto:
-    if (labelsAhead.contains(stmt->label))
-      return goTo(labelsAhead[stmt->label], stmt->range);
+    if (labelsInScope.contains(stmt->label))
+      return makeGoto(labelsInScope[stmt->label], stmt->range);
     diagnostics.error(ErrorCause::OutsideSubset, stmt->range,
                       "this `goto` is outside the subset of C: its label has to stand in a block around it");
     return None;
   case ast::CStmt::Kind::Case:
   case ast::CStmt::Kind::Label:
-    if (cases.nodes.contains(stmt))
+    if (currentSwitchCases.constantNodeOfCase.contains(stmt))
       evaluateCase(stmt);
-    if (labels.contains(stmt))
-      return *passedLabels.insert(labels[stmt]).first;
+    if (stmtIdOfLabel.contains(stmt))
+      return *elaboratedLabels.insert(stmtIdOfLabel[stmt]).first;
     diagnostics.error(ErrorCause::OutsideSubset, stmt->range,
                       "a label within another statement is outside the subset of C");
     return None;
   case ast::CStmt::Kind::Continue:
-    return jump(stmt, StmtKind::Continue, "continue");
+    return elaborateBreakOrContinue(stmt, StmtKind::Continue, "continue");
   case ast::CStmt::Kind::Return:
     return returnStatement(stmt);
   case ast::CStmt::Kind::Empty:
@@ -714,57 +728,58 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
   return None;
 }
 
-StmtId CElaborator::jump(const ast::CStmt *stmt, StmtKind kind, llvm::StringRef word) {
+StmtId CElaborator::elaborateBreakOrContinue(const ast::CStmt *stmt, StmtKind kind, llvm::StringRef word) {
   if (loopDepth == 0)
     diagnostics.error(stmt->range, "`" + word + "` outside of a loop");
-  return add(kind, stmt->range);
+  return addStatement(kind, stmt->range);
 }
 
-StmtId CElaborator::loop(const ast::CStmt *stmt) {
+StmtId CElaborator::elaborateLoop(const ast::CStmt *stmt) {
   std::vector<StmtId> items;
-  declare(stmt->declaration, items);
+  declareLocals(stmt->declaration, items);
   if (stmt->initial)
     if (StmtId made = expressionStatement(stmt->initial, stmt->initial->source.range); made != None)
       items.push_back(made);
-  StmtId id = add(StmtKind::Loop, stmt->range);
+  StmtId id = addStatement(StmtKind::Loop, stmt->range);
   ExprId test = None;
   if (stmt->kind != ast::CStmt::Kind::DoWhile && stmt->expr)
-    test = condition(stmt->expr, UnitKind::Condition);
-  llvm::SaveAndRestore outer(switchEnd, None);
+    test = elaborateCondition(stmt->expr, RepairUnitKind::Condition);
+  llvm::SaveAndRestore outer(switchEndLabel, None);
   ++loopDepth;
-  StmtId body = innerStatement(stmt->first);
+  StmtId body = elaborateSubstatement(stmt->first);
   --loopDepth;
   if (stmt->kind == ast::CStmt::Kind::DoWhile)
-    test = condition(stmt->expr, UnitKind::Condition);
+    test = elaborateCondition(stmt->expr, RepairUnitKind::Condition);
   StmtId step = stmt->step ? expressionStatement(stmt->step, stmt->step->source.range) : None;
   Stmt &result = program.stmts[id];
   result.expr = test;
   result.first = body;
   result.second = step;
   result.isDoWhile = stmt->kind == ast::CStmt::Kind::DoWhile;
-  llvm::StringRef owner = program.functions[function].name;
-  result.isUnbounded = isLibrary && !owner.starts_with("__any") && owner != "qsort";
+  llvm::StringRef owner = program.functions[currentFunction].name;
+  result.ignoresUnwindingBound = isInLibrary && !owner.starts_with("__any") && owner != "qsort";
   if (items.empty())
     return id;
   items.push_back(id);
-  StmtId all = add(StmtKind::Block, stmt->range);
+  StmtId all = addStatement(StmtKind::Block, stmt->range);
   program.stmts[all].items = std::move(items);
   return all;
 }
 
 StmtId CElaborator::returnStatement(const ast::CStmt *stmt) {
-  StmtId id = add(StmtKind::Return, stmt->range);
-  VarId place = program.functions[function].resultVariable;
-  if (!stmt->expr || callables[caller].result == None)
+  StmtId id = addStatement(StmtKind::Return, stmt->range);
+  VarId place = program.functions[currentFunction].resultVariable;
+  if (!stmt->expr || callables[currentCallable].resultType == None)
     return id;
   if (place == None)
-    return sequence({expressionStatement(stmt->expr, stmt->range), id});
-  UnitScope scope(*this, newUnit(UnitKind::Returned, stmt->expr->source.range));
-  TypeId type = callables[caller].result;
-  ExprId result = valueAs(stmt->expr, valueType(type));
-  if (result != None && is(type, TypeKind::Struct))
-    result = assign({type, None, None, read(whole(program.functions[function].parameters.back()), &noSource)}, result,
-                    stmt->expr);
+    return makeBlock({expressionStatement(stmt->expr, stmt->range), id});
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::ReturnValue, stmt->expr->source.range));
+  TypeId type = callables[currentCallable].resultType;
+  ExprId result = elaborateAsType(stmt->expr, valueType(type));
+  if (result != None && hasTypeKind(type, TypeKind::Struct))
+    result = makeAssignment(
+        {type, None, None, makeLoad(lvalueOfVariable(program.functions[currentFunction].parameters.back()), &noSource)},
+        result, stmt->expr);
   program.stmts[id].expr = result;
   program.stmts[id].variable = place;
   return id;
@@ -781,37 +796,38 @@ StmtId CElaborator::assertOrAssume(const ast::CExpr *call, bool isAssert, llvm::
     return None;
   }
   llvm::SaveAndRestore isFixed(isInAssertion, true);
-  ExprId test = condition(call->operands[0], UnitKind::Condition, true);
+  ExprId test = elaborateCondition(call->operands[0], RepairUnitKind::Condition, true);
   if (test == None)
     return None;
-  StmtId id = add(isAssert ? StmtKind::Assert : StmtKind::Assume, range);
+  StmtId id = addStatement(isAssert ? StmtKind::Assert : StmtKind::Assume, range);
   program.stmts[id].expr = test;
   return id;
 }
 
 /// Elaborates `strcpy(array, nondet())`, which fills the array with an arbitrary string.
-StmtId CElaborator::arbitraryString(const ast::CExpr *call, llvm::SMRange range) {
+StmtId CElaborator::elaborateNondetStrcpy(const ast::CExpr *call, llvm::SMRange range) {
   const ast::CExpr *array = call->operands[0];
-  UnitScope scope(*this, newUnit(UnitKind::Argument, array->source.range, true));
-  ExprId pointer = valueAs(array, ScalarType::pointer(typeFor(ScalarType::character())));
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Argument, array->source.range, true));
+  ExprId pointer = elaborateAsType(array, ScalarType::pointer(typeIdOfScalar(ScalarType::character())));
   if (pointer == None)
     return None;
-  if (array->kind != ast::CExpr::Kind::Name || !find(array->name)) {
+  if (array->kind != ast::CExpr::Kind::Name || !findSymbol(array->name)) {
     error(array, "this argument must be the name of an array of characters");
     return None;
   }
-  StmtId id = add(StmtKind::ArbitraryString, range);
+  StmtId id = addStatement(StmtKind::ArbitraryString, range);
   program.stmts[id].expr = pointer;
   program.stmts[id].input = static_cast<InputId>(program.inputs.size());
-  program.inputs.push_back({array->name.str(), ScalarType::character(), find(array->name)->id, array->source.range});
+  program.inputs.push_back(
+      {array->name.str(), ScalarType::character(), findSymbol(array->name)->id, array->source.range});
   return id;
 }
 
-void CElaborator::discard(const ast::CExpr *expr) {
-  discarded.insert(expr);
+void CElaborator::markValueUnused(const ast::CExpr *expr) {
+  discardedExprs.insert(expr);
   if (expr->kind == ast::CExpr::Kind::Comma || expr->kind == ast::CExpr::Kind::Conditional)
     for (const ast::CExpr *part : expr->operands.drop_front())
-      discard(part);
+      markValueUnused(part);
 }
 
 StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange range) {
@@ -819,7 +835,7 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
   if (expr->kind == E::Comma) {
     StmtId first = expressionStatement(expr->operands[0], expr->operands[0]->source.range);
     StmtId second = expressionStatement(expr->operands[1], expr->operands[1]->source.range);
-    StmtId id = add(StmtKind::Block, range);
+    StmtId id = addStatement(StmtKind::Block, range);
     for (StmtId item : {first, second})
       if (item != None)
         program.stmts[id].items.push_back(item);
@@ -830,22 +846,22 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
   // Protect a statement expression from being mutated by a repair, since GCC's headers expand `assert` to one.
   if (expr->kind == E::Block) {
     llvm::SaveAndRestore isFixed(isInAssertion, true);
-    return block(expr->body);
+    return elaborateBlock(expr->body);
   }
   // Drop `(void)x;`, which only silences a warning. With threads, keep the read of a global, since it can race.
-  if (Symbol *named = expr->kind == E::Name ? find(expr->name) : nullptr;
+  if (Symbol *named = expr->kind == E::Name ? findSymbol(expr->name) : nullptr;
       named &&
       !(program.hasThreads && named->kind == Symbol::Kind::Variable && program.variables[named->id].function == None))
     return None;
-  if (isLibrary && (expr->name == "__exit" || expr->name == "__unsupported"))
-    return add(expr->name == "__exit" ? StmtKind::Exit : StmtKind::Unsupported, range);
-  if (isLibrary && expr->name == "__unsupported_if") {
+  if (isInLibrary && (expr->name == "__exit" || expr->name == "__unsupported"))
+    return addStatement(expr->name == "__exit" ? StmtKind::Exit : StmtKind::Unsupported, range);
+  if (isInLibrary && expr->name == "__unsupported_if") {
     StmtId id = assertOrAssume(expr, /*isAssert=*/false, range);
     program.stmts[id].kind = StmtKind::Unsupported;
     return id;
   }
   if (expr->kind == E::Call) {
-    Symbol *symbol = find(expr->name);
+    Symbol *symbol = findSymbol(expr->name);
     bool isDefined = symbol && symbol->kind == Symbol::Kind::Function && callables[symbol->id].isDefined;
     if (!isDefined) {
       bool isAssert = llvm::is_contained({"assert", "__CPROVER_assert", "__VERIFIER_assert"}, expr->name);
@@ -855,26 +871,26 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
         return assertOrAssume(expr, isAssert, range);
       bool isCopy = expr->name == "strcpy" && expr->operands.size() == 2 && expr->operands[1]->kind == E::Call;
       if (isCopy && isProvidedByTenon(expr->operands[1]->name) && typeOfInputFunction(expr->operands[1]->name))
-        return arbitraryString(expr, range);
+        return elaborateNondetStrcpy(expr, range);
       bool isUnknown = symbol && symbol->kind == Symbol::Kind::Function;
       if (isUnknown && callables[symbol->id].declaration.result.kind == ast::CType::Kind::Void &&
           expr->name.starts_with("nondet"))
         return None;
     }
   }
-  UnitScope scope(*this, newUnit(UnitKind::Effect, expr->source.range));
-  discard(expr);
-  return evaluation(value(expr), range);
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::ExpressionStatement, expr->source.range));
+  markValueUnused(expr);
+  return makeEvaluateStmt(elaborateExpression(expr), range);
 }
 
 //===----------------------------------------------------------------------===//
 // Declarations
 //===----------------------------------------------------------------------===//
 
-void CElaborator::declare(const ast::CDeclaration &declaration, std::vector<StmtId> &items) {
+void CElaborator::declareLocals(const ast::CDeclaration &declaration, std::vector<StmtId> &items) {
   defineTypes(declaration, &items);
   for (const ast::CName &prototype : declaration.functions)
-    scopes.back()[prototype.name] = linkedScope(prototype.name).lookup(prototype.name);
+    scopes.back()[prototype.name] = linkageScopeOf(prototype.name).lookup(prototype.name);
   for (const ast::CDeclarator &item : declaration.items)
     declareLocal(declaration, item, items);
 }
@@ -886,43 +902,45 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
   symbol.isConst = item.type.isConst;
   if (declaration.isExtern) {
     // A local `extern` declaration binds the name to the file-scope variable.
-    Scope &outside = linkedScope(item.name.name);
-    if (!isLibrary || !outside.contains(item.name.name))
+    Scope &outside = linkageScopeOf(item.name.name);
+    if (!isInLibrary || !outside.contains(item.name.name))
       declareGlobal(declaration, item);
     if (symbol = outside[item.name.name]; scopes.back().lookup(item.name.name).range.Start != symbol.range.Start)
-      bind(scopes.back(), item.name, symbol);
+      bindName(scopes.back(), item.name, symbol);
     return;
   }
   TypeId type = declaredType(item, declaration.isStatic || (item.initial && item.type.size) ? nullptr : &items);
-  if (!hasSize(type, symbol.range))
-    return bind(scopes.back(), item.name, symbol);
+  if (!checkCompleteType(type, symbol.range))
+    return bindName(scopes.back(), item.name, symbol);
   VarId id = addVariable(type, item.name);
   symbol.kind = Symbol::Kind::Variable;
   symbol.id = id;
   // Bind the name first, since in C it is in scope within its own initializer.
-  bind(scopes.back(), item.name, symbol);
+  bindName(scopes.back(), item.name, symbol);
   if (declaration.isStatic) {
     program.variables[id].isThreadLocal = declaration.isThreadLocal;
     program.variables[id].isLiteral = item.type.isConst;
-    program.variables[id].owner = std::exchange(program.variables[id].function, None);
+    program.variables[id].functionOfStaticLocal = std::exchange(program.variables[id].function, None);
     return initializeStatic(id, item.initial);
   }
-  bool mayBeUnset =
-      !item.initial || mentions(item.initial->value, item.name.name) || switchEnd != None || !labelsAhead.empty();
-  StmtId made = mayBeUnset && !isLibrary ? arbitrary(id, StmtKind::Declare) : add(StmtKind::Declare, symbol.range);
+  bool mayBeUnset = !item.initial || mentionsName(item.initial->value, item.name.name) || switchEndLabel != None ||
+                    !labelsInScope.empty();
+  StmtId made = mayBeUnset && !isInLibrary ? makeArbitraryValueStmt(id, StmtKind::Declare)
+                                           : addStatement(StmtKind::Declare, symbol.range);
   program.stmts[made].variable = id;
   items.push_back(made);
-  if (program.types[type].cells == 0) {
-    UnitScope scope(*this, newUnit(UnitKind::Operand, symbol.range, true));
-    program.stmts[made].expr = size(type, &ObjectType::cells);
-    program.exprs[program.stmts[made].expr].source = shown(item.name.source);
+  if (program.types[type].sizeInCells == 0) {
+    RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Operand, symbol.range, true));
+    program.stmts[made].expr = makeSizeExpr(type, &ObjectType::sizeInCells);
+    program.exprs[program.stmts[made].expr].source = spanUnlessInLibrary(item.name.source);
   }
   if (!item.initial)
     return;
-  UnitScope scope(*this, newUnit(UnitKind::Assignment, item.initial->range));
-  for (ExprId step : initialize(id, item))
-    items.push_back(evaluation(step, program.hasThreads ? llvm::SMRange(symbol.range.Start, item.initial->range.End)
-                                                        : node(step).source.range));
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Assignment, item.initial->range));
+  for (ExprId step : makeInitializingExprs(id, item))
+    items.push_back(makeEvaluateStmt(step, program.hasThreads
+                                               ? llvm::SMRange(symbol.range.Start, item.initial->range.End)
+                                               : exprAt(step).source.range));
 }
 
 //===----------------------------------------------------------------------===//
@@ -935,27 +953,27 @@ using Kind = ast::CExpr::Kind;
 // Nodes
 //===----------------------------------------------------------------------===//
 
-ExprId CElaborator::make(Op op, ScalarType type, const SourceSpan &source, const SourceSpan &mark,
-                         llvm::ArrayRef<ExprId> operands) {
+ExprId CElaborator::makeExpr(Op op, ScalarType type, const SourceSpan &source, const SourceSpan &mark,
+                             llvm::ArrayRef<ExprId> operands) {
   Expr result;
   result.op = op;
   result.type = type;
-  result.unit = unit;
-  result.source = shown(source);
-  result.mark = shown(mark);
+  result.repairUnit = currentRepairUnit;
+  result.source = spanUnlessInLibrary(source);
+  result.mainToken = spanUnlessInLibrary(mark);
   result.operands.assign(operands.begin(), operands.end());
-  noteFloating(type, result.source.range);
+  recordFloatingPointUse(type, result.source.range);
   return program.addExpr(std::move(result));
 }
 
-void CElaborator::noteFloating(ScalarType type, llvm::SMRange where) {
-  if (type.isFloat && !program.floating.isValid())
-    program.floating = where;
+void CElaborator::recordFloatingPointUse(ScalarType type, llvm::SMRange where) {
+  if (type.isFloat && !program.firstFloatingPointUse.isValid())
+    program.firstFloatingPointUse = where;
 }
 
-ExprId CElaborator::number(int64_t value, ScalarType type, const ast::CExpr *expr, bool isImplicit) {
-  ExprId id = make(Op::Constant, type, expr->source, expr->mark);
-  program.exprs[id].constant = program.isMath ? value : Program::normalize(type, value);
+ExprId CElaborator::makeConstant(int64_t value, ScalarType type, const ast::CExpr *expr, bool isImplicit) {
+  ExprId id = makeExpr(Op::Constant, type, expr->source, expr->mark);
+  program.exprs[id].constant = program.usesUnboundedIntegers ? value : Program::normalize(type, value);
   program.exprs[id].isImplicit = isImplicit;
   return id;
 }
@@ -964,50 +982,50 @@ ExprId CElaborator::convert(ExprId id, ScalarType type, bool isImplicit) {
   Expr &from = program.exprs[id];
   if (from.type == type)
     return id;
-  bool isNumber = from.op == Op::Constant && !from.type.isTruth() && type.width > 1 && !from.type.isFloat &&
+  bool isNumber = from.op == Op::Constant && !from.type.isTruthValue() && type.width > 1 && !from.type.isFloat &&
                   !type.isFloat && (from.constant == 0 || from.type.isPointer() == type.isPointer());
-  if (isNumber && (program.isMath || Program::normalize(type, from.constant) == from.constant)) {
+  if (isNumber && (program.usesUnboundedIntegers || Program::normalize(type, from.constant) == from.constant)) {
     from.type = type;
     return id;
   }
-  ExprId result = make(Op::Convert, type, from.source, from.mark, {id});
-  program.exprs[result].unit = program.exprs[id].unit;
+  ExprId result = makeExpr(Op::Convert, type, from.source, from.mainToken, {id});
+  program.exprs[result].repairUnit = program.exprs[id].repairUnit;
   program.exprs[result].isImplicit = isImplicit;
-  if (isLibrary)
+  if (isInLibrary)
     return result;
   program.exprs[result].source = program.exprs[id].source;
-  program.exprs[result].mark = program.exprs[id].mark;
+  program.exprs[result].mainToken = program.exprs[id].mainToken;
   return result;
 }
 
-ExprId CElaborator::integer(ExprId id) {
-  return node(id).type.isTruth() ? convert(id, ScalarType::integer()) : id;
+ExprId CElaborator::truthValueToInt(ExprId id) {
+  return exprAt(id).type.isTruthValue() ? convert(id, ScalarType::integer()) : id;
 }
 
 /// Converts a value `e` to a truth value, with an implicit `e != 0`.
-ExprId CElaborator::truth(ExprId id) {
-  if (node(id).type.isTruth())
+ExprId CElaborator::toTruthValue(ExprId id) {
+  if (exprAt(id).type.isTruthValue())
     return id;
-  if (node(id).type.isStruct)
-    diagnostics.error(node(id).source.range, "a struct is no condition");
-  ExprId zero = make(Op::Constant, node(id).type, {}, {});
+  if (exprAt(id).type.isStruct)
+    diagnostics.error(exprAt(id).source.range, "a struct is no condition");
+  ExprId zero = makeExpr(Op::Constant, exprAt(id).type, {}, {});
   program.exprs[zero].isImplicit = true;
-  ExprId result = make(Op::NotEqual, ScalarType::truth(), {}, {}, {id, zero});
+  ExprId result = makeExpr(Op::NotEqual, ScalarType::truthValue(), {}, {}, {id, zero});
   Expr &test = program.exprs[result];
   test.isImplicit = true;
-  test.source = test.mark = program.exprs[id].source;
-  program.exprs[zero].source = program.exprs[zero].mark = program.exprs[id].source;
+  test.source = test.mainToken = program.exprs[id].source;
+  program.exprs[zero].source = program.exprs[zero].mainToken = program.exprs[id].source;
   return result;
 }
 
-ExprId CElaborator::promoted(ExprId id) {
-  id = integer(id);
-  return node(id).type.width < 32 ? convert(id, ScalarType::integer()) : id;
+ExprId CElaborator::applyIntegerPromotion(ExprId id) {
+  id = truthValueToInt(id);
+  return exprAt(id).type.width < 32 ? convert(id, ScalarType::integer()) : id;
 }
 
 /// Returns the common type under the usual arithmetic conversions.
-ScalarType CElaborator::common(ExprId left, ExprId right) const {
-  ScalarType a = node(left).type, b = node(right).type;
+ScalarType CElaborator::commonArithmeticType(ExprId left, ExprId right) const {
+  ScalarType a = exprAt(left).type, b = exprAt(right).type;
   if (a.isFloat || b.isFloat)
     return !b.isFloat || (a.isFloat && a.width > b.width) ? a : b;
   ScalarType result = ScalarType::integer();
@@ -1016,7 +1034,7 @@ ScalarType CElaborator::common(ExprId left, ExprId right) const {
   return result;
 }
 
-ScalarType CElaborator::scalar(const ast::CType &type) const {
+ScalarType CElaborator::scalarTypeOf(const ast::CType &type) const {
   if (auto known = enumerations.find(type.enumeration); known != enumerations.end())
     return known->second.type;
   if (type.kind == ast::CType::Kind::Bool)
@@ -1030,93 +1048,96 @@ bool CElaborator::hasCall(const ast::CExpr *expr) {
   return expr->kind == Kind::Call || llvm::any_of(expr->operands, hasCall);
 }
 
-bool CElaborator::hasEffect(const ast::CExpr *expr) {
+bool CElaborator::hasSideEffect(const ast::CExpr *expr) {
   return expr->kind == Kind::Call || expr->kind == Kind::CallThrough || expr->kind == Kind::Block ||
          expr->kind == Kind::Assign || expr->kind == Kind::Step || expr->kind == Kind::Literal ||
-         llvm::any_of(expr->operands, hasEffect);
+         llvm::any_of(expr->operands, hasSideEffect);
 }
 
-UnitId CElaborator::newUnit(UnitKind kind, llvm::SMRange range, bool isFixed) {
-  program.units.push_back({kind, function, isFixed || isLibrary || isInAssertion, isLibrary ? llvm::SMRange() : range});
-  return static_cast<UnitId>(program.units.size() - 1);
+UnitId CElaborator::addRepairUnit(RepairUnitKind kind, llvm::SMRange range, bool isFixed) {
+  program.repairUnits.push_back(
+      {kind, currentFunction, isFixed || isInLibrary || isInAssertion, isInLibrary ? llvm::SMRange() : range});
+  return static_cast<UnitId>(program.repairUnits.size() - 1);
 }
 
 //===----------------------------------------------------------------------===//
 // Values
 //===----------------------------------------------------------------------===//
 
-ExprId CElaborator::value(const ast::CExpr *expr) {
+ExprId CElaborator::elaborateExpression(const ast::CExpr *expr) {
   switch (expr->kind) {
   case Kind::Bad:
     return None;
   case Kind::Block:
-    return statementsAsValue(expr);
+    return elaborateStatementExpr(expr);
   case Kind::CallThrough:
-    return callThrough(expr, expr->operands[0], expr->operands.drop_front());
+    return elaborateIndirectCall(expr, expr->operands[0], expr->operands.drop_front());
   case Kind::Integer:
     return integerLiteral(expr);
   case Kind::Floating:
-    return number(static_cast<int64_t>(expr->value), scalar(expr->type), expr, false);
+    return makeConstant(static_cast<int64_t>(expr->value), scalarTypeOf(expr->type), expr, false);
   case Kind::Name:
-    return name(expr);
+    return elaborateName(expr);
   case Kind::String:
   case Kind::Element:
   case Kind::Dereference:
   case Kind::Member:
   case Kind::Literal: {
-    std::optional<Place> where = place(expr);
-    return where ? read(*where, expr) : None;
+    std::optional<Lvalue> where = elaborateLvalue(expr);
+    return where ? makeLoad(*where, expr) : None;
   }
   case Kind::Address: {
-    std::optional<Place> where = place(expr->operands[0], /*mayBeEnd=*/!accessed.contains(expr));
-    return where ? address(*where, ScalarType::pointer(where->type), expr) : None;
+    std::optional<Lvalue> where =
+        elaborateLvalue(expr->operands[0], /*mayBeEnd=*/!dereferencedAddresses.contains(expr));
+    return where ? makeAddressOf(*where, ScalarType::pointer(where->type), expr) : None;
   }
   case Kind::Call:
-    return call(expr);
+    return elaborateCall(expr);
   case Kind::Unary:
-    return unary(expr);
+    return elaborateUnary(expr);
   case Kind::Binary:
-    return binary(expr);
+    return elaborateBinary(expr);
   case Kind::Conditional:
-    return conditional(expr);
+    return elaborateConditional(expr);
   case Kind::Step:
   case Kind::Assign:
-    return assignment(expr);
+    return elaborateAssignment(expr);
   case Kind::Comma: {
-    discard(expr->operands[0]);
-    ExprId first = value(expr->operands[0]), second = value(expr->operands[1]);
+    markValueUnused(expr->operands[0]);
+    ExprId first = elaborateExpression(expr->operands[0]), second = elaborateExpression(expr->operands[1]);
     if (first == None || second == None)
       return None;
-    return make(Op::Comma, node(second).type, expr->source, expr->mark, {first, second});
+    return makeExpr(Op::Comma, exprAt(second).type, expr->source, expr->mark, {first, second});
   }
   case Kind::Cast:
-    return cast(expr);
+    return elaborateCast(expr);
   case Kind::SizeOf:
     return sizeOf(expr);
   }
   return None;
 }
 
-/// Elaborates an integer literal. A constant node holds an int64_t, so under `--int=math` a literal n >= 2^63 is built as `(n / 2) * 2 + n % 2`.
+/// Elaborates an integer literal. A constant node holds an int64_t, so under `--int=math` a literal n >= 2^63 is built
+/// as `(n / 2) * 2 + n % 2`.
 ExprId CElaborator::integerLiteral(const ast::CExpr *expr) {
-  ScalarType type = scalar(expr->type);
-  if (!program.isMath || type.isSigned || expr->value <= INT64_MAX)
-    return number(static_cast<int64_t>(expr->value), type, expr, false);
-  UnitScope scope(*this, newUnit(UnitKind::Operand, expr->source.range, true));
-  auto piece = [&](uint64_t amount) { return number(static_cast<int64_t>(amount), type, &noSource, true); };
-  ExprId even = implicit(make(Op::Multiply, type, {}, {}, {piece(expr->value / 2), piece(2)}));
-  return make(Op::Add, type, expr->source, expr->mark, {even, piece(expr->value % 2)});
+  ScalarType type = scalarTypeOf(expr->type);
+  if (!program.usesUnboundedIntegers || type.isSigned || expr->value <= INT64_MAX)
+    return makeConstant(static_cast<int64_t>(expr->value), type, expr, false);
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Operand, expr->source.range, true));
+  auto piece = [&](uint64_t amount) { return makeConstant(static_cast<int64_t>(amount), type, &noSource, true); };
+  ExprId even = markImplicit(makeExpr(Op::Multiply, type, {}, {}, {piece(expr->value / 2), piece(2)}));
+  return makeExpr(Op::Add, type, expr->source, expr->mark, {even, piece(expr->value % 2)});
 }
 
-ExprId CElaborator::name(const ast::CExpr *expr) {
-  Symbol *symbol = find(expr->name);
-  if (!symbol && isLibrary && expr->name == "__compare")
-    return pointerToCallable(instance.comparison, expr);
-  if (!symbol && !(libraryText(expr->name) + threadLibraryText(expr->name)).empty())
+ExprId CElaborator::elaborateName(const ast::CExpr *expr) {
+  Symbol *symbol = findSymbol(expr->name);
+  if (!symbol && isInLibrary && expr->name == "__compare")
+    return pointerToCallable(currentInstantiation.qsortComparator, expr);
+  if (!symbol && !(libraryFunctionSource(expr->name) + threadFunctionSource(expr->name)).empty())
     return functionPointer(expr);
   if (!symbol) {
-    if (undeclared.insert(expr->name).second) {
-      llvm::StringRef near = suggestion(expr->name);
+    if (reportedUndeclaredNames.insert(expr->name).second) {
+      llvm::StringRef near = findSimilarName(expr->name);
       Diagnostic &message = error(expr, "`" + expr->name + "` is not declared");
       if (!near.empty())
         message.note("did you mean `" + near + "`?");
@@ -1127,54 +1148,55 @@ ExprId CElaborator::name(const ast::CExpr *expr) {
   case Symbol::Kind::Bad:
     return None;
   case Symbol::Kind::Constant:
-    return number(symbol->value, symbol->type, expr, false);
+    return makeConstant(symbol->value, symbol->type, expr, false);
   case Symbol::Kind::Function:
     return functionPointer(expr);
   case Symbol::Kind::Variable:
     break;
   }
-  return read(whole(symbol->id), expr);
+  return makeLoad(lvalueOfVariable(symbol->id), expr);
 }
 
-ExprId CElaborator::numeric(const ast::CExpr *expr) {
-  ExprId id = value(expr);
-  return id != None && node(id).type.isPointer() ? coerce(id, ScalarType::integer(), expr) : id;
+ExprId CElaborator::elaborateAsNumber(const ast::CExpr *expr) {
+  ExprId id = elaborateExpression(expr);
+  return id != None && exprAt(id).type.isPointer() ? coerce(id, ScalarType::integer(), expr) : id;
 }
 
-ExprId CElaborator::integral(ExprId id, const ast::CExpr *expr) {
-  if (id == None || !node(id).type.isFloat)
+ExprId CElaborator::rejectIfFloating(ExprId id, const ast::CExpr *expr) {
+  if (id == None || !exprAt(id).type.isFloat)
     return id;
-  error(expr, "an integer is needed here, not a `" + spell(typeFor(node(id).type)) + "`");
+  error(expr, "an integer is needed here, not a `" + spellType(typeIdOfScalar(exprAt(id).type)) + "`");
   return None;
 }
 
-ExprId CElaborator::cast(const ast::CExpr *expr) {
-  TypeId type = resolve(expr->type);
+ExprId CElaborator::elaborateCast(const ast::CExpr *expr) {
+  TypeId type = resolveType(expr->type);
   if (type == None)
     return None;
-  if (is(type, TypeKind::Void)) {
-    discard(expr->operands[0]);
-    return value(expr->operands[0]);
+  if (hasTypeKind(type, TypeKind::Void)) {
+    markValueUnused(expr->operands[0]);
+    return elaborateExpression(expr->operands[0]);
   }
   ScalarType wanted = valueType(type);
-  if (wanted.isPointer() && is(wanted.pointee, TypeKind::Function) && !isLibrary)
+  if (wanted.isPointer() && hasTypeKind(wanted.pointee, TypeKind::Function) && !isInLibrary)
     diagnostics.remark(Warning::IgnoredConstruct, expr->source.range,
                        "the type of a function is not checked after this cast");
   if (wanted.isPointer())
-    return valueAs(expr->operands[0], wanted, /*isCast=*/true);
-  ExprId inner = value(expr->operands[0]);
+    return elaborateAsType(expr->operands[0], wanted, /*isCast=*/true);
+  ExprId inner = elaborateExpression(expr->operands[0]);
   // Fold the `offsetof` idiom, which casts the address of a member of NULL to an integer.
-  if (inner != None && node(inner).type.isPointer() && !node(inner).type.isStruct && !wanted.isFloat)
-    if (std::optional<int64_t> byte = fold(inner); byte && objectOf(*byte) == 0)
-      return number(*byte, wanted, expr, true);
-  if (inner == None || node(inner).type.isPointer())
+  if (inner != None && exprAt(inner).type.isPointer() && !exprAt(inner).type.isStruct && !wanted.isFloat)
+    if (std::optional<int64_t> byte = foldConstant(inner); byte && objectOf(*byte) == 0)
+      return makeConstant(*byte, wanted, expr, true);
+  if (inner == None || exprAt(inner).type.isPointer())
     return coerce(inner, wanted, expr, /*isCast=*/true);
-  inner = integer(inner);
-  return node(inner).type == wanted ? inner : make(Op::Convert, wanted, expr->source, expr->mark, {inner});
+  inner = truthValueToInt(inner);
+  return exprAt(inner).type == wanted ? inner : makeExpr(Op::Convert, wanted, expr->source, expr->mark, {inner});
 }
 
-ExprId CElaborator::unary(const ast::CExpr *expr) {
-  ExprId inner = expr->unaryOp == ast::UnaryOperator::Not ? value(expr->operands[0]) : numeric(expr->operands[0]);
+ExprId CElaborator::elaborateUnary(const ast::CExpr *expr) {
+  ExprId inner = expr->unaryOp == ast::UnaryOperator::Not ? elaborateExpression(expr->operands[0])
+                                                          : elaborateAsNumber(expr->operands[0]);
   if (inner == None)
     return None;
   switch (expr->unaryOp) {
@@ -1182,17 +1204,17 @@ ExprId CElaborator::unary(const ast::CExpr *expr) {
   case ast::UnaryOperator::Size:
     llvm_unreachable("C has no sets");
   case ast::UnaryOperator::Plus:
-    return promoted(inner);
+    return applyIntegerPromotion(inner);
   case ast::UnaryOperator::Minus:
-    inner = promoted(inner);
-    return make(Op::Negate, node(inner).type, expr->source, expr->mark, {inner});
+    inner = applyIntegerPromotion(inner);
+    return makeExpr(Op::Negate, exprAt(inner).type, expr->source, expr->mark, {inner});
   case ast::UnaryOperator::Not:
-    return make(Op::Not, ScalarType::truth(), expr->source, expr->mark, {truth(inner)});
+    return makeExpr(Op::Not, ScalarType::truthValue(), expr->source, expr->mark, {toTruthValue(inner)});
   case ast::UnaryOperator::Complement:
-    if (rejectUnderMathInts(Op::Complement, expr) || integral(inner, expr) == None)
+    if (rejectUnderMathInts(Op::Complement, expr) || rejectIfFloating(inner, expr) == None)
       return None;
-    inner = promoted(inner);
-    return make(Op::Complement, node(inner).type, expr->source, expr->mark, {inner});
+    inner = applyIntegerPromotion(inner);
+    return makeExpr(Op::Complement, exprAt(inner).type, expr->source, expr->mark, {inner});
   }
   return None;
 }
@@ -1245,157 +1267,162 @@ static bool isBitOperator(Op op) {
 }
 
 bool CElaborator::rejectUnderMathInts(Op op, const ast::CExpr *expr) {
-  if (!program.isMath || !isBitOperator(op))
+  if (!program.usesUnboundedIntegers || !isBitOperator(op))
     return false;
   diagnostics.error(expr->mark.range, "mathematical integers have no bits: this operator needs `--int=32`");
   return true;
 }
 
-ExprId CElaborator::arithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr) {
+ExprId CElaborator::makeBinaryOperation(Op op, ExprId left, ExprId right, const ast::CExpr *expr) {
   if (left == None || right == None || rejectUnderMathInts(op, expr))
     return None;
-  bool hasPointer = node(left).type.isPointer() || node(right).type.isPointer();
+  bool hasPointer = exprAt(left).type.isPointer() || exprAt(right).type.isPointer();
   if ((hasPointer || op == Op::Remainder || isBitOperator(op)) &&
-      (integral(left, expr) == None || integral(right, expr) == None))
+      (rejectIfFloating(left, expr) == None || rejectIfFloating(right, expr) == None))
     return None;
   if (hasPointer)
     return pointerArithmetic(op, left, right, expr);
-  left = promoted(left);
-  right = promoted(right);
+  left = applyIntegerPromotion(left);
+  right = applyIntegerPromotion(right);
   bool isShift = op == Op::ShiftLeft || op == Op::ShiftRight;
-  ScalarType type = isShift ? node(left).type : common(left, right);
+  ScalarType type = isShift ? exprAt(left).type : commonArithmeticType(left, right);
   bool isComparison = op >= Op::Less && op <= Op::NotEqual;
-  // If the type of a shift count is wider than the left operand, shift in the wider type, so that the count is not truncated.
+  // If the type of a shift count is wider than the left operand, shift in the wider type, so that the count is not
+  // truncated.
   ScalarType wide = type;
   if (isShift)
-    wide.width = std::max(wide.width, node(right).type.width);
+    wide.width = std::max(wide.width, exprAt(right).type.width);
   left = convert(left, wide);
   right = convert(right, wide);
-  ExprId result = make(op, isComparison ? ScalarType::truth() : wide, expr->source, expr->mark, {left, right});
+  ExprId result = makeExpr(op, isComparison ? ScalarType::truthValue() : wide, expr->source, expr->mark, {left, right});
   if (wide != type)
     program.exprs[result].constant = type.width;
   return wide == type ? result : convert(result, type);
 }
 
-ExprId CElaborator::binary(const ast::CExpr *expr) {
+ExprId CElaborator::elaborateBinary(const ast::CExpr *expr) {
   Op op = operatorOf(expr->binaryOp);
   if (op == Op::And || op == Op::Or)
-    return logical(expr);
-  ExprId left = value(expr->operands[0]);
-  return arithmetic(op, left, value(expr->operands[1]), expr);
+    return elaborateLogicalOperator(expr);
+  ExprId left = elaborateExpression(expr->operands[0]);
+  return makeBinaryOperation(op, left, elaborateExpression(expr->operands[1]), expr);
 }
 
 /// Elaborates an operand of `&&`, `||` or `?:` as a truth value. With `isUnit`, the operand is a RepairUnit of its own.
-ExprId CElaborator::operand(const ast::CExpr *expr, bool isUnit) {
-  UnitScope scope(*this, isUnit ? newUnit(UnitKind::Operand, expr->source.range) : unit);
+ExprId CElaborator::elaborateLogicalOperand(const ast::CExpr *expr, bool isUnit) {
+  RepairUnitScope scope(*this, isUnit ? addRepairUnit(RepairUnitKind::Operand, expr->source.range) : currentRepairUnit);
   // A string literal is true, as in `assert(c && "why")`.
   if (expr->kind == Kind::String)
-    return truth(number(1, ScalarType::integer(), expr, true));
-  ExprId result = value(expr);
-  return result == None ? None : truth(result);
+    return toTruthValue(makeConstant(1, ScalarType::integer(), expr, true));
+  ExprId result = elaborateExpression(expr);
+  return result == None ? None : toTruthValue(result);
 }
 
-ExprId CElaborator::logical(const ast::CExpr *expr) {
+ExprId CElaborator::elaborateLogicalOperator(const ast::CExpr *expr) {
   bool areUnits = hasCall(expr->operands[1]);
-  ExprId left = operand(expr->operands[0], areUnits), right = operand(expr->operands[1], areUnits);
+  ExprId left = elaborateLogicalOperand(expr->operands[0], areUnits),
+         right = elaborateLogicalOperand(expr->operands[1], areUnits);
   if (left == None || right == None)
     return None;
-  return make(operatorOf(expr->binaryOp), ScalarType::truth(), expr->source, expr->mark, {left, right});
+  return makeExpr(operatorOf(expr->binaryOp), ScalarType::truthValue(), expr->source, expr->mark, {left, right});
 }
 
 /// Returns the type of a conditional with a pointer operand (C11 6.5.15). Like compilers, uses `void *` for
 /// incompatible pointers.
-ScalarType CElaborator::commonPointer(ExprId first, const ast::CExpr *firstText, ExprId second,
-                                      const ast::CExpr *secondText) {
+ScalarType CElaborator::commonPointerType(ExprId first, const ast::CExpr *firstText, ExprId second,
+                                          const ast::CExpr *secondText) {
   auto yields = [&](ExprId id, const ast::CExpr *text) {
     bool isQualified = text->kind == Kind::Cast && text->type.inner && text->type.inner->isConst;
-    return !node(id).type.isPointer() || (is(node(id).type.pointee, TypeKind::Void) && !isQualified && fold(id) == 0);
+    return !exprAt(id).type.isPointer() ||
+           (hasTypeKind(exprAt(id).type.pointee, TypeKind::Void) && !isQualified && foldConstant(id) == 0);
   };
-  ScalarType a = node(first).type, b = node(second).type;
+  ScalarType a = exprAt(first).type, b = exprAt(second).type;
   if (b.isPointer() && yields(first, firstText))
     return b;
   bool fits = yields(second, secondText) || a.isStruct || b.isStruct || isCompatible(a.pointee, b.pointee);
-  return fits ? a : ScalarType::pointer(intern({}));
+  return fits ? a : ScalarType::pointer(internType({}));
 }
 
-ExprId CElaborator::conditional(const ast::CExpr *expr) {
+ExprId CElaborator::elaborateConditional(const ast::CExpr *expr) {
   bool areUnits = hasCall(expr->operands[1]) || hasCall(expr->operands[2]);
   auto branch = [&](const ast::CExpr *part) {
-    UnitScope scope(*this, areUnits ? newUnit(UnitKind::Operand, part->source.range) : unit);
-    return value(part);
+    RepairUnitScope scope(*this,
+                          areUnits ? addRepairUnit(RepairUnitKind::Operand, part->source.range) : currentRepairUnit);
+    return elaborateExpression(part);
   };
-  ExprId condition = operand(expr->operands[0], areUnits);
+  ExprId condition = elaborateLogicalOperand(expr->operands[0], areUnits);
   ExprId first = branch(expr->operands[1]), second = branch(expr->operands[2]);
   if (condition == None || first == None || second == None)
     return None;
-  ScalarType type = ScalarType::truth();
-  if (node(first).type.isPointer() || node(second).type.isPointer()) {
-    type = commonPointer(first, expr->operands[1], second, expr->operands[2]);
+  ScalarType type = ScalarType::truthValue();
+  if (exprAt(first).type.isPointer() || exprAt(second).type.isPointer()) {
+    type = commonPointerType(first, expr->operands[1], second, expr->operands[2]);
     first = coerce(first, type, expr->operands[1]);
     second = coerce(second, type, expr->operands[2]);
     if (first == None || second == None)
       return None;
-  } else if (!node(first).type.isTruth() || !node(second).type.isTruth()) {
-    first = promoted(first);
-    second = promoted(second);
-    type = common(first, second);
+  } else if (!exprAt(first).type.isTruthValue() || !exprAt(second).type.isTruthValue()) {
+    first = applyIntegerPromotion(first);
+    second = applyIntegerPromotion(second);
+    type = commonArithmeticType(first, second);
     first = convert(first, type);
     second = convert(second, type);
   }
-  return make(Op::Conditional, type, expr->source, expr->mark, {condition, first, second});
+  return makeExpr(Op::Conditional, type, expr->source, expr->mark, {condition, first, second});
 }
 
 ExprId CElaborator::sizeOf(const ast::CExpr *expr) {
-  TypeId type = expr->operands.empty() ? resolve(expr->type) : typeOfOperand(expr->operands[0]);
-  if (!hasSize(type, expr->source.range))
+  TypeId type = expr->operands.empty() ? resolveType(expr->type) : typeOfSizeofOperand(expr->operands[0]);
+  if (!checkCompleteType(type, expr->source.range))
     return None;
   ScalarType sizeType{64, false};
-  if (int64_t bytes = program.types[type].bytes)
-    return number(bytes, sizeType, expr, false);
+  if (int64_t bytes = program.types[type].sizeInBytes)
+    return makeConstant(bytes, sizeType, expr, false);
   // A variable-length array with a negative length gets size 0. This matters only if undefined behavior is ignored.
-  UnitScope scope(*this, newUnit(UnitKind::Operand, expr->source.range, true));
-  auto zero = [&] { return number(0, ScalarType::wide(), &noSource, true); };
-  ExprId isNegative = implicit(make(Op::Less, ScalarType::truth(), {}, {}, {size(type, &ObjectType::cells), zero()}));
-  ExprId total =
-      implicit(make(Op::Conditional, ScalarType::wide(), {}, {}, {isNegative, zero(), size(type, &ObjectType::bytes)}));
-  return make(Op::Convert, sizeType, expr->source, expr->mark, total);
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Operand, expr->source.range, true));
+  auto zero = [&] { return makeConstant(0, ScalarType::int64(), &noSource, true); };
+  ExprId isNegative = markImplicit(
+      makeExpr(Op::Less, ScalarType::truthValue(), {}, {}, {makeSizeExpr(type, &ObjectType::sizeInCells), zero()}));
+  ExprId total = markImplicit(makeExpr(Op::Conditional, ScalarType::int64(), {}, {},
+                                       {isNegative, zero(), makeSizeExpr(type, &ObjectType::sizeInBytes)}));
+  return makeExpr(Op::Convert, sizeType, expr->source, expr->mark, total);
 }
 
 //===----------------------------------------------------------------------===//
 // Assignments
 //===----------------------------------------------------------------------===//
 
-ExprId CElaborator::assignment(const ast::CExpr *expr) {
+ExprId CElaborator::elaborateAssignment(const ast::CExpr *expr) {
   const ast::CExpr *left = expr->operands[0];
   bool isStep = expr->kind == Kind::Step;
-  UnitScope scope(*this, newUnit(UnitKind::Assignment, expr->source.range));
-  std::optional<Place> where = target(left);
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Assignment, expr->source.range));
+  std::optional<Lvalue> where = elaborateAssignmentTarget(left);
   if (!where) {
     if (!isStep)
-      (void)value(expr->operands[1]);
+      (void)elaborateExpression(expr->operands[1]);
     return None;
   }
   if (!isStep && !expr->isCompound)
-    return assign(*where, valueAs(expr->operands[1], valueType(where->type)), expr);
+    return makeAssignment(*where, elaborateAsType(expr->operands[1], valueType(where->type)), expr);
   // If the target's index or address has side effects, evaluate it once into a temporary.
   ExprId before = None;
-  if (hasEffect(left)) {
-    ExprId &way = where->index != None ? where->index : where->address;
+  if (hasSideEffect(left)) {
+    ExprId &indexOrAddress = where->index != None ? where->index : where->address;
     const ast::CExpr *text = where->index != None ? left->operands[1] : left;
-    Place own = whole(temporary(typeFor(node(way).type)));
-    before = assign(own, way, text);
-    way = read(own, text);
+    Lvalue own = lvalueOfVariable(addTemporary(typeIdOfScalar(exprAt(indexOrAddress).type)));
+    before = makeAssignment(own, indexOrAddress, text);
+    indexOrAddress = makeLoad(own, text);
   }
-  ExprId right = isStep ? number(1, ScalarType::integer(), expr, true) : value(expr->operands[1]);
-  right = arithmetic(operatorOf(expr->binaryOp), read(*where, left), right, expr);
+  ExprId right = isStep ? makeConstant(1, ScalarType::integer(), expr, true) : elaborateExpression(expr->operands[1]);
+  right = makeBinaryOperation(operatorOf(expr->binaryOp), makeLoad(*where, left), right, expr);
   if (right == None)
     return None;
-  program.exprs[node(right).op == Op::Convert ? node(right).operands[0] : right].isCompound = true;
-  ExprId result = assign(*where, right, expr);
+  program.exprs[exprAt(right).op == Op::Convert ? exprAt(right).operands[0] : right].isInCompoundAssignment = true;
+  ExprId result = makeAssignment(*where, right, expr);
   if (result == None)
     return None;
   program.exprs[result].isPostfix = expr->isPostfix;
-  return before == None ? result : make(Op::Comma, node(result).type, expr->source, expr->mark, {before, result});
+  return before == None ? result : makeExpr(Op::Comma, exprAt(result).type, expr->source, expr->mark, {before, result});
 }
 
 //===----------------------------------------------------------------------===//
@@ -1426,19 +1453,19 @@ std::optional<ScalarType> typeOfInputFunction(llvm::StringRef name) {
 
 /// Returns true if the program does not define this name, so that Tenon may provide it.
 bool CElaborator::isProvidedByTenon(llvm::StringRef name) {
-  Symbol *symbol = find(name);
+  Symbol *symbol = findSymbol(name);
   return !symbol || (symbol->kind == Symbol::Kind::Function && !callables[symbol->id].isDefined);
 }
 
-ExprId CElaborator::call(const ast::CExpr *expr) {
-  Symbol *symbol = find(expr->name);
+ExprId CElaborator::elaborateCall(const ast::CExpr *expr) {
+  Symbol *symbol = findSymbol(expr->name);
   if (symbol && symbol->kind == Symbol::Kind::Bad)
     return None;
   if (symbol && symbol->kind == Symbol::Kind::Variable) {
     ast::CExpr pointer = *expr;
     pointer.kind = Kind::Name;
     pointer.source = expr->mark;
-    return callThrough(expr, &pointer, expr->operands);
+    return elaborateIndirectCall(expr, &pointer, expr->operands);
   }
   if (symbol && symbol->kind != Symbol::Kind::Function) {
     diagnostics.error(expr->mark.range, "`" + expr->name + "` is no function")
@@ -1459,8 +1486,8 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   }
   bool isClaim =
       llvm::is_contained({"assert", "assume", "__CPROVER_assume", "__CPROVER_assert", "__VERIFIER_assume"}, expr->name);
-  if (isClaim && discarded.contains(expr))
-    return running(expressionStatement(expr, expr->source.range), expr);
+  if (isClaim && discardedExprs.contains(expr))
+    return wrapStatementInExpr(expressionStatement(expr, expr->source.range), expr);
   if (isClaim) {
     diagnostics.error(expr->mark.range, "`" + expr->name + "` is a statement: it has no value");
     return None;
@@ -1470,8 +1497,8 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
     if (declared.isBad)
       return None;
     if (declared.result.kind == ast::CType::Kind::Floating) {
-      refuse(expr,
-             "arbitrary floating point numbers are outside the subset of C: `" + expr->name + "` is defined nowhere");
+      reportUnsupported(expr, "arbitrary floating point numbers are outside the subset of C: `" + expr->name +
+                                  "` is defined nowhere");
       return None;
     }
     if (declared.result.kind != ast::CType::Kind::Integer && declared.result.kind != ast::CType::Kind::Bool) {
@@ -1480,22 +1507,22 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
       return None;
     }
     if (!typeOfInputFunction(expr->name))
-      callsWithoutBody.push_back({function, {expr->name, expr->mark}});
-    return inputCall(expr, scalar(declared.result));
+      callsWithoutBody.push_back({currentFunction, {expr->name, expr->mark}});
+    return elaborateNondetCall(expr, scalarTypeOf(declared.result));
   }
   if (std::optional<ScalarType> type = typeOfInputFunction(expr->name)) {
-    if (!type->isTruth())
-      return inputCall(expr, *type);
+    if (!type->isTruthValue())
+      return elaborateNondetCall(expr, *type);
     if (llvm::any_of(std::array{"float", "double", "128", "pointer"},
                      [&](const char *word) { return expr->name.contains(word); }))
-      refuse(expr, "the type of `" + expr->name + "` is outside the subset of C");
+      reportUnsupported(expr, "the type of `" + expr->name + "` is outside the subset of C");
     else
       diagnostics.warning(Warning::AssumedType, expr->mark.range,
                           "`" + expr->name +
                               "` gives an `int`, because neither its name nor a prototype tells another type");
-    return inputCall(expr, ScalarType::integer());
+    return elaborateNondetCall(expr, ScalarType::integer());
   }
-  llvm::StringRef near = suggestion(expr->name);
+  llvm::StringRef near = findSimilarName(expr->name);
   Diagnostic &message = diagnostics.error(expr->mark.range, "the function `" + expr->name + "` is not declared");
   if (!near.empty())
     message.note("did you mean `" + near + "`?");
@@ -1503,31 +1530,31 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
     message.note("arbitrary values come from functions with names like `nondet_int`");
   for (const ast::CExpr *argument : expr->operands)
     if (argument->kind != Kind::String && argument->kind != Kind::Name)
-      (void)value(argument);
+      (void)elaborateExpression(argument);
   return None;
 }
 
 /// Elaborates a call that returns an arbitrary input. Its arguments are ignored.
-ExprId CElaborator::inputCall(const ast::CExpr *expr, ScalarType type) {
-  ExprId id = make(Op::Input, type, expr->source, expr->mark);
+ExprId CElaborator::elaborateNondetCall(const ast::CExpr *expr, ScalarType type) {
+  ExprId id = makeExpr(Op::Input, type, expr->source, expr->mark);
   Input input;
-  input.name = isLibrary ? "stdin" : expr->name.str();
-  if (!instance.targets.empty() && type.width > 1) {
-    input.name = instance.targets.front();
-    instance.targets.erase(instance.targets.begin());
+  input.name = isInLibrary ? "stdin" : expr->name.str();
+  if (!currentInstantiation.inputNames.empty() && type.width > 1) {
+    input.name = currentInstantiation.inputNames.front();
+    currentInstantiation.inputNames.erase(currentInstantiation.inputNames.begin());
   }
   input.type = type;
-  input.range = shown(expr->source).range;
+  input.range = spanUnlessInLibrary(expr->source).range;
   program.exprs[id].input = static_cast<InputId>(program.inputs.size());
   program.inputs.push_back(input);
   for (const ast::CExpr *argument : llvm::reverse(expr->operands)) {
     if (argument->kind == Kind::String)
       continue;
-    ExprId before = value(argument);
-    if (before != None && node(before).type.isPointer())
+    ExprId before = elaborateExpression(argument);
+    if (before != None && exprAt(before).type.isPointer())
       error(argument, "`" + expr->name + "` is defined nowhere, so it is not known what it does with this argument");
     if (before != None)
-      id = make(Op::Comma, type, expr->source, expr->mark, {before, id});
+      id = makeExpr(Op::Comma, type, expr->source, expr->mark, {before, id});
   }
   return id;
 }
@@ -1546,24 +1573,24 @@ bool CElaborator::checkArgumentCount(const ast::CExpr *expr, size_t wanted, llvm
 
 ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t number) {
   Callable &callable = callables[number];
-  callable.isCalled |= caller != number;
-  if (callable.declaration.isBad || callable.result == None ||
+  callable.isCalled |= currentCallable != number;
+  if (callable.declaration.isBad || callable.resultType == None ||
       !checkArgumentCount(expr, callable.declaration.parameters.size(), callable.declaration.name.source.range))
     return None;
   llvm::SmallVector<ExprId, 4> arguments;
-  for (auto [argument, type] : llvm::zip(expr->operands, callable.parameters)) {
-    UnitScope scope(*this, newUnit(UnitKind::Argument, argument->source.range));
-    arguments.push_back(type == None ? None : valueAs(argument, valueType(type)));
+  for (auto [argument, type] : llvm::zip(expr->operands, callable.parameterTypes)) {
+    RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Argument, argument->source.range));
+    arguments.push_back(type == None ? None : elaborateAsType(argument, valueType(type)));
   }
   if (llvm::is_contained(arguments, None))
     return None;
-  if (is(callable.result, TypeKind::Struct))
-    arguments.push_back(
-        implicit(address(whole(temporary(callable.result)), ScalarType::pointer(callable.result), &noSource)));
-  ExprId id = make(Op::Call, valueType(callable.result), expr->source, expr->mark, arguments);
+  if (hasTypeKind(callable.resultType, TypeKind::Struct))
+    arguments.push_back(markImplicit(makeAddressOf(lvalueOfVariable(addTemporary(callable.resultType)),
+                                                   ScalarType::pointer(callable.resultType), &noSource)));
+  ExprId id = makeExpr(Op::Call, valueType(callable.resultType), expr->source, expr->mark, arguments);
   program.exprs[id].callee = callable.id;
-  program.exprs[id].isDiscarded = discarded.contains(expr);
-  if (is(callable.result, TypeKind::Void) && !node(id).isDiscarded) {
+  program.exprs[id].isResultDiscarded = discardedExprs.contains(expr);
+  if (hasTypeKind(callable.resultType, TypeKind::Void) && !exprAt(id).isResultDiscarded) {
     diagnostics.error(expr->mark.range, "`" + expr->name + "` gives back no value");
     return None;
   }
@@ -1574,18 +1601,18 @@ ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t number) {
 // Constant expressions of C
 //===----------------------------------------------------------------------===//
 
-std::optional<int64_t> CElaborator::fold(ExprId id) const {
-  const Expr &expr = node(id);
+std::optional<int64_t> CElaborator::foldConstant(ExprId id) const {
+  const Expr &expr = exprAt(id);
   llvm::SmallVector<int64_t, 3> operands;
   for (ExprId operand : expr.operands) {
-    std::optional<int64_t> value = fold(operand);
+    std::optional<int64_t> value = foldConstant(operand);
     if (!value)
       return std::nullopt;
     operands.push_back(*value);
   }
   bool isOperator = (expr.op >= Op::Negate && expr.op <= Op::NotEqual) || expr.op == Op::Math;
-  if (isOperator && (expr.type.isFloat || node(expr.operands[0]).type.isFloat)) {
-    FloatingResult result = computeFloating(expr, node(expr.operands[0]).type, operands.front(), operands.back());
+  if (isOperator && (expr.type.isFloat || exprAt(expr.operands[0]).type.isFloat)) {
+    FloatingResult result = computeFloating(expr, exprAt(expr.operands[0]).type, operands.front(), operands.back());
     return result.isDefined ? std::optional(result.value) : std::nullopt;
   }
   switch (expr.op) {
@@ -1598,9 +1625,9 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   case Op::Complement:
     return Program::normalize(expr.type, ~operands[0]);
   case Op::Convert:
-    if (node(expr.operands[0]).type.isPointer() && !expr.type.isPointer() && objectOf(operands[0]) != 0)
+    if (exprAt(expr.operands[0]).type.isPointer() && !expr.type.isPointer() && objectOf(operands[0]) != 0)
       return std::nullopt;
-    if (!node(expr.operands[0]).type.isPointer() && expr.type.isPointer() && looksLikePointer(operands[0]))
+    if (!exprAt(expr.operands[0]).type.isPointer() && expr.type.isPointer() && looksLikePointer(operands[0]))
       return std::nullopt;
     return Program::normalize(expr.type, operands[0]);
   case Op::And:
@@ -1615,14 +1642,14 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
                : std::nullopt;
   case Op::Offset:
     return foldOffset(expr, operands[0], operands[1]);
-  case Op::Index:
+  case Op::CheckedIndex:
     return operands[0];
   default:
     break;
   }
   if (!isOperator)
     return std::nullopt;
-  ScalarType type = node(expr.operands[0]).type;
+  ScalarType type = exprAt(expr.operands[0]).type;
   if (expr.op >= Op::Less)
     return WordArithmetic::compare(expr.op, type, operands[0], operands[1]);
   if (((expr.op == Op::Divide || expr.op == Op::Remainder) && operands[1] == 0) ||
@@ -1631,20 +1658,22 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   return WordArithmetic::binary(expr.op, expr.type, operands[0], operands[1]);
 }
 
-/// Folds the addition of a constant index to a constant pointer. An address that points to no object, as in `offsetof`, moves by bytes. A pointer into a global moves by cells (scalar slots), so its type must match the global's layout.
+/// Folds the addition of a constant index to a constant pointer. An address that points to no object, as in `offsetof`,
+/// moves by bytes. A pointer into a global moves by cells (scalar slots), so its type must match the global's layout.
 std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t pointer, int64_t index) const {
-  if (index < 0 || index > MostCells / std::abs(offset.constant))
+  if (index < 0 || index > MaxObjectCells / std::abs(offset.constant))
     return std::nullopt;
-  const Expr &base = node(offset.operands[0]);
+  const Expr &base = exprAt(offset.operands[0]);
   int64_t cells = index * offset.constant;
   if (!looksLikePointer(pointer) || objectOf(pointer) > std::ssize(program.variables))
     return pointer + (cells < 0 ? -1 : 1) * program.byteOfCell(base.type.pointee, std::abs(cells));
-  for (const Expr *cast = &base; cast->op == Op::Convert; cast = &node(cast->operands[0]))
-    if (TypeId from = node(cast->operands[0]).type.pointee;
+  for (const Expr *cast = &base; cast->op == Op::Convert; cast = &exprAt(cast->operands[0]))
+    if (TypeId from = exprAt(cast->operands[0]).type.pointee;
         from == None || !program.hasCompatibleLayout(from, base.type.pointee))
       return std::nullopt;
-  // Give up if moving by cells and moving by bytes reach different places, as when the offset crosses padding or enters the next member.
-  TypeId layout = program.variables[objectOf(pointer) - 1].layout;
+  // Give up if moving by cells and moving by bytes reach different places, as when the offset crosses padding or enters
+  // the next member.
+  TypeId layout = program.variables[objectOf(pointer) - 1].aggregateType;
   int64_t from = cellOf(pointer), to = from + cells;
   if (layout != None && std::min(from, to) >= 0 &&
       std::abs(program.byteOfCell(layout, to) - program.byteOfCell(layout, from)) !=
@@ -1654,17 +1683,17 @@ std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t point
 }
 
 /// Like foldConstant(), but under `--int=math` it computes with unbounded integers, which do not wrap around.
-std::optional<llvm::DynamicAPInt> CElaborator::foldExactly(ExprId id) const {
+std::optional<llvm::DynamicAPInt> CElaborator::foldUnboundedConstant(ExprId id) const {
   using Exact = llvm::DynamicAPInt;
-  const Expr &expr = node(id);
-  if (!program.isMath || expr.op < Op::Not || expr.op > Op::Conditional || expr.type.isFloat ||
-      node(expr.operands[0]).type.isFloat) {
-    std::optional<int64_t> word = fold(id);
+  const Expr &expr = exprAt(id);
+  if (!program.usesUnboundedIntegers || expr.op < Op::Not || expr.op > Op::Conditional || expr.type.isFloat ||
+      exprAt(expr.operands[0]).type.isFloat) {
+    std::optional<int64_t> word = foldConstant(id);
     return word ? std::optional(Exact(*word)) : std::nullopt;
   }
   llvm::SmallVector<Exact, 3> operands;
   for (ExprId operand : expr.operands) {
-    std::optional<Exact> value = foldExactly(operand);
+    std::optional<Exact> value = foldUnboundedConstant(operand);
     if (!value)
       return std::nullopt;
     operands.push_back(*value);
@@ -1695,9 +1724,10 @@ std::optional<llvm::DynamicAPInt> CElaborator::foldExactly(ExprId id) const {
 
 std::optional<int64_t> CElaborator::constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type) {
   size_t errors = diagnostics.errorCount();
-  ScratchScope trial(program);
-  ExprId id = type != None ? valueAs(expr, valueType(type)) : integral(numeric(expr), expr);
-  std::optional<llvm::DynamicAPInt> result = id == None || node(id).type.isStruct ? std::nullopt : foldExactly(id);
+  NodeRollbackScope trial(program);
+  ExprId id = type != None ? elaborateAsType(expr, valueType(type)) : rejectIfFloating(elaborateAsNumber(expr), expr);
+  std::optional<llvm::DynamicAPInt> result =
+      id == None || exprAt(id).type.isStruct ? std::nullopt : foldUnboundedConstant(id);
   if (!result && id != None && diagnostics.errorCount() == errors && !what.empty())
     error(expr, what + " must be constant");
   if (!result)

@@ -17,26 +17,26 @@ namespace {
 /// A declaration or definition outside of functions.
 struct TopLevelItem {
   ArrayRef<CToken *> tokens;
-  SmallVector<StringRef, 2> names = {}; ///< A superset of the names that this item declares.
-  bool isFunction = false;              ///< True for a function definition.
+  SmallVector<StringRef, 2> declaredNames = {}; ///< A superset of the names that this item declares.
+  bool isFunction = false;                      ///< True for a function definition.
   bool isKept = false;
 
-  bool has(size_t type) const {
+  bool hasLeadingToken(size_t type) const {
     return any_of(tokens.take_front(3), [&](const CToken *token) { return token->type == type; });
   }
   /// Returns true if the item is needed only when one of its names is used.
-  bool isOptional() const {
+  bool isDroppableIfUnused() const {
     if (isFunction)
       return any_of(tokens.take_front(3), [](const CToken *token) { return token->text.trim('_') == "inline"; });
-    return !has(CTokenType::Enum) &&
-           (has(CTokenType::Typedef) || has(CTokenType::Extern) ||
+    return !hasLeadingToken(CTokenType::Enum) &&
+           (hasLeadingToken(CTokenType::Typedef) || hasLeadingToken(CTokenType::Extern) ||
             tokens.take_back(2).front()->type == CTokenType::RightBrace || tokens.size() == 3);
   }
 };
 
 } // namespace
 
-static TopLevelItem takeItem(ArrayRef<CToken *> &rest) {
+static TopLevelItem consumeTopLevelItem(ArrayRef<CToken *> &rest) {
   TopLevelItem item{rest};
   auto textAt = [&](size_t i) { return i < rest.size() ? rest[i]->text : ""; };
   int braces = 0, parentheses = 0;
@@ -50,7 +50,7 @@ static TopLevelItem takeItem(ArrayRef<CToken *> &rest) {
                                          : textAt(i - 2) == "(" && textAt(i - 1) == "*");
     if (token->type == CTokenType::Identifier && !is_contained({"__attribute__", "__asm__"}, text) &&
         (isDeclarator || next == "{"))
-      item.names.push_back(text);
+      item.declaredNames.push_back(text);
     if (braces == 0 && (text == ";" || (text == "}" && item.isFunction))) {
       item.tokens = rest.take_front(i + 1);
       break;
@@ -64,7 +64,7 @@ static TopLevelItem takeItem(ArrayRef<CToken *> &rest) {
 static bool isBuiltInName(StringRef name) {
   return name.starts_with("pthread_") || name.ends_with("printf") || name.ends_with("scanf") ||
          is_contained({"sem_t", "stdin", "stdout", "stderr", "int8_t", "int16_t", "int32_t", "int64_t"}, name) ||
-         !(libraryText(name) + threadLibraryText(name)).empty();
+         !(libraryFunctionSource(name) + threadFunctionSource(name)).empty();
 }
 
 void dropExpandedHeaders(std::vector<CToken *> &tokens, StringSet<> &headers) {
@@ -72,11 +72,11 @@ void dropExpandedHeaders(std::vector<CToken *> &tokens, StringSet<> &headers) {
   StringMap<std::vector<TopLevelItem *>> unused;
   std::vector<TopLevelItem *> pending;
   for (ArrayRef rest(tokens); !rest.empty();) {
-    TopLevelItem &item = items.emplace_back(takeItem(rest));
-    if (!item.isOptional())
+    TopLevelItem &item = items.emplace_back(consumeTopLevelItem(rest));
+    if (!item.isDroppableIfUnused())
       pending.push_back(&item);
     else
-      for (StringRef name : item.names)
+      for (StringRef name : item.declaredNames)
         unused[name].push_back(&item);
   }
   if (!unused.contains("pthread_t"))

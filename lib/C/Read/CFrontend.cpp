@@ -77,8 +77,8 @@ bool CFrontend::parseBuffer(std::unique_ptr<MemoryBuffer> buffer) {
 
 const seq::Program *CFrontend::analyze(bool isMath) {
   analyzed = std::make_unique<seq::Program>();
-  analyzed->isMath = isMath;
-  analyzed->allows = [this](Warning kind, SMRange place) { return diagnostics.allows(kind, place); };
+  analyzed->usesUnboundedIntegers = isMath;
+  analyzed->isWarningAllowed = [this](Warning kind, SMRange place) { return diagnostics.allows(kind, place); };
   for (const ast::CFile &file : parsed) {
     StringRef text = sources.getMemoryBuffer(file.bufferId)->getBuffer();
     analyzed->files.emplace_back(SMLoc::getFromPointer(text.begin()), SMLoc::getFromPointer(text.end()));

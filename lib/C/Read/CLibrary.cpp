@@ -444,7 +444,7 @@ const ast::CDeclaration *libraryDeclaration(llvm::StringRef name) {
   return others.lookup(name);
 }
 
-llvm::StringMap<std::string> functionsOf(llvm::StringRef source) {
+llvm::StringMap<std::string> splitIntoFunctions(llvm::StringRef source) {
   llvm::StringMap<std::string> result;
   llvm::StringRef current;
   for (llvm::StringRef line : llvm::split(source, '\n')) {
@@ -455,8 +455,8 @@ llvm::StringMap<std::string> functionsOf(llvm::StringRef source) {
   return result;
 }
 
-std::string libraryText(llvm::StringRef name) {
-  static const llvm::StringMap<std::string> texts = functionsOf(CLibrarySource);
+std::string libraryFunctionSource(llvm::StringRef name) {
+  static const llvm::StringMap<std::string> texts = splitIntoFunctions(CLibrarySource);
   return texts.lookup(name);
 }
 
@@ -476,8 +476,10 @@ llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
   return entry->second.items;
 }
 
-/// The unsupported functions, grouped by the start of their error message: those of C11 that Tenon does not model, and some deterministic ones of POSIX. They are rejected even if the program declares them, instead of being taken to return arbitrary values. A `*` matches any suffix.
-static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
+/// The unsupported functions, grouped by the start of their error message: those of C11 that Tenon does not model, and
+/// some deterministic ones of POSIX. They are rejected even if the program declares them, instead of being taken to
+/// return arbitrary values. A `*` matches any suffix.
+static constexpr std::pair<const char *, const char *> UnsupportedFunctions[] = {
     {"files are", "clearerr fclose feof ferror fgetpos fopen fread freopen fseek fsetpos ftell fwrite remove rename "
                   "rewind tmpfile tmpnam"},
     {"this part of floating point is",
@@ -503,28 +505,28 @@ static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
 };
 
 /// The unsupported math functions. Each also has variants with the suffixes `f` and `l`.
-static constexpr llvm::StringLiteral MathFunctions =
+static constexpr llvm::StringLiteral UnsupportedMathFunctions =
     "cabs cacos cacosh carg casin casinh catan catanh ccos ccosh cexp cimag clog conj cpow cproj creal csin csinh "
     "csqrt ctan ctanh fma frexp ilogb ldexp llrint llround lrint lround modf nan nexttoward remquo scalbln scalbn";
 
 namespace {
 
 /// An index of the unsupported functions by name, since a repair looks up every call of every candidate.
-struct RefusedNames {
-  RefusedNames() {
-    for (auto [reason, names] : RefusedFunctions)
+struct UnsupportedFunctionIndex {
+  UnsupportedFunctionIndex() {
+    for (auto [reason, names] : UnsupportedFunctions)
       for (llvm::StringRef name : llvm::split(names, ' '))
         if (name.consume_back("*"))
-          families.emplace_back(name, reason);
+          reasonOfPrefix.emplace_back(name, reason);
         else
-          single.try_emplace(name, reason);
-    for (llvm::StringRef name : llvm::split(MathFunctions, ' '))
+          reasonOfName.try_emplace(name, reason);
+    for (llvm::StringRef name : llvm::split(UnsupportedMathFunctions, ' '))
       for (const char *ending : {"", "f", "l"})
-        single.try_emplace((name + ending).str(), "this part of floating point is");
+        reasonOfName.try_emplace((name + ending).str(), "this part of floating point is");
   }
 
-  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> families;
-  llvm::StringMap<llvm::StringRef> single;
+  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> reasonOfPrefix;
+  llvm::StringMap<llvm::StringRef> reasonOfName;
 };
 
 } // namespace
@@ -537,11 +539,11 @@ llvm::StringRef whyUnsupported(llvm::StringRef name, bool mayOwnName) {
                                          "mmap", "syscall", "alarm", "sigaction", "getopt"},
                                         name))
     return "calls of the operating system are";
-  static const RefusedNames Refused;
-  for (auto [beginning, reason] : Refused.families)
+  static const UnsupportedFunctionIndex Refused;
+  for (auto [beginning, reason] : Refused.reasonOfPrefix)
     if (name.starts_with(beginning))
       return reason;
-  return Refused.single.lookup(name);
+  return Refused.reasonOfName.lookup(name);
 }
 
 } // namespace tenon

@@ -47,14 +47,15 @@ private:
   void report() {
     ++errors;
     file.hasSyntaxErrors = true;
-    const CToken &wrong = tokens.at(error.token);
+    const CToken &wrong = tokens.at(error.tokenIndex);
     std::string wanted;
     for (auto [type, text] : {std::pair<size_t, const char *>{CTokenType::Semicolon, ";"},
                               {CTokenType::RightParen, ")"},
                               {CTokenType::RightBracket, "]"},
                               {CTokenType::RightBrace, "}"},
                               {CTokenType::LeftParen, "("}})
-      if (wanted.empty() && !error.wanted.contains(size_t(CTokenType::Identifier)) && error.wanted.contains(type))
+      if (wanted.empty() && !error.expectedTypes.contains(size_t(CTokenType::Identifier)) &&
+          error.expectedTypes.contains(type))
         wanted = text;
     if (wrong.type == antlr4::Token::EOF) {
       diagnostics.error(wrong.source.range, wanted.empty() ? "the file ends in the middle of something"
@@ -62,14 +63,14 @@ private:
       return;
     }
     // A missing `;` is seen at the next line.
-    const CToken &before = tokens.at(error.token ? error.token - 1 : 0);
+    const CToken &before = tokens.at(error.tokenIndex ? error.tokenIndex - 1 : 0);
     bool isAtEnd = wrong.type == CTokenType::RightBrace || isOnOtherLine(before, wrong);
-    if (wanted == ";" && error.token && isAtEnd) {
+    if (wanted == ";" && error.tokenIndex && isAtEnd) {
       llvm::SMLoc end = before.source.range.End;
       diagnostics.error(llvm::SMRange(end, end), "`;` is missing here");
       return;
     }
-    if (error.token && before.type == CTokenType::Identifier && wrong.type == CTokenType::Identifier) {
+    if (error.tokenIndex && before.type == CTokenType::Identifier && wrong.type == CTokenType::Identifier) {
       diagnostics.error(before.source.range,
                         "the type `" + before.text + "` is not declared, or is outside the subset of C");
       return;
@@ -89,16 +90,16 @@ private:
   /// Behind the definition: a `;` outside of all braces, or the brace that closes the first.
   size_t endOf(size_t begin) const {
     size_t depth = 0;
-    for (size_t i = begin; i < tokens.last(); ++i) {
+    for (size_t i = begin; i < tokens.eofIndex(); ++i) {
       size_t type = tokens.at(i).type;
       if (type == CTokenType::LeftBrace)
         ++depth;
-      if (type == CTokenType::RightBrace && depth > 0 && --depth == 0 && i >= error.token)
+      if (type == CTokenType::RightBrace && depth > 0 && --depth == 0 && i >= error.tokenIndex)
         return i + 1;
-      if (type == CTokenType::Semicolon && depth == 0 && i >= error.token)
+      if (type == CTokenType::Semicolon && depth == 0 && i >= error.tokenIndex)
         return i + 1;
     }
-    return tokens.last();
+    return tokens.eofIndex();
   }
 
   CTokenBuffer &tokens;
@@ -113,7 +114,7 @@ private:
 /// The parser is recursive.
 bool nestsTooDeep(const CTokenBuffer &tokens, DiagnosticEngine &diagnostics) {
   size_t brackets = 0, prefixes = 0;
-  for (size_t i = 0; i < tokens.last(); ++i) {
+  for (size_t i = 0; i < tokens.eofIndex(); ++i) {
     switch (tokens.at(i).type) {
     case CTokenType::LeftParen:
     case CTokenType::LeftBrace:
@@ -182,7 +183,7 @@ ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const CSurr
 }
 
 llvm::ArrayRef<std::string> reservedCWords() {
-  static const std::vector<std::string> words = wordsOf(grammar::TenonCLexer(nullptr).getVocabulary());
+  static const std::vector<std::string> words = keywordsOf(grammar::TenonCLexer(nullptr).getVocabulary());
   return words;
 }
 

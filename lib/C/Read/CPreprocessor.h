@@ -14,7 +14,8 @@
 
 namespace tenon {
 
-/// Preprocesses a file, and appends its tokens and those of its headers. Returns false if tokens are missing because of a reported error. `headers` receives the names of the included standard headers.
+/// Preprocesses a file, and appends its tokens and those of its headers. Returns false if tokens are missing because of
+/// a reported error. `headers` receives the names of the included standard headers.
 bool preprocess(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
                 DiagnosticEngine &diagnostics, std::deque<CToken> &tokens, llvm::StringSet<> &headers);
 

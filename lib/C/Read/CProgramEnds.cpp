@@ -16,7 +16,7 @@ namespace tenon::seq {
 void CElaborator::refuseMissingBodies() {
   if (callsWithoutBody.empty())
     return;
-  std::vector<bool> isReached = program.calledFrom(program.entry);
+  std::vector<bool> isReached = program.transitiveCalleesOf(program.entry);
   isReached[program.entry] = true;
   StringSet<> named;
   for (auto [within, call] : callsWithoutBody)
@@ -28,46 +28,50 @@ void CElaborator::refuseMissingBodies() {
           .cause = ErrorCause::OutsideSubset;
 }
 
-/// Wraps an exit status in a call that fails if the status signals an error. Unless `count` is None, that variable holds an arbitrary `argc`, and the status is checked only where `argc` matches the user's command-line arguments.
-ExprId CElaborator::checkedStatus(ExprId status, SMRange place, VarId count) {
-  if (fold(status) == 0 || node(status).type != ScalarType::integer() || diagnostics.allows(Warning::ExitStatus, place))
+/// Wraps an exit status in a call that fails if the status signals an error. Unless `count` is None, that variable
+/// holds an arbitrary `argc`, and the status is checked only where `argc` matches the user's command-line arguments.
+ExprId CElaborator::wrapInExitStatusCheck(ExprId status, SMRange place, VarId count) {
+  if (foldConstant(status) == 0 || exprAt(status).type != ScalarType::integer() ||
+      diagnostics.allows(Warning::ExitStatus, place))
     return status;
-  SaveAndRestore within(unit, node(status).unit);
-  program.units[unit].isFixed = true;
+  SaveAndRestore within(currentRepairUnit, exprAt(status).repairUnit);
+  program.repairUnits[currentRepairUnit].isProtected = true;
   SmallVector<ExprId> operands{status};
   if (count != None)
-    operands.append({read(whole(count), &noSource),
-                     number(std::ssize(programArguments) + 1, ScalarType::integer(), &noSource, true)});
+    operands.append({makeLoad(lvalueOfVariable(count), &noSource),
+                     makeConstant(std::ssize(programArguments) + 1, ScalarType::integer(), &noSource, true)});
   StringRef name = count == None ? StringRef(CheckStatusFunction) : "__check_status_for";
-  FunctionId check = callables[callableOfLibrary(libraryText(name), {})].id;
-  SourceSpan source = node(status).source;
-  ExprId call = make(Op::Call, ScalarType::integer(), source, source, operands);
+  FunctionId check = callables[instantiateLibraryFunction(libraryFunctionSource(name), {})].id;
+  SourceSpan source = exprAt(status).source;
+  ExprId call = makeExpr(Op::Call, ScalarType::integer(), source, source, operands);
   program.exprs[call].callee = check;
   return call;
 }
 
 /// Returns a global variable that gets the value of `argc` at the start.
-VarId CElaborator::keepArgumentCount(VarId parameter) {
-  SaveAndRestore outside(function, None);
-  VarId count = addVariable(typeFor(ScalarType::integer()), {});
-  UnitScope scope(*this, newUnit(UnitKind::Assignment, {}, true));
-  StmtId copy = evaluation(assign(whole(count), read(whole(parameter), &noSource), &noSource), {});
-  program.start = sequence({program.start, copy});
+VarId CElaborator::saveArgcInGlobal(VarId parameter) {
+  SaveAndRestore outside(currentFunction, None);
+  VarId count = addVariable(typeIdOfScalar(ScalarType::integer()), {});
+  RepairUnitScope scope(*this, addRepairUnit(RepairUnitKind::Assignment, {}, true));
+  StmtId copy = makeEvaluateStmt(
+      makeAssignment(lvalueOfVariable(count), makeLoad(lvalueOfVariable(parameter), &noSource), &noSource), {});
+  program.startupStatement = makeBlock({program.startupStatement, copy});
   return count;
 }
 
 void CElaborator::checkExitStatus() {
   const Function entry = program.functions[program.entry];
   VarId parameter = entry.name == "main" && entry.parameters.size() >= 2 ? entry.parameters.front() : None;
-  if (program.isSvCompTask || program.hasInput(parameter))
+  if (program.isSvCompTask || program.dependsOnInput(parameter))
     return;
-  VarId count = program.hasInput() ? keepArgumentCount(parameter) : None;
+  VarId count = program.dependsOnInput() ? saveArgcInGlobal(parameter) : None;
   size_t defined = callables.size();
   for (ExprId id = 0, end = program.exprs.size(); id < end; ++id) {
-    if (node(id).op != Op::Call || !node(id).source.range.isValid())
+    if (exprAt(id).op != Op::Call || !exprAt(id).source.range.isValid())
       continue;
-    if (const Function &callee = program.functions[node(id).callee]; callee.isLibrary && takesExitStatus(callee.name)) {
-      ExprId status = checkedStatus(node(id).operands.front(), node(id).source.range, count);
+    if (const Function &callee = program.functions[exprAt(id).callee];
+        callee.isLibrary && takesExitStatus(callee.name)) {
+      ExprId status = wrapInExitStatusCheck(exprAt(id).operands.front(), exprAt(id).source.range, count);
       program.exprs[id].operands.front() = status;
     }
   }
@@ -77,7 +81,7 @@ void CElaborator::checkExitStatus() {
     for (StmtId id = 0; id < program.stmts.size(); ++id)
       if (const Stmt own = program.stmt(id);
           own.kind == StmtKind::Return && own.variable == entry.resultVariable && own.expr != None)
-        program.stmts[id].expr = checkedStatus(own.expr, own.range, count);
+        program.stmts[id].expr = wrapInExitStatusCheck(own.expr, own.range, count);
   for (; defined < callables.size(); ++defined)
     defineFunction(static_cast<uint32_t>(defined));
 }

@@ -52,7 +52,7 @@ typedef struct pthread_mutexattr_t { int __opaque[1]; } pthread_mutexattr_t, pth
 typedef struct pthread_rwlockattr_t { int __opaque[2]; } pthread_rwlockattr_t;
 )c";
 
-static constexpr StringLiteral OrderMacros = R"c(
+static constexpr StringLiteral MemoryOrderMacros = R"c(
 __ATOMIC_RELAXED 0
 __ATOMIC_CONSUME 1
 __ATOMIC_ACQUIRE 2
@@ -107,7 +107,7 @@ enum { mtx_plain, mtx_recursive, mtx_timed };
 
 /// The supported headers. A header is listed after the headers whose types it uses.
 static constexpr ThreadHeader ThreadHeaders[] = {
-    {"", "", OrderMacros},
+    {"", "", MemoryOrderMacros},
     {"stdint.h", "", "", IntegerTypes},
     {"inttypes.h", "stdint.h"},
     {"stddef.h", "", "offsetof(type, member) ((unsigned long)&((type *)0)->member)"},
@@ -143,7 +143,7 @@ bool mentionsThreads(const StringSet<> &headers, ArrayRef<CToken *> tokens) {
   return any_of(tokens, [](const CToken *token) {
     StringRef word = token->text;
     return is_contained({"_Atomic", "_Thread_local", "__thread", "pthread_create"}, word) ||
-           ((word.starts_with("__sync_") || word.starts_with("__atomic_")) && !threadLibraryText(word).empty());
+           ((word.starts_with("__sync_") || word.starts_with("__atomic_")) && !threadFunctionSource(word).empty());
   });
 }
 

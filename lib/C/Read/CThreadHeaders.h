@@ -23,7 +23,9 @@ bool mentionsThreads(const llvm::StringSet<> &headers, llvm::ArrayRef<CToken *> 
 /// Returns the source that declares the types of these headers.
 std::string headerDeclarations(const llvm::StringSet<> &headers);
 
-/// Undoes the expansion of system headers in an already preprocessed file, which is recognized by declaring `pthread_t` itself. Removes the declarations that are unused or that Tenon provides, and adds the matching standard headers to `headers`. Takes linear time.
+/// Undoes the expansion of system headers in an already preprocessed file, which is recognized by declaring `pthread_t`
+/// itself. Removes the declarations that are unused or that Tenon provides, and adds the matching standard headers to
+/// `headers`. Takes linear time.
 void dropExpandedHeaders(std::vector<CToken *> &tokens, llvm::StringSet<> &headers);
 
 } // namespace tenon

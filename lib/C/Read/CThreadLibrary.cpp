@@ -18,7 +18,7 @@ using namespace llvm;
 namespace tenon {
 
 std::string threadLibraryVariables() {
-  return "enum { THREADS = " + std::to_string(seq::MostThreads + 2) + R"c( };
+  return "enum { THREADS = " + std::to_string(seq::MaxLibraryThreads + 2) + R"c( };
 enum { LOCK, THREAD, SIGNAL, SEMAPHORE, BARRIER };
 enum { SELF, ONE, ALL, CHOSEN, DESTROYS };
 enum { AWAKE, ASLEEP };
@@ -204,7 +204,8 @@ int pthread_setspecific(unsigned key, void *value) {
 }
 )c";
 
-/// The C source of the lock functions. A deadline matters only if the call would block. The parameter `busy` is the error code to return instead of blocking, such as EBUSY, or 0 to block.
+/// The C source of the lock functions. A deadline matters only if the call would block. The parameter `busy` is the
+/// error code to return instead of blocking, such as EBUSY, or 0 to block.
 static constexpr StringLiteral LocksSource = R"c(
 int __thread_is_time(long *time) { return *time, time[1] >= 0 && time[1] <= 999999999; }
 int __thread_timed(int result, long *deadline) {
@@ -380,7 +381,8 @@ int pthread_rwlock_unlock(int *l) {
 }
 )c";
 
-/// The C source of the functions that wait, as on a condition variable. The first `int` of such an object counts the threads that sleep on it. A destroyed object has 0 there, and DESTROYED in its second `int`.
+/// The C source of the functions that wait, as on a condition variable. The first `int` of such an object counts the
+/// threads that sleep on it. A destroyed object has 0 there, and DESTROYED in its second `int`.
 static constexpr StringLiteral WaitingSource = R"c(
 int pthread_condattr_setclock(int *attributes, int clock) {
   return __thread_change(attributes), clock == 0 || clock == 1 ? 0 : EINVAL;
@@ -578,7 +580,7 @@ int cnd_broadcast(int *c) { return pthread_cond_broadcast(c); }
 
 /// The source of the functions for time, random numbers and the process. Times lie before the year 2242, so that their
 /// nanoseconds fit into a `long`.
-static constexpr StringLiteral SurroundingsSource = R"c(
+static constexpr StringLiteral EnvironmentSource = R"c(
 int rand(void) { return __random(); }
 int rand_r(unsigned *seed) { unsigned old = *seed; *seed = nondet_uint(); return rand(); }
 long random(void) { return rand(); }
@@ -746,8 +748,9 @@ static std::string atomicOperations() {
   return text;
 }
 
-/// Generates the source of the functions that share their body with others, such as fences and yields. Most do nothing, since the scheduler may delay any thread anywhere anyway.
-static std::string uniformFunctions() {
+/// Generates the source of the functions that share their body with others, such as fences and yields. Most do nothing,
+/// since the scheduler may delay any thread anywhere anyway.
+static std::string sharedBodyFunctionsSource() {
   static constexpr std::pair<const char *, const char *> Groups[] = {
       {"(void) { return 0; }", "__sync_synchronize __builtin_ia32_pause"},
       {"(void) { return __pause(0); }", "sched_yield pthread_yield thrd_yield"},
@@ -772,11 +775,11 @@ static std::string uniformFunctions() {
   return text;
 }
 
-std::string threadLibraryText(StringRef name) {
+std::string threadFunctionSource(StringRef name) {
   static const StringMap<std::string> texts =
-      functionsOf((ThreadsSource + LocksSource + WaitingSource + StandardThreadsSource + SurroundingsSource +
-                   AtomicsSource + atomicOperations() + uniformFunctions())
-                      .str());
+      splitIntoFunctions((ThreadsSource + LocksSource + WaitingSource + StandardThreadsSource + EnvironmentSource +
+                          AtomicsSource + atomicOperations() + sharedBodyFunctionsSource())
+                             .str());
   return texts.lookup(name);
 }
 

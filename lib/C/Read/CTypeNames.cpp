@@ -18,242 +18,252 @@ namespace {
 
 class TypeNameMarker {
 public:
-  explicit TypeNameMarker(llvm::ArrayRef<CToken *> tokens) : rest(tokens) {}
+  explicit TypeNameMarker(llvm::ArrayRef<CToken *> tokens) : remainingTokens(tokens) {}
 
   void run() {
     for (const char *name :
          {"bool", "size_t", "ssize_t", "int8_t", "int16_t", "int32_t", "int64_t", "uint8_t", "uint16_t", "uint32_t",
           "uint64_t", "FILE", "time_t", "ptrdiff_t", "intptr_t", "uintptr_t", "intmax_t", "uintmax_t"})
       scopes.back()[name] = true;
-    repeatUntil(antlr4::Token::EOF, [&] { declaration(Context::File); });
+    repeatUntil(antlr4::Token::EOF, [&] { skimDeclaration(Context::File); });
   }
 
 private:
-  using C = CTokenType;
-  using Names = llvm::StringMap<bool>; ///< Maps a name to true for a type, or to false if it shadows one.
+  using TokenKind = CTokenType;
+  using IsTypeByName = llvm::StringMap<bool>; ///< Maps a name to true for a type, or to false if it shadows one.
   enum class Context { File, Block, Member, Parameter };
   struct Declarator {
     llvm::StringRef name;
-    std::optional<Names> parameters;
+    std::optional<IsTypeByName> parameters;
   };
 
-  bool atEnd() const { return rest.size() == 1; }
-  void advance() { rest = rest.drop_front(!atEnd()); }
-  bool at(std::initializer_list<size_t> types) const { return llvm::is_contained(types, rest.front()->type); }
-  bool take(std::initializer_list<size_t> types) {
-    bool isThere = at(types);
+  bool atEnd() const { return remainingTokens.size() == 1; }
+  void advance() { remainingTokens = remainingTokens.drop_front(!atEnd()); }
+  bool atToken(std::initializer_list<size_t> types) const {
+    return llvm::is_contained(types, remainingTokens.front()->type);
+  }
+  bool consumeToken(std::initializer_list<size_t> types) {
+    bool isThere = atToken(types);
     if (isThere)
       advance();
     return isThere;
   }
   void repeatUntil(size_t closer, llvm::function_ref<void()> item) {
-    while (!atEnd() && !take({closer})) {
-      size_t before = rest.size();
+    while (!atEnd() && !consumeToken({closer})) {
+      size_t before = remainingTokens.size();
       item();
-      if (rest.size() == before)
+      if (remainingTokens.size() == before)
         advance();
     }
   }
 
-  auto openScope(Names names = {}) {
+  auto openScope(IsTypeByName names = {}) {
     scopes.push_back(std::move(names));
     return llvm::scope_exit([this] { scopes.pop_back(); });
   }
-  /// Increments the nesting depth for the lifetime of the result. At a depth that the parser rejects anyway, it skips to the end of the file, so that the stack cannot overflow.
-  llvm::SaveAndRestore<size_t> descend() {
+  /// Increments the nesting depth for the lifetime of the result. At a depth that the parser rejects anyway, it skips
+  /// to the end of the file, so that the stack cannot overflow.
+  llvm::SaveAndRestore<size_t> enterNestingLevel() {
     if (depth > size_t(10) * MaxNesting)
-      rest = rest.take_back();
+      remainingTokens = remainingTokens.take_back();
     return {depth, depth + 1};
   }
 
   bool atTypeName() const {
-    if (at({C::Identifier}))
-      for (const Names &names : llvm::reverse(scopes))
-        if (auto found = names.find(rest.front()->text); found != names.end())
+    if (atToken({TokenKind::Identifier}))
+      for (const IsTypeByName &names : llvm::reverse(scopes))
+        if (auto found = names.find(remainingTokens.front()->text); found != names.end())
           return found->second;
     return false;
   }
   bool atQualifier() const {
-    return at({C::Typedef, C::Extern, C::Static, C::Auto, C::Register, C::Inline, C::Const, C::Volatile, C::Restrict,
-               C::Atomic, C::ThreadLocal});
+    return atToken({TokenKind::Typedef, TokenKind::Extern, TokenKind::Static, TokenKind::Auto, TokenKind::Register,
+                    TokenKind::Inline, TokenKind::Const, TokenKind::Volatile, TokenKind::Restrict, TokenKind::Atomic,
+                    TokenKind::ThreadLocal});
   }
   bool atSpecifier() const {
     return atQualifier() || atTypeName() ||
-           at({C::Void, C::Char, C::Short, C::Int, C::Long, C::Signed, C::Unsigned, C::Bool, C::Float, C::Double,
-               C::AtomicOf, C::Typeof, C::Struct, C::Union, C::Enum});
+           atToken({TokenKind::Void, TokenKind::Char, TokenKind::Short, TokenKind::Int, TokenKind::Long,
+                    TokenKind::Signed, TokenKind::Unsigned, TokenKind::Bool, TokenKind::Float, TokenKind::Double,
+                    TokenKind::AtomicOf, TokenKind::Typeof, TokenKind::Struct, TokenKind::Union, TokenKind::Enum});
   }
 
-  /// Skips declaration specifiers, marking the type names among them, and returns true if they include `typedef`. In `int T;`, `T` is the declared name even if it names a type.
-  bool specifiers() {
-    auto nested = descend();
+  /// Skips declaration specifiers, marking the type names among them, and returns true if they include `typedef`. In
+  /// `int T;`, `T` is the declared name even if it names a type.
+  bool skimSpecifiers() {
+    auto nested = enterNestingLevel();
     bool isTypedef = false;
     for (bool hasType = false; atSpecifier() && !(hasType && atTypeName());) {
-      isTypedef |= at({C::Typedef});
+      isTypedef |= atToken({TokenKind::Typedef});
       hasType |= !atQualifier();
-      if (take({C::AtomicOf, C::Typeof})) {
-        brackets();
+      if (consumeToken({TokenKind::AtomicOf, TokenKind::Typeof})) {
+        skimBrackets();
         continue;
       }
-      bool isEnum = at({C::Enum}), hasTag = at({C::Struct, C::Union, C::Enum});
+      bool isEnum = atToken({TokenKind::Enum}),
+           hasTag = atToken({TokenKind::Struct, TokenKind::Union, TokenKind::Enum});
       if (atTypeName())
-        rest.front()->type = C::TypeName;
+        remainingTokens.front()->type = TokenKind::TypeName;
       advance();
       if (!hasTag)
         continue;
-      take({C::Identifier});
-      if (take({C::LeftBrace}))
-        repeatUntil(C::RightBrace, [&] { isEnum ? enumerator() : declaration(Context::Member); });
+      consumeToken({TokenKind::Identifier});
+      if (consumeToken({TokenKind::LeftBrace}))
+        repeatUntil(TokenKind::RightBrace, [&] { isEnum ? skimEnumerator() : skimDeclaration(Context::Member); });
     }
     return isTypedef;
   }
 
-  void enumerator() {
-    llvm::StringRef name = rest.front()->text;
-    if (!take({C::Identifier}))
+  void skimEnumerator() {
+    llvm::StringRef name = remainingTokens.front()->text;
+    if (!consumeToken({TokenKind::Identifier}))
       return;
-    expression(C::Comma);
+    skimExpression(TokenKind::Comma);
     scopes.back()[name] = false;
   }
 
-  Names parameters() {
+  IsTypeByName skimParameters() {
     auto scope = openScope();
-    while (!atEnd() && !at({C::RightParen})) {
-      declaration(Context::Parameter);
-      take({C::Ellipsis});
-      if (!take({C::Comma}))
+    while (!atEnd() && !atToken({TokenKind::RightParen})) {
+      skimDeclaration(Context::Parameter);
+      consumeToken({TokenKind::Ellipsis});
+      if (!consumeToken({TokenKind::Comma}))
         break;
     }
-    take({C::RightParen});
+    consumeToken({TokenKind::RightParen});
     return scopes.back();
   }
 
-  Declarator declarator(bool mayLackName) {
-    auto nested = descend();
+  Declarator skimDeclarator(bool mayLackName) {
+    auto nested = enterNestingLevel();
     Declarator result;
-    while (at({C::Star}) || atQualifier())
+    while (atToken({TokenKind::Star}) || atQualifier())
       advance();
-    if (llvm::StringRef name = rest.front()->text; take({C::Identifier})) {
+    if (llvm::StringRef name = remainingTokens.front()->text; consumeToken({TokenKind::Identifier})) {
       result.name = name;
-    } else if (take({C::LeftParen})) {
+    } else if (consumeToken({TokenKind::LeftParen})) {
       if (mayLackName && atSpecifier()) {
-        parameters();
+        skimParameters();
       } else {
-        result = declarator(mayLackName);
-        take({C::RightParen});
+        result = skimDeclarator(mayLackName);
+        consumeToken({TokenKind::RightParen});
       }
     }
-    while (at({C::LeftBracket, C::LeftParen})) {
-      if (!take({C::LeftParen}))
-        brackets();
-      else if (Names names = parameters(); !result.parameters)
+    while (atToken({TokenKind::LeftBracket, TokenKind::LeftParen})) {
+      if (!consumeToken({TokenKind::LeftParen}))
+        skimBrackets();
+      else if (IsTypeByName names = skimParameters(); !result.parameters)
         result.parameters = std::move(names);
     }
     return result;
   }
 
-  void declaration(Context context) {
-    if (take({C::StaticAssert}))
-      brackets();
-    bool isTypedef = specifiers();
+  void skimDeclaration(Context context) {
+    if (consumeToken({TokenKind::StaticAssert}))
+      skimBrackets();
+    bool isTypedef = skimSpecifiers();
     do {
-      Declarator declared = declarator(context == Context::Parameter);
+      Declarator declared = skimDeclarator(context == Context::Parameter);
       if (context != Context::Member)
         scopes.back()[declared.name] = isTypedef;
       if (context == Context::Parameter)
         return;
-      if (context == Context::File && declared.parameters && (at({C::LeftBrace}) || atSpecifier())) {
+      if (context == Context::File && declared.parameters && (atToken({TokenKind::LeftBrace}) || atSpecifier())) {
         auto scope = openScope(std::move(*declared.parameters));
         while (atSpecifier())
-          declaration(Context::Block);
-        return statement();
+          skimDeclaration(Context::Block);
+        return skimStatement();
       }
-      if (take({C::Equal, C::Colon}))
-        expression(C::Comma);
-    } while (take({C::Comma}));
-    take({C::Semicolon});
+      if (consumeToken({TokenKind::Equal, TokenKind::Colon}))
+        skimExpression(TokenKind::Comma);
+    } while (consumeToken({TokenKind::Comma}));
+    consumeToken({TokenKind::Semicolon});
   }
 
   /// Skips a pair of brackets of any kind and marks the type names within. Returns false if no bracket opens here.
-  bool brackets() {
-    auto nested = descend();
-    bool isRound = at({C::LeftParen});
-    if (!take({C::LeftParen, C::LeftBracket, C::LeftBrace}))
+  bool skimBrackets() {
+    auto nested = enterNestingLevel();
+    bool isRound = atToken({TokenKind::LeftParen});
+    if (!consumeToken({TokenKind::LeftParen, TokenKind::LeftBracket, TokenKind::LeftBrace}))
       return false;
     if (isRound && atSpecifier())
-      declaration(Context::Parameter);
-    else if (isRound && at({C::LeftBrace}))
-      statement();
-    expression();
-    take({C::RightParen, C::RightBracket, C::RightBrace});
+      skimDeclaration(Context::Parameter);
+    else if (isRound && atToken({TokenKind::LeftBrace}))
+      skimStatement();
+    skimExpression();
+    consumeToken({TokenKind::RightParen, TokenKind::RightBracket, TokenKind::RightBrace});
     return true;
   }
 
-  void expression(size_t end = C::Semicolon) {
-    for (size_t questions = 0; !atEnd() && !at({C::Semicolon, C::RightParen, C::RightBracket, C::RightBrace});) {
-      if (questions == 0 && at({end}))
+  void skimExpression(size_t end = TokenKind::Semicolon) {
+    for (size_t questions = 0; !atEnd() && !atToken({TokenKind::Semicolon, TokenKind::RightParen,
+                                                     TokenKind::RightBracket, TokenKind::RightBrace});) {
+      if (questions == 0 && atToken({end}))
         return;
-      questions += at({C::Question});
-      questions -= questions > 0 && at({C::Colon});
+      questions += atToken({TokenKind::Question});
+      questions -= questions > 0 && atToken({TokenKind::Colon});
       if (atTypeName())
-        rest.front()->type = C::TypeName;
-      if (take({C::Dot, C::Arrow, C::Goto}))
-        take({C::Identifier});
-      else if (!brackets())
+        remainingTokens.front()->type = TokenKind::TypeName;
+      if (consumeToken({TokenKind::Dot, TokenKind::Arrow, TokenKind::Goto}))
+        consumeToken({TokenKind::Identifier});
+      else if (!skimBrackets())
         advance();
     }
   }
 
   /// Skips a substatement and marks its type names. It has its own scope even without braces.
-  void innerStatement() {
+  void skimSubstatement() {
     auto scope = openScope();
-    while (at({C::Identifier}) && rest[1]->type == C::Colon)
-      rest = rest.drop_front(2);
-    statement();
+    while (atToken({TokenKind::Identifier}) && remainingTokens[1]->type == TokenKind::Colon)
+      remainingTokens = remainingTokens.drop_front(2);
+    skimStatement();
   }
 
-  void controlStatement() {
+  void skimControlStatement() {
     auto scope = openScope();
-    if (take({C::LeftBrace}))
-      return repeatUntil(C::RightBrace, [&] { statement(); });
-    if (take({C::Do})) {
-      innerStatement();
-      return statement();
+    if (consumeToken({TokenKind::LeftBrace}))
+      return repeatUntil(TokenKind::RightBrace, [&] { skimStatement(); });
+    if (consumeToken({TokenKind::Do})) {
+      skimSubstatement();
+      return skimStatement();
     }
-    if (take({C::For})) {
-      take({C::LeftParen});
-      statement();
-      statement();
-      expression();
-      take({C::RightParen});
-    } else if (take({C::While, C::Switch})) {
-      brackets();
+    if (consumeToken({TokenKind::For})) {
+      consumeToken({TokenKind::LeftParen});
+      skimStatement();
+      skimStatement();
+      skimExpression();
+      consumeToken({TokenKind::RightParen});
+    } else if (consumeToken({TokenKind::While, TokenKind::Switch})) {
+      skimBrackets();
     } else {
-      while (take({C::If})) {
-        brackets();
-        innerStatement();
-        if (!take({C::Else}))
+      while (consumeToken({TokenKind::If})) {
+        skimBrackets();
+        skimSubstatement();
+        if (!consumeToken({TokenKind::Else}))
           return;
       }
     }
-    innerStatement();
+    skimSubstatement();
   }
 
-  void statement() {
-    auto nested = descend();
-    if (at({C::LeftBrace, C::Do, C::For, C::While, C::Switch, C::If}))
-      return controlStatement();
-    bool isLabel = at({C::Case, C::Default}) || (at({C::Identifier}) && rest[1]->type == C::Colon);
+  void skimStatement() {
+    auto nested = enterNestingLevel();
+    if (atToken(
+            {TokenKind::LeftBrace, TokenKind::Do, TokenKind::For, TokenKind::While, TokenKind::Switch, TokenKind::If}))
+      return skimControlStatement();
+    bool isLabel = atToken({TokenKind::Case, TokenKind::Default}) ||
+                   (atToken({TokenKind::Identifier}) && remainingTokens[1]->type == TokenKind::Colon);
     if (isLabel)
       advance();
     else if (atSpecifier())
-      return declaration(Context::Block);
-    size_t end = isLabel ? C::Colon : C::Semicolon;
-    expression(end);
-    take({end});
+      return skimDeclaration(Context::Block);
+    size_t end = isLabel ? TokenKind::Colon : TokenKind::Semicolon;
+    skimExpression(end);
+    consumeToken({end});
   }
 
-  llvm::ArrayRef<CToken *> rest;
-  std::vector<Names> scopes = std::vector<Names>(1);
+  llvm::ArrayRef<CToken *> remainingTokens;
+  std::vector<IsTypeByName> scopes = std::vector<IsTypeByName>(1);
   size_t depth = 0;
 };
 

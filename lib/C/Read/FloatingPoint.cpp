@@ -27,7 +27,8 @@ llvm::ArrayRef<MathFunction> mathFunctions() {
   return Functions;
 }
 
-/// Rounds a `double` result to `type`. Rounding twice is harmless for the four basic operators, since a `double` has over twice the digits of a `float`.
+/// Rounds a `double` result to `type`. Rounding twice is harmless for the four basic operators, since a `double` has
+/// over twice the digits of a `float`.
 static int64_t roundedTo(ScalarType type, double real) {
   return bitsOf(type.width == 32 ? static_cast<float>(real) : real);
 }
@@ -49,13 +50,14 @@ static FloatingResult truncatedTo(ScalarType type, double real) {
 
 static FloatingResult convertedTo(ScalarType type, ScalarType from, int64_t value) {
   if (from.isFloat)
-    return type.isFloat ? FloatingResult{roundedTo(type, realOf(value))} : truncatedTo(type, realOf(value));
+    return type.isFloat ? FloatingResult{roundedTo(type, doubleFromBits(value))}
+                        : truncatedTo(type, doubleFromBits(value));
   auto once = [&](auto number) { return type.width == 32 ? static_cast<float>(number) : static_cast<double>(number); };
   return {bitsOf(from.isSigned ? once(value) : once(static_cast<uint64_t>(value)))};
 }
 
 FloatingResult computeFloating(const Operation &node, ScalarType from, int64_t a, int64_t b) {
-  double x = realOf(a), y = realOf(b);
+  double x = doubleFromBits(a), y = doubleFromBits(b);
   // Give a NaN a fixed sign, since processors differ in that and `printf` shows it.
   auto result = [&](double real) -> FloatingResult {
     return {!std::isnan(real) ? roundedTo(node.type, real)
@@ -89,7 +91,7 @@ FloatingResult computeFloating(const Operation &node, ScalarType from, int64_t a
 std::string printFloating(ScalarType type, int64_t value) {
   char text[32];
   auto print = [&](auto real) { return std::string(text, std::to_chars(text, std::end(text), real).ptr); };
-  return type.width == 32 ? print(static_cast<float>(realOf(value))) : print(realOf(value));
+  return type.width == 32 ? print(static_cast<float>(doubleFromBits(value))) : print(doubleFromBits(value));
 }
 
 } // namespace tenon::seq

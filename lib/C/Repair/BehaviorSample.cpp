@@ -2,6 +2,8 @@
 
 #include "BehaviorSample.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::seq {
@@ -34,14 +36,13 @@ private:
 
 BehaviorSample::BehaviorSample(const Program &sequential, const RunOptions &runOptions, const Budget &runBudget)
     : program(sequential), options(runOptions), budget(runBudget), runner(sequential, runBudget) {
-  constexpr size_t Wanted = 100, Tries = 400;
   std::vector<int64_t> constants = {0, 1, 2, 3, 10};
   for (const Expr &expr : program.exprs)
     if (expr.op == Op::Constant)
       constants.insert(constants.end(), {expr.constant, expr.constant + 1, expr.constant - 1});
   std::mt19937_64 random(7);
   options.maxSteps = 100'000;
-  for (size_t i = 0; i < Tries && runs.size() < Wanted; ++i) {
+  for (size_t i = 0; i < tuning::MaxRunsForRepairSample && runs.size() < tuning::PassingRunsInRepairSample; ++i) {
     Run run{draw(random, constants), 0};
     Summary summary;
     Outcome outcome = runner.run(run.inputs, options, Substitution(), {}, &summary);
@@ -54,11 +55,10 @@ BehaviorSample::BehaviorSample(const Program &sequential, const RunOptions &runO
 }
 
 InputValues BehaviorSample::draw(std::mt19937_64 &random, ArrayRef<int64_t> constants) const {
-  constexpr uint64_t MostDrawn = 256;
   InputValues result;
   for (const Input &input : program.inputs) {
     uint64_t count = input.array == None ? 1 : std::max<uint64_t>(program.variables[input.array].length, 1);
-    count = std::min(count, MostDrawn);
+    count = std::min(count, tuning::MaxSampledArrayLength);
     std::vector<Number> values;
     for (uint64_t i = 0; i < std::max<uint64_t>(count * 2, 8); ++i) {
       uint64_t way = random() % 8;
@@ -97,13 +97,12 @@ Program withoutAssertions(Program program) {
 }
 
 std::vector<InputValues> BehaviorSample::smallInputs() const {
-  constexpr unsigned Count = 100, Small = 12;
   std::mt19937_64 random(7);
   std::vector<InputValues> all;
-  for (unsigned i = 0; i < Count; ++i)
+  for (unsigned i = 0; i < tuning::SmallInputRunCount; ++i)
     for (std::vector<Number> &values : all.emplace_back(draw(random, {0, 1, 2, 3})))
       for (Number &value : values)
-        value %= Small;
+        value %= tuning::SmallInputModulus;
   return all;
 }
 
@@ -111,7 +110,7 @@ Outcome BehaviorSample::failureBeyondBound() {
   RunOptions unbounded = options;
   unbounded.bound = NoBound;
   // All runs share these steps. Mathematical integers can grow with each, so they get no more than a run of the sample.
-  if (!program.isMath)
+  if (!program.usesUnboundedIntegers)
     unbounded.maxSteps = RunOptions().maxSteps;
   for (InputValues &inputs : smallInputs()) {
     // A negative number is a huge one to an unsigned variable, and its run would use up the steps.
@@ -127,17 +126,16 @@ Outcome BehaviorSample::failureBeyondBound() {
 }
 
 bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Number> constants) {
-  constexpr unsigned Patience = 50;
-  constexpr uint64_t Steps = 10'000;
   if (!ending) {
     ending.emplace();
     Program lenient = withoutAssertions(program);
     Runner original(lenient, budget);
     for (InputValues &inputs : smallInputs())
-      if (original.run(inputs, {NoBound, false, Steps}).kind == Outcome::Kind::Finished)
+      if (original.run(inputs, {NoBound, false, tuning::MaxStepsOfUnboundedOriginal}).kind == Outcome::Kind::Finished)
         ending->push_back(std::move(inputs));
   }
-  RunOptions unbounded{NoBound, options.checkBounds, Steps * Patience};
+  RunOptions unbounded{NoBound, options.checkBounds,
+                       tuning::MaxStepsOfUnboundedOriginal * tuning::UnboundedMutantStepFactor};
   return llvm::none_of(*ending, [&](const InputValues &inputs) {
     Outcome outcome = runner.run(inputs, unbounded, mutants, constants);
     return llvm::is_contained(

@@ -19,10 +19,11 @@ std::string trimmedOutput(StringRef output) {
 }
 
 bool OutputMatcher::operator()(char c) {
-  if (c == '\n' && !isExact)
-    blanks.resize(blanks.rfind('\n') + 1);
-  blanks += c;
-  return (isSpace(c) && !isExact) || rest.consume_front(std::exchange(blanks, {}));
+  if (c == '\n' && !comparesAllWhiteSpace)
+    pendingWhiteSpace.resize(pendingWhiteSpace.rfind('\n') + 1);
+  pendingWhiteSpace += c;
+  return (isSpace(c) && !comparesAllWhiteSpace) ||
+         remainingExpected.consume_front(std::exchange(pendingWhiteSpace, {}));
 }
 
 std::function<bool(char)> appendingTo(std::string &output) {

@@ -7,11 +7,12 @@
 
 namespace tenon::seq {
 
-/// Compares a program's output with the expected text, one character at a time as it is printed. Unless `comparesAllWhiteSpace`, trailing blanks and trailing empty lines are ignored.
+/// Compares a program's output with the expected text, one character at a time as it is printed. Unless
+/// `comparesAllWhiteSpace`, trailing blanks and trailing empty lines are ignored.
 struct OutputMatcher {
-  llvm::StringRef rest;
-  bool isExact;
-  std::string blanks = {};
+  llvm::StringRef remainingExpected;
+  bool comparesAllWhiteSpace;
+  std::string pendingWhiteSpace = {};
 
   bool operator()(char c);
 };

@@ -14,14 +14,16 @@ using TakenBranch = std::pair<const char *, unsigned>;
 /// An edit that undoes a possible mistake of the programmer. The result need not be a valid program.
 struct MistakeEdit {
   /// How rare the mistake is. Mutation level n allows the edits with a rarity of at most 2n.
-  enum Rarity : unsigned { Typical = 1, Common, Occasional, Rare, Invented, SpecialCase };
+  enum Rarity : unsigned { VeryCommon = 1, Common, Occasional, Rare, MissingLogic, SpecialCase };
   Rarity rarity;
-  size_t file;
-  std::vector<SourceEdit> parts;
-  TakenBranch branch; ///< The edit affects only runs that take this branch. Its pointer is null if the edit lies in no single branch.
+  size_t fileIndex;
+  std::vector<SourceEdit> textEdits;
+  TakenBranch enclosingBranch; ///< The edit affects only runs that take this branch. Its pointer is null if the edit
+                               ///< lies in no single branch.
 };
 
-/// Returns all edits that the mutation level in the options allows, the most common first. Replacement numbers and words are also taken from the failing tests.
+/// Returns all edits that the mutation level in the options allows, the most common first. Replacement numbers and
+/// words are also taken from the failing tests.
 std::vector<MistakeEdit> proposeMistakeEdits(const CFrontend &frontend, llvm::ArrayRef<const ProgramTest *> failing,
                                              const MutationOptions &options);
 

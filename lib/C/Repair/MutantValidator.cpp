@@ -2,13 +2,13 @@
 
 #include "MutantValidator.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
 
 namespace tenon::seq {
-
-constexpr size_t MostReasons = 4;
 
 /// A formula and runs on it.
 struct MutantValidator::World {
@@ -27,7 +27,7 @@ MutantValidator::MutantValidator(MutantFormula &formula, const MutationRepairOpt
                                  MutationStatistics &counts, const Budget &runBudget)
     : common(formula), options(repairOptions), statistics(counts), budget(runBudget), smt(formula.terms),
       solver(smt, repairOptions.effort ? repairOptions.effort : DefaultSmtEffort,
-             formula.program.isMath ? SmtTheory::General : SmtTheory::Bits) {
+             formula.program.usesUnboundedIntegers ? SmtTheory::General : SmtTheory::Bits) {
   worlds.push_back(std::make_unique<World>(formula));
   world = worlds.front().get();
 }
@@ -44,7 +44,6 @@ const MutantFormula &MutantValidator::currentFormula() const {
 
 /// Makes the formula of the candidate's alternatives the current one. False if it has other inputs.
 bool MutantValidator::enter(ArrayRef<Choice> choices) {
-  constexpr size_t MostWorlds = 8;
   Patch alternatives;
   for (size_t unit = 0; unit < choices.size(); ++unit)
     if (common.isAlternative(unit, choices[unit]))
@@ -54,7 +53,7 @@ bool MutantValidator::enter(ArrayRef<Choice> choices) {
       world = known.get();
       return true;
     }
-  if (worlds.size() == MostWorlds)
+  if (worlds.size() == tuning::MaxCachedMutantFormulas)
     worlds.erase(worlds.begin() + 1);
   auto changed = std::make_unique<Program>(common.program);
   for (size_t mutation : alternatives)
@@ -101,7 +100,7 @@ MutantValidator::Answer MutantValidator::validate(ArrayRef<Choice> choices) {
 bool MutantValidator::isRefutedBySamples(ArrayRef<Choice> choices) {
   run().setConstants({});
   setCandidate(choices);
-  for (size_t i = 0; i < order.size() && blamed.size() < MostReasons; ++i) {
+  for (size_t i = 0; i < order.size() && blamed.size() < tuning::MaxRefutingSamplesPerMutant; ++i) {
     run().setSample(samples[order[i]]);
     if (!run().violation().isTrue())
       continue;
@@ -128,7 +127,7 @@ static Number withoutSign(uint64_t bits) {
 
 static Number numberOf(const Program &program, ScalarType type, uint64_t bits) {
   int64_t value = static_cast<int64_t>(bits);
-  if (program.isMath)
+  if (program.usesUnboundedIntegers)
     return Number(value);
   value = Program::normalize(type, value);
   return type.isSigned ? Number(value) : withoutSign(static_cast<uint64_t>(value));
@@ -265,7 +264,7 @@ SmtAnswer MutantValidator::solveConstants(ArrayRef<UnknownConstant> unknowns, Te
     assumed.push_back(condition);
   if (bound)
     assumed.push_back(bound);
-  ++statistics.constantCalls;
+  ++statistics.constantSynthesisCalls;
   bool isImpossible = llvm::is_contained(assumed, world->formula.terms.boolean(false));
   SmtAnswer answer = isImpossible ? SmtAnswer::Unsatisfiable : constantSolver->check(assumed, budget);
   if (answer == SmtAnswer::Satisfiable)
@@ -286,8 +285,7 @@ void MutantValidator::readConstants(ArrayRef<UnknownConstant> unknowns) {
 /// A repair with constants within the bound. Refuted: there is none; `demands` tell why.
 MutantValidator::Answer MutantValidator::tryBound(ArrayRef<Choice> choices, ArrayRef<UnknownConstant> unknowns,
                                                   Term bound) {
-  constexpr unsigned MostRounds = 200;
-  for (unsigned i = 0; i < MostRounds && budget.exceeded() == Budget::Limit::None; ++i) {
+  for (unsigned i = 0; i < tuning::MaxConstantSynthesisIterations && budget.exceeded() == Budget::Limit::None; ++i) {
     SmtAnswer answer = solveConstants(unknowns, bound);
     if (answer != SmtAnswer::Satisfiable)
       return answer == SmtAnswer::Unsatisfiable ? Answer::Refuted : Answer::Unknown;
@@ -306,8 +304,8 @@ MutantValidator::Answer MutantValidator::tryBound(ArrayRef<Choice> choices, Arra
 
 MutantValidator::Answer MutantValidator::validateWithUnknowns(ArrayRef<Choice> choices,
                                                               ArrayRef<UnknownConstant> unknowns) {
-  constantSolver = std::make_unique<SmtSolver>(smt, DefaultSmtEffort,
-                                               world->formula.program.isMath ? SmtTheory::General : SmtTheory::Bits);
+  constantSolver = std::make_unique<SmtSolver>(
+      smt, DefaultSmtEffort, world->formula.program.usesUnboundedIntegers ? SmtTheory::General : SmtTheory::Bits);
   demands.clear();
   Answer answer = tryBound(choices, unknowns, nullptr);
   if (answer == Answer::Repair)

@@ -96,7 +96,7 @@ private:
 MutationCollector::MutationCollector(Program &sequential, const MutationOptions &mutationOptions)
     : program(sequential), options(mutationOptions), isReachable(sequential.functions.size(), false) {
   for (const Function &function : program.functions)
-    isFixed.push_back(function.isLibrary || llvm::is_contained(options.fixedFunctions, function.name));
+    isFixed.push_back(function.isLibrary || llvm::is_contained(options.unmutatedFunctions, function.name));
 }
 
 //===----------------------------------------------------------------------===//
@@ -123,10 +123,11 @@ void MutationCollector::visit(ExprId id, ExprId parent, bool isStatement, Functi
   sites.push_back({id, parent, isStatement, function});
   const Expr &node = at(id);
   // The value of an assignment that is a statement belongs to it: `i++;`.
-  bool passesOn = node.op == Op::Assign || node.op == Op::Store || node.op == Op::Convert || node.isCompound;
+  bool passesOn =
+      node.op == Op::Assign || node.op == Op::Store || node.op == Op::Convert || node.isInCompoundAssignment;
   for (auto [i, operand] : llvm::enumerate(node.operands)) {
-    bool isPart = at(operand).isCompound || at(operand).isImplicit;
-    visit(operand, id, isStatement && passesOn && isPart && (i == 0 || node.isCompound), function);
+    bool isPart = at(operand).isInCompoundAssignment || at(operand).isImplicit;
+    visit(operand, id, isStatement && passesOn && isPart && (i == 0 || node.isInCompoundAssignment), function);
   }
 }
 
@@ -135,26 +136,27 @@ void MutationCollector::visit(ExprId id, ExprId parent, bool isStatement, Functi
 bool MutationCollector::canBeWritten(const Site &site) const {
   const Expr &node = at(site.id);
   if (node.op != Op::Constant)
-    return !node.isCompound || !at(node.operands[1]).isImplicit || site.isStatement;
+    return !node.isInCompoundAssignment || !at(node.operands[1]).isImplicit || site.isStatement;
   if (!node.isImplicit)
     return true;
   if (site.parent == None)
     return false;
   const Expr &parent = at(site.parent);
-  return parent.isCompound ? site.isStatement : parent.isImplicit && parent.op == Op::NotEqual;
+  return parent.isInCompoundAssignment ? site.isStatement : parent.isImplicit && parent.op == Op::NotEqual;
 }
 
 bool MutationCollector::isMutable(const Site &site) const {
-  UnitId unit = at(site.id).unit;
+  UnitId unit = at(site.id).repairUnit;
   if (at(site.id).type.isPointer() && at(site.id).op == Op::Constant)
     return false;
-  return isReachable[site.function] && !isFixed[site.function] && unit != None && !program.units[unit].isFixed;
+  return isReachable[site.function] && !isFixed[site.function] && unit != None &&
+         !program.repairUnits[unit].isProtected;
 }
 
 Mutation MutationCollector::mutation(Mutation::Kind kind, const Site &site, ExprId replacement) {
   Mutation result;
   result.kind = kind;
-  result.unit = at(site.id).unit;
+  result.unit = at(site.id).repairUnit;
   result.site = site.id;
   result.replacement = replacement;
   result.parent = site.parent;
@@ -267,8 +269,8 @@ void MutationCollector::constants(const Site &site) {
   ScalarType type = node.type;
   SmallVector<int64_t, 8> others;
   auto add = [&](uint64_t other) {
-    int64_t normal =
-        program.isMath ? static_cast<int64_t>(other) : Program::normalize(type, static_cast<int64_t>(other));
+    int64_t normal = program.usesUnboundedIntegers ? static_cast<int64_t>(other)
+                                                   : Program::normalize(type, static_cast<int64_t>(other));
     if (normal != value && !llvm::is_contained(others, normal))
       others.push_back(normal);
   };
@@ -324,7 +326,7 @@ void MutationCollector::findPurity() {
   llvm::stable_sort(order, [&](FunctionId a, FunctionId b) { return rank[a] < rank[b]; });
   for (FunctionId function : order) {
     const Function &info = program.functions[function];
-    isPureFunction[function] = info.result && info.body != None && isPureStatement(info.body);
+    isPureFunction[function] = info.resultType && info.body != None && isPureStatement(info.body);
   }
   for (size_t i = 0; i < count; ++i)
     rank[order[i]] = static_cast<uint32_t>(i);
@@ -359,7 +361,7 @@ bool MutationCollector::isPureStatement(StmtId id) const {
 bool MutationCollector::isPure(ExprId id) const {
   const Expr &node = at(id);
   if (is_contained({Op::Assign, Op::Input, Op::Store}, node.op) ||
-      (node.op == Op::Primitive && node.constant < IsStrictPrimitive) ||
+      (node.op == Op::Primitive && node.constant < ChecksUndefinedPrimitive) ||
       (node.op == Op::Call && !isPureFunction[node.callee]))
     return false;
   return llvm::all_of(node.operands, [&](ExprId operand) { return isPure(operand); });
@@ -394,9 +396,9 @@ static bool contains(SMRange outer, SMLoc place) {
 bool MutationCollector::isInScope(VarId variable, const Site &site) const {
   const Variable &info = program.variables[variable];
   SMLoc here = at(site.id).source.range.Start, declared = info.range.Start;
-  if (info.function == None && info.owner == None)
-    return program.isDeclared(info.declared, here);
-  if ((info.owner == None ? info.function : info.owner) != site.function)
+  if (info.function == None && info.functionOfStaticLocal == None)
+    return program.isDeclaredBefore(info.declarationRanges, here);
+  if ((info.functionOfStaticLocal == None ? info.function : info.functionOfStaticLocal) != site.function)
     return false;
   if (!here.isValid() || !declared.isValid())
     return true;
@@ -408,10 +410,10 @@ bool MutationCollector::isInScope(VarId variable, const Site &site) const {
 /// Whether the variable's name means it there.
 bool MutationCollector::isVisible(VarId variable, const Site &site) const {
   const Variable &info = program.variables[variable];
-  if (info.isHidden || isForeign[variable] || !isInScope(variable, site))
+  if (info.isGenerated || isForeign[variable] || !isInScope(variable, site))
     return false;
   for (VarId other = 0; other < program.variables.size(); ++other)
-    if (other != variable && !program.variables[other].isHidden && program.variables[other].name == info.name &&
+    if (other != variable && !program.variables[other].isGenerated && program.variables[other].name == info.name &&
         isInScope(other, site))
       return false;
   return true;
@@ -420,7 +422,7 @@ bool MutationCollector::isVisible(VarId variable, const Site &site) const {
 /// Whether the function's name means it there.
 bool MutationCollector::isKnown(FunctionId callee, const Site &site) const {
   const Function &function = program.functions[callee];
-  return function.isLibrary || program.isDeclared(function.declared, at(site.id).source.range.Start);
+  return function.isLibrary || program.isDeclaredBefore(function.declarationRanges, at(site.id).source.range.Start);
 }
 
 /// Whether a condition, or a part of one, means the same there and calls no protected function.
@@ -459,7 +461,7 @@ void MutationCollector::prepareTemplates() {
   StringSet<> known;
   for (const Site &site : sites) {
     const Expr &node = at(site.id);
-    if (node.isCompound) {
+    if (node.isInCompoundAssignment) {
       ExprId target = node.operands[0];
       while (at(target).op == Op::Convert)
         target = at(target).operands[0];
@@ -467,7 +469,7 @@ void MutationCollector::prepareTemplates() {
     }
     // Comparisons, and other truth values that are no && or ||.
     bool isConnective = node.op == Op::And || node.op == Op::Or || node.op == Op::Not || node.op == Op::Constant;
-    if (!node.type.isTruth() || isConnective || node.unit == None || !isPure(site.id) ||
+    if (!node.type.isTruthValue() || isConnective || node.repairUnit == None || !isPure(site.id) ||
         program.functions[site.function].isLibrary || site.function == program.entry)
       continue;
     // A call of what is to stay apart is no repair.
@@ -486,7 +488,7 @@ void MutationCollector::prepareTemplates() {
 /// All of it anew, as a part of a unit.
 ExprId MutationCollector::copy(ExprId id, UnitId unit) {
   Expr node = at(id);
-  node.unit = unit;
+  node.repairUnit = unit;
   for (ExprId &operand : node.operands)
     operand = copy(operand, unit);
   return program.addExpr(std::move(node));
@@ -495,15 +497,15 @@ ExprId MutationCollector::copy(ExprId id, UnitId unit) {
 /// Only the node.
 ExprId MutationCollector::clone(ExprId id, UnitId unit) {
   Expr node = at(id);
-  node.unit = unit;
+  node.repairUnit = unit;
   return program.addExpr(std::move(node));
 }
 
 ExprId MutationCollector::make(Op op, UnitId unit, ArrayRef<ExprId> operands) {
   Expr node;
   node.op = op;
-  node.type = ScalarType::truth();
-  node.unit = unit;
+  node.type = ScalarType::truthValue();
+  node.repairUnit = unit;
   node.operands.assign(operands.begin(), operands.end());
   return program.addExpr(std::move(node));
 }
@@ -518,17 +520,17 @@ void MutationCollector::templates(const Site &site) {
   names(site);
   swaps(site);
   calls(site);
-  if (at(site.id).type.isTruth()) {
+  if (at(site.id).type.isTruthValue()) {
     truths(site);
     additions(site);
   }
 }
 
 void MutationCollector::unknownConstant(const Site &site) {
-  if (at(site.id).type.isTruth() || !canBeWritten(site))
+  if (at(site.id).type.isTruthValue() || !canBeWritten(site))
     return;
   Expr node = at(site.id);
-  node.op = Op::Unknown;
+  node.op = Op::UnknownConstant;
   node.constant = unknowns;
   Mutation result = mutation(Mutation::Kind::Unknown, site, program.addExpr(std::move(node)));
   result.unknown = unknowns++;
@@ -560,7 +562,7 @@ void MutationCollector::swaps(const Site &site) {
   const Expr &node = at(site.id);
   bool isOrdered = node.op == Op::Subtract || node.op == Op::Divide || node.op == Op::Remainder ||
                    node.op == Op::ShiftLeft || node.op == Op::ShiftRight || node.op == Op::Conditional;
-  if (!isOrdered || node.isImplicit || node.isCompound || !isPure(site.id))
+  if (!isOrdered || node.isImplicit || node.isInCompoundAssignment || !isPure(site.id))
     return;
   size_t last = node.operands.size() - 1;
   if (!(at(node.operands[last - 1]).type == at(node.operands[last]).type) ||
@@ -575,7 +577,7 @@ void MutationCollector::swaps(const Site &site) {
 
 void MutationCollector::truths(const Site &site) {
   Op op = at(site.id).op;
-  UnitId unit = at(site.id).unit;
+  UnitId unit = at(site.id).repairUnit;
   SmallVector<ExprId, 2> operands(at(site.id).operands);
   if (op == Op::Not) {
     mutations.push_back(mutation(Mutation::Kind::Affirm, site, clone(operands[0], unit)));
@@ -597,7 +599,7 @@ void MutationCollector::truths(const Site &site) {
 void MutationCollector::additions(const Site &site) {
   if (at(site.id).op == Op::Not || at(site.id).op == Op::Constant || at(site.id).op == Op::Convert)
     return;
-  UnitId unit = at(site.id).unit;
+  UnitId unit = at(site.id).repairUnit;
   Op around = site.parent == None ? Op::Constant : at(site.parent).op;
   std::string key = keyOf(site.id);
   for (const Condition &condition : pool) {
@@ -624,20 +626,20 @@ void MutationCollector::callInstead(const Site &site, FunctionId callee) {
   const Function &function = program.functions[callee];
   Expr call;
   call.op = Op::Call;
-  call.type = *function.result;
+  call.type = *function.resultType;
   call.callee = callee;
-  call.unit = at(site.id).unit;
+  call.repairUnit = at(site.id).repairUnit;
   bool isCall = at(site.id).op == Op::Call;
   if (isCall)
     call.operands = at(site.id).operands;
   ExprId replacement = program.addExpr(std::move(call));
-  if (at(site.id).type.isTruth()) {
+  if (at(site.id).type.isTruthValue()) {
     Expr zero;
-    zero.type = *function.result;
-    zero.unit = at(site.id).unit;
+    zero.type = *function.resultType;
+    zero.repairUnit = at(site.id).repairUnit;
     zero.isImplicit = true;
     ExprId none = program.addExpr(std::move(zero));
-    ExprId test = make(Op::NotEqual, at(site.id).unit, {replacement, none});
+    ExprId test = make(Op::NotEqual, at(site.id).repairUnit, {replacement, none});
     program.exprs[test].isImplicit = true;
     replacement = test;
   }
@@ -648,13 +650,13 @@ void MutationCollector::callInstead(const Site &site, FunctionId callee) {
 
 void MutationCollector::calls(const Site &site) {
   const Expr &node = at(site.id);
-  bool isTruth = node.type.isTruth();
+  bool isTruth = node.type.isTruthValue();
   bool isComparison = node.op >= Op::Less && node.op <= Op::NotEqual;
   bool isArithmetic = node.op >= Op::Add && node.op <= Op::ShiftRight;
   bool isSite = isTruth ? isComparison
                         : node.op == Op::Variable || node.op == Op::Element || node.op == Op::Conditional ||
                               node.op == Op::Call || isArithmetic;
-  if (!isSite || node.isImplicit || node.isCompound || isTarget[site.id] || !isPure(site.id))
+  if (!isSite || node.isImplicit || node.isInCompoundAssignment || isTarget[site.id] || !isPure(site.id))
     return;
   auto sameParameters = [&](const Function &a, const Function &b) {
     return llvm::equal(a.parameters, b.parameters, [&](VarId x, VarId y) {
@@ -665,7 +667,7 @@ void MutationCollector::calls(const Site &site) {
   for (FunctionId callee = 0; callee < program.functions.size(); ++callee) {
     const Function &function = program.functions[callee];
     if (!isPureFunction[callee] || isFixed[callee] || rank[callee] >= rank[site.function] || !isKnown(callee, site) ||
-        (!isTruth && !(*function.result == at(site.id).type)))
+        (!isTruth && !(*function.resultType == at(site.id).type)))
       continue;
     if (at(site.id).op == Op::Call
             ? callee != at(site.id).callee && sameParameters(function, program.functions[at(site.id).callee])

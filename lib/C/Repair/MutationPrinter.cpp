@@ -84,12 +84,12 @@ Op oppositeOf(Op op) {
 static Op writtenOp(const Expr &node) {
   if (node.op == Op::Offset)
     return node.constant < 0 ? Op::Subtract : Op::Add;
-  return node.op == Op::Distance ? Op::Subtract : node.op == Op::Store ? Op::Assign : node.op;
+  return node.op == Op::PointerDifference ? Op::Subtract : node.op == Op::Store ? Op::Assign : node.op;
 }
 
 /// Whether the node is a step of the way to an element or a member. Its operands lie apart in the text.
 static bool isAddressing(const Expr &node) {
-  return node.isImplicit && is_contained({Op::Offset, Op::Index, Op::Multiply, Op::Primitive}, node.op);
+  return node.isImplicit && is_contained({Op::Offset, Op::CheckedIndex, Op::Multiply, Op::Primitive}, node.op);
 }
 
 static bool isBinary(Op op) {
@@ -215,7 +215,7 @@ unsigned MutationPrinter::levelOf(ExprId id, StringRef text) const {
   if (isParenthesized(text))
     return PrimaryLevel;
   bool isStep = text.ends_with("++") || text.ends_with("--") || text.starts_with("++") || text.starts_with("--");
-  if (node.isCompound || writtenOp(node) == Op::Assign)
+  if (node.isInCompoundAssignment || writtenOp(node) == Op::Assign)
     return !isStep ? AssignLevel : text.ends_with("++") || text.ends_with("--") ? PrimaryLevel : UnaryLevel;
   switch (node.op) {
   case Op::Conditional:
@@ -223,7 +223,7 @@ unsigned MutationPrinter::levelOf(ExprId id, StringRef text) const {
   case Op::Comma: {
     // Tenon has some of its own.
     const Expr &second = at(node.operands[1]);
-    return node.mark.range.Start == second.source.range.Start ? +AnyLevel : levelOf(node.operands[1], text);
+    return node.mainToken.range.Start == second.source.range.Start ? +AnyLevel : levelOf(node.operands[1], text);
   }
   case Op::Convert:
     return UnaryLevel;
@@ -235,7 +235,7 @@ unsigned MutationPrinter::levelOf(ExprId id, StringRef text) const {
 /// How tightly an operand has to bind.
 unsigned MutationPrinter::leastLevel(ExprId id, size_t operand) const {
   const Expr &node = at(id);
-  if (node.isCompound)
+  if (node.isInCompoundAssignment)
     return operand == 0 ? PrimaryLevel : AssignLevel;
   if (isAddressing(node))
     return AnyLevel;
@@ -282,11 +282,11 @@ MutationPrinter::Splice MutationPrinter::hole(ExprId id, const SourceSpan &conta
 
 MutationPrinter::Splice MutationPrinter::whereTyped(const Mutation &mutation) const {
   const Expr &site = at(mutation.site);
-  if (mutation.kind == Mutation::Kind::Operator && !site.isCompound)
-    return {site.mark.origin, infoOf(writtenOp(at(mutation.replacement))).text.str()};
+  if (mutation.kind == Mutation::Kind::Operator && !site.isInCompoundAssignment)
+    return {site.mainToken.origin, infoOf(writtenOp(at(mutation.replacement))).text.str()};
   if (site.op == Op::Constant && !site.isImplicit)
-    return {site.mark.origin, StringRef(mutated(mutation).text).trim("() ").str()};
-  return {site.op == Op::Variable ? site.mark.origin : site.source.origin, mutated(mutation).text};
+    return {site.mainToken.origin, StringRef(mutated(mutation).text).trim("() ").str()};
+  return {site.op == Op::Variable ? site.mainToken.origin : site.source.origin, mutated(mutation).text};
 }
 
 MutationPrinter::Text MutationPrinter::print(ExprId id) const {
@@ -322,10 +322,10 @@ MutationPrinter::Text MutationPrinter::own(ExprId id) const {
     return node.op == Op::NotEqual && mutationAt(node.operands[1]) ? valueTested(id) : print(node.operands[0]);
   if (writtenOp(node) == Op::Assign) {
     ExprId value = written(node.operands[0]);
-    if (at(value).isCompound)
+    if (at(value).isInCompoundAssignment)
       return print(value);
   }
-  if (node.isCompound)
+  if (node.isInCompoundAssignment)
     return compound(id, writtenOp(node));
   if (style == TextStyle::SpelledOut)
     return plain(id);
@@ -352,7 +352,7 @@ MutationPrinter::Text MutationPrinter::compound(ExprId id, Op op) const {
   ExprId right = written(node.operands[1]);
   bool isStep = at(right).op == Op::Constant && at(right).isImplicit;
   if (!isStep) {
-    std::vector<Splice> parts{target, {placeIn(node.mark, node.source), (text + "=").str()}};
+    std::vector<Splice> parts{target, {placeIn(node.mainToken, node.source), (text + "=").str()}};
     parts.push_back(hole(node.operands[1], node.source, AssignLevel));
     return rebuild(id, std::move(parts), AssignLevel);
   }
@@ -379,14 +379,14 @@ MutationPrinter::Text MutationPrinter::plain(ExprId id) const {
     return text.level < leastLevel(id, i) ? parenthesized(text.text) : text.text;
   };
   OperatorInfo info = infoOf(node.op);
-  if (isBinary(node.op) && !node.isCompound)
+  if (isBinary(node.op) && !node.isInCompoundAssignment)
     return {operand(0) + (" " + info.text + " ").str() + operand(1), info.level};
   switch (node.op) {
   case Op::Constant:
     return number(id, Number(node.constant));
   case Op::Variable:
-    return program.variables[node.variable].isHidden ? copied(id)
-                                                     : Text{program.variables[node.variable].name, PrimaryLevel};
+    return program.variables[node.variable].isGenerated ? copied(id)
+                                                        : Text{program.variables[node.variable].name, PrimaryLevel};
   case Op::Element:
     return {program.variables[node.variable].name + "[" + operand(0) + "]", PrimaryLevel};
   case Op::Not:
@@ -399,7 +399,7 @@ MutationPrinter::Text MutationPrinter::plain(ExprId id) const {
   case Op::Conditional:
     return {operand(0) + " ? " + operand(1) + " : " + operand(2), ConditionalLevel};
   case Op::Convert:
-    if (StringRef type = spellingOf(placeOf(node.mark)); !program.isMath)
+    if (StringRef type = spellingOf(placeOf(node.mainToken)); !program.usesUnboundedIntegers)
       return {parenthesized(type.str()) + operand(0), UnaryLevel};
     return copied(id);
   default:
@@ -435,7 +435,7 @@ MutationPrinter::Text MutationPrinter::withOperator(ExprId id, StringRef mark, O
     return {before + left.text + " " + (before.empty() ? mark : ":").str() + " " + right.text, level};
   std::vector<Splice> splices{left, right};
   if (!mark.empty())
-    splices.push_back({placeIn(node.mark, node.source), mark.str()});
+    splices.push_back({placeIn(node.mainToken, node.source), mark.str()});
   if (node.op == Op::Conditional && isChanged(node.operands[0]))
     splices.push_back(hole(node.operands[0], node.source, leastLevel(id, 0)));
   return rebuild(id, std::move(splices), level);
@@ -453,7 +453,8 @@ MutationPrinter::Text MutationPrinter::mutated(const Mutation &mutation) const {
   switch (mutation.kind) {
   case Mutation::Kind::Operator: {
     Op op = writtenOp(at(mutation.replacement));
-    return site.isCompound ? compound(mutation.site, op) : withOperator(mutation.site, infoOf(op).text, op, false);
+    return site.isInCompoundAssignment ? compound(mutation.site, op)
+                                       : withOperator(mutation.site, infoOf(op).text, op, false);
   }
   case Mutation::Kind::Constant:
   case Mutation::Kind::Unknown:
@@ -489,15 +490,15 @@ MutationPrinter::Text MutationPrinter::mutated(const Mutation &mutation) const {
 /// A literal that has the type and the value.
 MutationPrinter::Text MutationPrinter::number(ExprId id, const Number &value) const {
   const Expr &node = at(id);
-  StringRef mark = spellingOf(placeOf(node.mark));
+  StringRef mark = spellingOf(placeOf(node.mainToken));
   if (mark.starts_with("'") && value >= 32 && value < 127 && value != 39 && value != 92)
     return {{'\'', static_cast<char>(static_cast<int64_t>(value)), '\''}, PrimaryLevel};
   std::string text;
   Number shown = value;
-  if (!program.isMath && !node.type.isSigned && node.type.width == 64 && shown < 0)
+  if (!program.usesUnboundedIntegers && !node.type.isSigned && node.type.width == 64 && shown < 0)
     shown = shown + Number(INT64_MAX) * Number(2) + Number(2);
   raw_string_ostream(text) << shown;
-  if (program.isMath)
+  if (program.usesUnboundedIntegers)
     return {text, shown < 0 ? +UnaryLevel : +PrimaryLevel};
   bool isLiteral = !mark.empty() && isDigit(mark.front());
   std::string suffix = isLiteral ? mark.drop_front(mark.rtrim("uUlL").size()).str() : "";
@@ -518,7 +519,7 @@ MutationPrinter::Text MutationPrinter::constant(const Mutation &mutation) const 
   Text text = number(mutation.site, value);
   if (style == TextStyle::SpelledOut || !isParenthesized(spellingOf(placeOf(site.source))) || site.isImplicit)
     return text;
-  return rebuild(mutation.site, {{placeIn(site.mark, site.source), text.text}}, text.level);
+  return rebuild(mutation.site, {{placeIn(site.mainToken, site.source), text.text}}, text.level);
 }
 
 MutationPrinter::Text MutationPrinter::name(const Mutation &mutation) const {
@@ -532,7 +533,7 @@ MutationPrinter::Text MutationPrinter::name(const Mutation &mutation) const {
     return {name, PrimaryLevel};
   // With the same arguments, or index.
   std::vector<Splice> splices = changedOperands(mutation.site, site.source);
-  splices.push_back({placeIn(site.mark, site.source), name});
+  splices.push_back({placeIn(site.mainToken, site.source), name});
   return rebuild(mutation.site, std::move(splices), PrimaryLevel);
 }
 

@@ -10,6 +10,7 @@
 
 #include "tenon/Repair/Edits/ModelEdits.h"
 #include "tenon/Support/Stopwatch.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -35,7 +36,7 @@ static SmtAnswer canBreak(const Program &program, const MutantRules &rules, uint
   if (violation == terms.boolean(false))
     return SmtAnswer::Unsatisfiable;
   SmtContext smt(terms);
-  SmtSolver solver(smt, effort, program.isMath ? SmtTheory::General : SmtTheory::Bits);
+  SmtSolver solver(smt, effort, program.usesUnboundedIntegers ? SmtTheory::General : SmtTheory::Bits);
   for (Term assumption : formula.assumptions())
     solver.add(assumption);
   solver.add(violation);
@@ -51,7 +52,7 @@ static bool outgrowsFormula(const Program &program, MutantRules rules, uint64_t 
   if (formula.limit() != Budget::Limit::None || rules.violation(terms, formula) == terms.boolean(false))
     return false;
   SmtContext smt(terms);
-  SmtSolver solver(smt, effort, program.isMath ? SmtTheory::General : SmtTheory::Bits);
+  SmtSolver solver(smt, effort, program.usesUnboundedIntegers ? SmtTheory::General : SmtTheory::Bits);
   for (Term assumption : formula.assumptions())
     solver.add(assumption);
   solver.add(rules.violation(terms, formula));
@@ -82,7 +83,7 @@ static MutantRules rulesOf(const Program &program, const MutationRepairOptions &
 static Program withPatch(Program program, ArrayRef<Mutation> mutations, const ProgramRepair &repair) {
   std::vector<Expr> written(program.exprs.begin(), program.exprs.end());
   for (auto [site, replacement] : substitutionOf(mutations, repair.patch))
-    if (Expr &node = program.exprs[site] = written[replacement]; node.op == Op::Unknown) {
+    if (Expr &node = program.exprs[site] = written[replacement]; node.op == Op::UnknownConstant) {
       node.op = Op::Constant;
       node.constant = static_cast<int64_t>(repair.constants[static_cast<size_t>(node.constant)]);
     }
@@ -191,7 +192,7 @@ void Search::block(ArrayRef<Choice> choices, ArrayRef<size_t> samples) {
     }
   }
   enumerator.block(choices, changes);
-  if (options.explain) {
+  if (options.explainsRefutations) {
     Refutation refutation{patchOf(choices), {}};
     for (size_t unit = 0; unit < choices.size(); ++unit)
       if (!changes[unit].empty())
@@ -236,7 +237,7 @@ ProgramRepair Search::candidateOf(ArrayRef<Choice> choices) const {
   for (size_t mutation : repair.patch)
     if (uint32_t number = result.mutations[mutation].unknown; number != None) {
       repair.constants.resize(std::max<size_t>(repair.constants.size(), number + 1));
-      if (Number &value = repair.constants[number]; !program.isMath)
+      if (Number &value = repair.constants[number]; !program.usesUnboundedIntegers)
         value =
             Number(Program::normalize(program.expr(result.mutations[mutation].site).type, static_cast<int64_t>(value)));
     }
@@ -253,10 +254,10 @@ bool Search::settle(ArrayRef<Choice> choices, const ProgramRepair &candidate, ui
 
 /// What is hard has waited for the other candidates of its size.
 void Search::settlePostponed() {
-  constexpr uint64_t Patience = 10;
   for (const auto &[choices, candidate] : std::exchange(postponed, {}))
-    if (!isEnough() && budget.exceeded() == Budget::Limit::None && settle(choices, candidate, Patience * usualEffort()))
-      --result.statistics.undecided;
+    if (!isEnough() && budget.exceeded() == Budget::Limit::None &&
+        settle(choices, candidate, tuning::PostponedMutantEffortFactor * usualEffort()))
+      --result.statistics.undecidedCount;
 }
 
 SmtAnswer Search::reaches(const Program &version, StmtId assertion) const {
@@ -285,17 +286,17 @@ void Search::addRepair(ArrayRef<Choice> choices, ProgramRepair repair) {
   std::optional<size_t> same = behavior.keptRunCount(substitutionOf(result.mutations, repair.patch), repair.constants);
   enumerator.blockSupersets(choices);
   if (!same) {
-    ++result.statistics.undecided;
+    ++result.statistics.undecidedCount;
     return;
   }
   repair.keptRunCount = *same;
   repair.mayBeCut = result.hasCuts && !mutants.rules.mustEnd;
   if (repair.mayBeCut && !behavior.holdsBeyondBound(substitutionOf(result.mutations, repair.patch), repair.constants)) {
-    ++result.statistics.boundArtifacts;
+    ++result.statistics.failingBeyondBoundCount;
     return;
   }
   if (cutsAssertionOff(repair)) {
-    ++result.statistics.assertionEvasions;
+    ++result.statistics.assertionSkippingCount;
     return;
   }
   if (options.write) {
@@ -307,7 +308,7 @@ void Search::addRepair(ArrayRef<Choice> choices, ProgramRepair repair) {
     repair.written = std::move(*written);
   }
   if (result.repairs.empty())
-    result.statistics.secondsToFirst = watch.seconds();
+    result.statistics.secondsToFirstRepair = watch.seconds();
   result.repairs.push_back(repair);
   if (*report)
     (*report)(repair);
@@ -321,7 +322,7 @@ bool Search::examine(ArrayRef<Choice> choices) {
     return true;
   case MutantValidator::Answer::Refuted:
     if (validator.areAlone() && validator.sampleCount() > samples && !isConfirmed(choices, samples)) {
-      ++result.statistics.undecided;
+      ++result.statistics.undecidedCount;
       enumerator.block(choices);
       return true;
     }
@@ -329,7 +330,7 @@ bool Search::examine(ArrayRef<Choice> choices) {
     return true;
   case MutantValidator::Answer::Unknown:
     if (ProgramRepair candidate = candidateOf(choices); !settle(choices, candidate, usualEffort())) {
-      ++result.statistics.undecided;
+      ++result.statistics.undecidedCount;
       postponed.emplace_back(choices, std::move(candidate));
     }
     result.limit = budget.exceeded();
@@ -396,9 +397,9 @@ void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
     settlePostponed();
     result.exhaustedSize = size;
   }
-  bool isDecided = result.statistics.undecided == 0 && result.statistics.inexpressibleRepairs == 0;
-  result.isComplete =
-      isExhausted && isDecided && result.statistics.boundArtifacts == 0 && result.statistics.assertionEvasions == 0;
+  bool isDecided = result.statistics.undecidedCount == 0 && result.statistics.inexpressibleRepairs == 0;
+  result.isComplete = isExhausted && isDecided && result.statistics.failingBeyondBoundCount == 0 &&
+                      result.statistics.assertionSkippingCount == 0;
   bool isFinished = isExhausted || result.exhaustedSize == options.maxSize;
   if (!result.repairs.empty())
     result.verdict = Verdict::Repaired;
@@ -411,16 +412,16 @@ static EditKind editKindOf(Mutation::Kind kind) {
   switch (kind) {
   case Mutation::Kind::Operator:
   case Mutation::Kind::Affirm:
-    return EditKind::Operator;
+    return EditKind::ReplaceOperator;
   case Mutation::Kind::Constant:
   case Mutation::Kind::Unknown:
-    return EditKind::Number;
+    return EditKind::OffByOne;
   case Mutation::Kind::Conjunct:
-    return EditKind::Narrow;
+    return EditKind::StrengthenGuard;
   case Mutation::Kind::Disjunct:
-    return EditKind::Widen;
+    return EditKind::ExtendCondition;
   default:
-    return EditKind::Operand;
+    return EditKind::ReplaceOperand;
   }
 }
 
@@ -432,15 +433,15 @@ static MutationRepairResult searchRepairs(Program &program, const MutationRepair
   TermContext terms;
   MutantRules rules = rulesOf(program, options, budget);
   MutantFormula mutants(program, terms, result.mutations, rules, budget);
-  result.statistics.units = mutants.units.size();
+  result.statistics.mutableUnitCount = mutants.units.size();
   result.statistics.mutations = result.mutations.size();
-  result.statistics.definitions = mutants.formula.definitions().size();
+  result.statistics.constraintCount = mutants.formula.definitions().size();
   result.hasCuts = !mutants.formula.cuts().empty();
   result.limit = mutants.formula.limit();
   if (result.limit == Budget::Limit::None)
     Search(program, options, budget, mutants, result).run(onRepair);
   auto rank = [&](const ProgramRepair &repair) {
-    EditKind rarest = EditKind::Operator;
+    EditKind rarest = EditKind::ReplaceOperator;
     for (size_t mutation : repair.patch)
       rarest = std::max(rarest, editKindOf(result.mutations[mutation].kind));
     return std::tuple(repair.patch.size(), !repair.written.cut.empty(), repair.runs - repair.keptRunCount, rarest,
@@ -453,11 +454,11 @@ static MutationRepairResult searchRepairs(Program &program, const MutationRepair
 
 MutationRepairResult repairByMutation(Program &program, const MutationRepairOptions &options, const Budget &budget,
                                       const std::function<void(const ProgramRepair &)> &onRepair) {
-  if (!hasSolver() || program.floating.isValid())
+  if (!hasSolver() || program.firstFloatingPointUse.isValid())
     return {};
   ReferenceFunctions references = findReferences(program, options.mutations);
   MutationRepairOptions sparing = options;
-  append_range(sparing.mutations.fixedFunctions, references.names);
+  append_range(sparing.mutations.unmutatedFunctions, references.names);
   MutationRepairResult result = searchRepairs(program, sparing, budget, onRepair);
   if (result.verdict == MutationRepairResult::Verdict::None && references.isGuess && !references.names.empty())
     return searchRepairs(program, options, budget, onRepair);

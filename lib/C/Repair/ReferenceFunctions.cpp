@@ -13,30 +13,32 @@ namespace tenon::seq {
 namespace {
 
 /// The call graph of the user's functions, and which of them write to memory other than their own locals.
-class FunctionUses {
+class UserCallGraph {
 public:
-  explicit FunctionUses(const Program &sequential) : program(sequential), calls(sequential.functions.size()) {
-    for (; current < calls.size(); ++current)
-      visit(program.functions[current].body);
+  explicit UserCallGraph(const Program &sequential)
+      : program(sequential), calleesOfFunction(sequential.functions.size()) {
+    for (; currentFunction < calleesOfFunction.size(); ++currentFunction)
+      visit(program.functions[currentFunction].body);
   }
 
-  /// Returns the entry function, followed by all functions that it can reach without calling one in `avoided`. Calls within assertions and assumptions count only with `throughClaims`.
-  SetVector<FunctionId> reached(ArrayRef<FunctionId> avoided, bool throughClaims) const {
+  /// Returns the entry function, followed by all functions that it can reach without calling one in `avoided`. Calls
+  /// within assertions and assumptions count only with `throughClaims`.
+  SetVector<FunctionId> reachableFromEntry(ArrayRef<FunctionId> avoided, bool throughClaims) const {
     SetVector<FunctionId> result;
     result.insert(program.entry);
     for (size_t i = 0; i < result.size(); ++i)
-      for (auto [callee, isInClaim] : calls[result[i]])
+      for (auto [callee, isInClaim] : calleesOfFunction[result[i]])
         if ((throughClaims || !isInClaim) && !is_contained(avoided, callee))
           result.insert(callee);
     return result;
   }
-  bool writesOutside(FunctionId function) const { return writers.contains(function); }
+  bool writesNonLocalMemory(FunctionId function) const { return nonLocalWriters.contains(function); }
 
 private:
   bool pointsToLocal(const Expr &pointer) const {
     if (pointer.op == Op::Offset || pointer.op == Op::Convert)
       return pointsToLocal(program.expr(pointer.operands[0]));
-    return pointer.op == Op::Address && program.variables[pointer.variable].function == current;
+    return pointer.op == Op::Address && program.variables[pointer.variable].function == currentFunction;
   }
   void visit(StmtId id) {
     if (id == None)
@@ -51,23 +53,24 @@ private:
   }
   void visit(const Expr &node, bool isInClaim) {
     if (node.op == Op::Call && !program.functions[node.callee].isLibrary)
-      calls[current].emplace_back(node.callee, isInClaim);
+      calleesOfFunction[currentFunction].emplace_back(node.callee, isInClaim);
     if ((node.op == Op::Store && !pointsToLocal(program.expr(node.operands[1]))) ||
         (node.op == Op::Assign && program.variables[node.variable].function == None))
-      writers.insert(current);
+      nonLocalWriters.insert(currentFunction);
     for (ExprId operand : node.operands)
       visit(program.expr(operand), isInClaim);
   }
 
   const Program &program;
-  std::vector<std::vector<std::pair<FunctionId, bool>>> calls;
-  DenseSet<FunctionId> writers;
-  FunctionId current = 0;
+  std::vector<std::vector<std::pair<FunctionId, bool>>> calleesOfFunction;
+  DenseSet<FunctionId> nonLocalWriters;
+  FunctionId currentFunction = 0;
 };
 
 } // namespace
 
-/// Returns true if a function's name marks it as a reference solution, like `sort_correct`. A name like `ref_count` may mean something else, so it counts only if a function `count` exists too.
+/// Returns true if a function's name marks it as a reference solution, like `sort_correct`. A name like `ref_count` may
+/// mean something else, so it counts only if a function `count` exists too.
 static bool isNamedAsReference(const Program &program, StringRef name) {
   std::string words = convertToSnakeFromCamelCase(name);
   auto [first, afterFirst] = StringRef(words).split('_');
@@ -84,23 +87,24 @@ static bool isNamedAsReference(const Program &program, StringRef name) {
 }
 
 ReferenceFunctions findReferences(const Program &program, const MutationOptions &options) {
-  FunctionUses uses(program);
-  SetVector<FunctionId> all = uses.reached({}, true), working = uses.reached({}, false);
-  auto isFixed = [&](FunctionId id) { return is_contained(options.fixedFunctions, program.functions[id].name); };
-  auto isFree = [&](FunctionId id) { return is_contained(options.freeFunctions, program.functions[id].name); };
+  UserCallGraph uses(program);
+  SetVector<FunctionId> all = uses.reachableFromEntry({}, true), working = uses.reachableFromEntry({}, false);
+  auto isFixed = [&](FunctionId id) { return is_contained(options.unmutatedFunctions, program.functions[id].name); };
+  auto isFree = [&](FunctionId id) { return is_contained(options.nonReferenceFunctions, program.functions[id].name); };
   std::vector<FunctionId> named, claimed;
   for (FunctionId id : drop_begin(all)) {
     if (!isFree(id) && isNamedAsReference(program, program.functions[id].name))
       named.push_back(id);
-    if (!isFree(id) && !working.contains(id) && !uses.writesOutside(id))
+    if (!isFree(id) && !working.contains(id) && !uses.writesNonLocalMemory(id))
       claimed.push_back(id);
   }
   ReferenceFunctions result;
   result.isGuess = named.empty();
-  // No function is named like a reference solution, so the guess would be those that only assertions call. Do not guess if that is all of them, since the tested code is then among them, or if the user has protected a function.
+  // No function is named like a reference solution, so the guess would be those that only assertions call. Do not guess
+  // if that is all of them, since the tested code is then among them, or if the user has protected a function.
   if (result.isGuess && (working.size() == 1 || any_of(drop_begin(all), isFixed)))
     return result;
-  SetVector<FunctionId> rest = uses.reached(result.isGuess ? claimed : named, true);
+  SetVector<FunctionId> rest = uses.reachableFromEntry(result.isGuess ? claimed : named, true);
   for (FunctionId id : all)
     if (!rest.contains(id) && !isFixed(id) && !isFree(id) && !all_of(rest, isFixed))
       result.names.push_back(program.functions[id].name);

@@ -16,8 +16,8 @@ using seq::MutationRepairResult;
 using RepairVerdict = MutationRepairResult::Verdict;
 
 /// Describes the changes of a refuted candidate in one line.
-static std::string changesOf(const seq::Program &program, ArrayRef<seq::Mutation> mutations, const seq::Patch &patch,
-                             ArrayRef<seq::SourceFile> files) {
+static std::string describeChanges(const seq::Program &program, ArrayRef<seq::Mutation> mutations,
+                                   const seq::Patch &patch, ArrayRef<seq::SourceFile> files) {
   std::vector<std::string> changes;
   for (size_t mutation : patch) {
     std::string &change = changes.emplace_back("?");
@@ -53,12 +53,12 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
   if (result.verdict != RepairVerdict::Unknown && !failsBeyondBound)
     report.verdict = result.verdict == RepairVerdict::None ? Verdict::Violated : Verdict::Holds;
   report.isComplete = result.isComplete;
-  report.exhaustedSize = result.exhaustedSize;
+  report.maxFullySearchedSize = result.exhaustedSize;
   report.statistics = result.statistics;
   auto placesOf = [&](const auto &units) {
     std::vector<std::string> places;
     for (seq::UnitId unit : units)
-      if (auto line = seq::lineOf(program.units[unit].range.Start, files))
+      if (auto line = seq::lineOf(program.repairUnits[unit].range.Start, files))
         addPlace(places, files[line->first].name, line->second);
     return places;
   };
@@ -71,8 +71,9 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
         {repair.patch.size(), repair.keptRunCount, repair.runs, repair.written.cut, texts.front(), diff, places, {}});
   }
   for (const seq::Refutation &one : result.refutations)
-    report.refuted.push_back({changesOf(program, result.mutations, one.patch, files), placesOf(one.locations)});
-  report.references = result.references;
+    report.refutedCandidates.push_back(
+        {describeChanges(program, result.mutations, one.patch, files), placesOf(one.locations)});
+  report.referenceFunctions = result.references;
   if (!result.references.empty() && result.verdict != RepairVerdict::Correct)
     report.notes.push_back("left alone as the reference: " + join(result.references, ", ") +
                            " (--mutate lets a function change)");
@@ -80,16 +81,16 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
     report.notes.push_back("the program has undefined behavior: " + result.failure.what +
                            " (--undefined=ignore looks at assertions only)");
   if (result.verdict == RepairVerdict::None && result.hasCuts)
-    report.notes.push_back("a repair that enters a loop more than " + countOf(options.bound, "time") +
+    report.notes.push_back("a repair that enters a loop more than " + countWithNoun(options.bound, "time") +
                            " may need a higher --unwind");
   if (result.hasCuts && report.verdict == Verdict::Holds)
     report.summary = " where loops are entered at most " + std::to_string(options.bound) + " times";
   if (failsBeyondBound)
     report.summary = "no repair found: the program fails, but only where a loop or recursion is entered more than " +
-                     countOf(options.bound, "time") + "; --unwind raises the bound";
+                     countWithNoun(options.bound, "time") + "; --unwind raises the bound";
   else if (result.verdict == RepairVerdict::Correct)
     report.summary = "no assertion fails" + report.summary + ": nothing to repair";
-  else if (program.floating.isValid())
+  else if (program.firstFloatingPointUse.isValid())
     report.summary = "a program with floating point numbers is only repaired with --tests";
   else if (result.lacksFormula)
     report.summary = "no formula expresses what this program does with pointers, jumps or its library, so it is only "
@@ -108,34 +109,35 @@ MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult
   report.files = files;
   report.system = program.functions[program.entry].name;
   report.statistics = result.statistics;
-  report.tests = result.tests;
-  report.failingTests = result.failing;
+  report.testCount = result.givenTestCount;
+  report.failingTestCount = result.failingTestCount;
   for (const seq::TestRepairResult::Repair &repair : result.repairs) {
     MutationReport::Repair &shown = report.repairs.emplace_back();
-    shown.size = repair.lines.size();
-    shown.keptRunCount = shown.runs = result.tests - result.failing;
-    shown.source = repair.texts.front();
-    shown.diff = diffOfProgram(files, repair.texts);
-    for (auto [file, line] : repair.lines)
-      addPlace(shown.places, files[file].name, line);
+    shown.changeCount = repair.editedLines.size();
+    shown.keptRunCount = shown.passingRunCount = result.givenTestCount - result.failingTestCount;
+    shown.source = repair.fileTexts.front();
+    shown.diff = diffOfProgram(files, repair.fileTexts);
+    for (auto [file, line] : repair.editedLines)
+      addPlace(shown.changedLocations, files[file].name, line);
   }
   report.notes = result.remarks;
-  bool isLate = result.limit != Budget::Limit::None;
-  report.isComplete = !result.failing && !result.differing && !isLate;
+  bool isLate = result.exceededLimit != Budget::Limit::None;
+  report.isComplete = !result.failingTestCount && !result.differingInputCount && !isLate;
   if (report.isComplete || !result.repairs.empty())
     report.verdict = Verdict::Holds;
-  else if (!isLate && result.failing + result.differing > result.unfinished)
+  else if (!isLate && result.failingTestCount + result.differingInputCount > result.unfinishedRunCount)
     report.verdict = Verdict::Violated;
-  std::string agreement = "agrees with the reference on " + countOf(result.varied, "varied input");
+  std::string agreement = "agrees with the reference on " + countWithNoun(result.generatedInputCount, "varied input");
   report.summary =
-      report.isComplete ? "the program passes " + countOf(result.tests, "test") +
-                              (result.varied ? " and " + agreement : "") + ": nothing to repair"
+      report.isComplete ? "the program passes " + countWithNoun(result.givenTestCount, "test") +
+                              (result.generatedInputCount ? " and " + agreement : "") + ": nothing to repair"
       : result.repairs.empty()
           ? "no repair found"
-          : (result.varied ? (result.repairs.size() > 1 ? ", each of which " : ", which ") + agreement : "") +
+          : (result.generatedInputCount ? (result.repairs.size() > 1 ? ", each of which " : ", which ") + agreement
+                                        : "") +
                 "; there may be others";
   if (isLate)
-    report.summary += "; " + budget.describe(result.limit);
+    report.summary += "; " + budget.describe(result.exceededLimit);
   return report;
 }
 

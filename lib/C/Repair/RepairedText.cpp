@@ -74,12 +74,13 @@ Comparison::Node Comparison::nodeOf(const Side &side, ExprId id) const {
 std::optional<Number> Comparison::valueOf(const Side &side, ExprId id) const {
   const Expr &node = at(side, id);
   auto normal = [&](const Number &value) {
-    return side.program.isMath ? value : Number(Program::normalize(node.type, static_cast<int64_t>(value)));
+    return side.program.usesUnboundedIntegers ? value
+                                              : Number(Program::normalize(node.type, static_cast<int64_t>(value)));
   };
   switch (node.op) {
   case Op::Constant:
     return Number(node.constant);
-  case Op::Unknown:
+  case Op::UnknownConstant:
     return repair.constants[static_cast<size_t>(node.constant)];
   case Op::Negate:
   case Op::Convert: {
@@ -102,7 +103,7 @@ ExprId Comparison::withoutWidening(const Side &side, ExprId id) const {
   while (at(side, id).op == Op::Convert) {
     ExprId inner = at(side, id).operands[0];
     ScalarType from = at(side, inner).type, to = at(side, id).type;
-    bool isKept = !from.isTruth() &&
+    bool isKept = !from.isTruthValue() &&
                   (from.isSigned == to.isSigned ? from.width <= to.width : !from.isSigned && from.width < to.width);
     if (!isKept)
       break;
@@ -132,11 +133,12 @@ bool Comparison::isSameVariable(VarId a, VarId b) {
   if (!pair(variables, a, b, isNew) || !isNew)
     return !isNew && variables.lookup(a) == b;
   const Variable &left = mutant.program.variables[a], &right = read.program.variables[b];
-  bool isSameName = left.isHidden ? right.isHidden : left.name == right.name;
+  bool isSameName = left.isGenerated ? right.isGenerated : left.name == right.name;
   bool isSamePlace = left.function == None ? right.function == None
                                            : right.function != None && isSameFunction(left.function, right.function);
   return isSameName && isSamePlace && left.type == right.type && left.length == right.length &&
-         left.isArray == right.isArray && left.isAggregate == right.isAggregate && left.initial == right.initial;
+         left.isArray == right.isArray && left.isAggregate == right.isAggregate &&
+         left.initialValues == right.initialValues;
 }
 
 bool Comparison::isSame(ExprId a, ExprId b, bool isUsed) {
@@ -166,9 +168,10 @@ bool Comparison::isSameStatement(StmtId a, StmtId b) {
     return a == b;
   const Stmt &x = mutant.program.stmts[a], &y = read.program.stmts[b];
   bool isNew = false;
-  bool isSameNode = x.kind == y.kind && x.isDoWhile == y.isDoWhile && x.isUnbounded == y.isUnbounded &&
-                    (x.expr == None) == (y.expr == None) && x.items.size() == y.items.size() &&
-                    (x.input == None) == (y.input == None) && isSameVariable(x.variable, y.variable) &&
+  bool isSameNode = x.kind == y.kind && x.isDoWhile == y.isDoWhile &&
+                    x.ignoresUnwindingBound == y.ignoresUnwindingBound && (x.expr == None) == (y.expr == None) &&
+                    x.items.size() == y.items.size() && (x.input == None) == (y.input == None) &&
+                    isSameVariable(x.variable, y.variable) &&
                     (x.input == None || pair(inputs, x.input, y.input, isNew));
   if (!isSameNode || (x.expr != None && !isSame(x.expr, y.expr, x.kind != StmtKind::Evaluate)))
     return false;
@@ -183,7 +186,7 @@ bool Comparison::isSameFunction(FunctionId a, FunctionId b) {
   if (!pair(functions, a, b, isNew) || !isNew)
     return !isNew && functions.lookup(a) == b;
   const Function &x = mutant.program.functions[a], &y = read.program.functions[b];
-  if (x.name != y.name || x.isLibrary != y.isLibrary || x.result != y.result ||
+  if (x.name != y.name || x.isLibrary != y.isLibrary || x.resultType != y.resultType ||
       x.parameters.size() != y.parameters.size())
     return false;
   for (auto [parameter, other] : zip(x.parameters, y.parameters))
@@ -226,7 +229,7 @@ static std::optional<Answer> readAgain(const Program &program, ArrayRef<Mutation
                                        const ProgramRepair &repair, ArrayRef<SourceFile> files,
                                        ArrayRef<std::string> texts, const ReadingOptions &options,
                                        const Budget &budget) {
-  std::unique_ptr<CFrontend> read = readProgram(files, texts, options, program.isMath);
+  std::unique_ptr<CFrontend> read = readProgram(files, texts, options, program.usesUnboundedIntegers);
   if (!read || !isRepaired(program, mutations, repair, read->program()))
     return std::nullopt;
   return checkBounded(read->program(), read->sourceManager(),
@@ -257,7 +260,7 @@ std::optional<WrittenRepair> writeRepair(const Program &program, ArrayRef<Mutati
     if (again->verdict == Verdict::Violated)
       return std::nullopt;
     if (const auto *cut = std::get_if<BoundExceededReport>(&again->evidence))
-      result.cut = "the " + cut->places + " can go on";
+      result.cut = "the " + cut->sourceLocations + " can go on";
     else if (again->verdict == Verdict::Unknown && repair.mayBeCut)
       result.cut = "it is not known whether a loop can go on";
     return result;

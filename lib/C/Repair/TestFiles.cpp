@@ -30,9 +30,9 @@ void protectTestFiles(Program &program, ArrayRef<SourceFile> files, ArrayRef<std
   for (const SourceFile &file : files) {
     if (!is_contained(names, file.name))
       continue;
-    for (RepairUnit &unit : program.units)
+    for (RepairUnit &unit : program.repairUnits)
       if (const char *start = unit.range.Start.getPointer(); file.text.begin() <= start && start < file.text.end())
-        unit.isFixed = true;
+        unit.isProtected = true;
   }
 }
 

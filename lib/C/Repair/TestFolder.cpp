@@ -14,7 +14,8 @@ using namespace llvm;
 namespace tenon::seq {
 
 static constexpr StringLiteral InputWords[] = {"in", "inp", "input", "inputs", "stdin"};
-/// The words in a path that mark an expected output, the most reliable first. If both `x.ans` and `x.out` exist, the latter is probably just the output of some run.
+/// The words in a path that mark an expected output, the most reliable first. If both `x.ans` and `x.out` exist, the
+/// latter is probably just the output of some run.
 static constexpr StringLiteral OutputWords[] = {"ans", "answer", "answers", "expected", "exp",   "ok",
                                                 "sol", "out",    "output",  "outputs",  "stdout"};
 
@@ -26,48 +27,50 @@ struct TestFile {
       StringRef word = isAlpha(rest.front()) ? rest.take_while(isAlpha) : rest.take_front();
       bool isRole = is_contained(InputWords, word.lower()) || is_contained(OutputWords, word.lower());
       if (isRole)
-        words.push_back(word.lower());
-      pattern += isRole ? "*" : word;
+        inputOutputWords.push_back(word.lower());
+      pathPattern += isRole ? "*" : word;
       rest = rest.drop_front(word.size());
     }
   }
 
   std::string path, extension;
-  std::string pattern; ///< The path with `*` for each of the InputWords and OutputWords, such as `test3.*` for `test3.in`.
-  std::vector<std::string> words; ///< The words that `*` replaces in `pattern`, in lower case.
+  std::string
+      pathPattern; ///< The path with `*` for each of the InputWords and OutputWords, such as `test3.*` for `test3.in`.
+  std::vector<std::string> inputOutputWords; ///< The words that `*` replaces in `pathPattern`, in lower case.
 };
 
 /// An input file and an output file whose paths differ only in words like `in` and `out`, such as `1.in` and `1.out`.
 struct TestFilePair {
   /// How uncertain a pairing is, since a word like `in` may also be part of a test's own name. The smallest value wins.
-  struct Doubt {
-    size_t inputWords = 0, keptWords = 0, firstChange = SIZE_MAX;
-    auto operator<=>(const Doubt &) const = default;
+  struct Ambiguity {
+    size_t inputWordCount = 0, unchangedWordCount = 0, firstChangedWord = SIZE_MAX;
+    auto operator<=>(const Ambiguity &) const = default;
   };
-  std::string input, output;
-  Doubt doubt;
-  ptrdiff_t wordRank = 0; ///< The index in OutputWords of the word that marks the output file.
+  std::string inputPath, outputPath;
+  Ambiguity ambiguity;
+  ptrdiff_t outputWordRank = 0; ///< The index in OutputWords of the word that marks the output file.
 };
 
 } // namespace
 
 static std::optional<TestFilePair> pairByWords(const TestFile &input, const TestFile &output) {
-  if (input.words == output.words || is_contained(OutputWords, input.extension) ||
+  if (input.inputOutputWords == output.inputOutputWords || is_contained(OutputWords, input.extension) ||
       is_contained(InputWords, output.extension))
     return std::nullopt;
   TestFilePair pair{input.path, output.path, {}};
-  for (size_t i = 0; i < std::min(input.words.size(), output.words.size()); ++i) {
-    bool isInputWord = is_contained(InputWords, input.words[i]);
+  for (size_t i = 0; i < std::min(input.inputOutputWords.size(), output.inputOutputWords.size()); ++i) {
+    bool isInputWord = is_contained(InputWords, input.inputOutputWords[i]);
     if (isInputWord)
-      ++pair.doubt.inputWords;
-    if (input.words[i] == output.words[i]) {
-      ++pair.doubt.keptWords;
+      ++pair.ambiguity.inputWordCount;
+    if (input.inputOutputWords[i] == output.inputOutputWords[i]) {
+      ++pair.ambiguity.unchangedWordCount;
       continue;
     }
-    if (!isInputWord || !is_contained(OutputWords, output.words[i]))
+    if (!isInputWord || !is_contained(OutputWords, output.inputOutputWords[i]))
       return std::nullopt;
-    pair.doubt.firstChange = std::min(pair.doubt.firstChange, i);
-    pair.wordRank = std::max(pair.wordRank, find(OutputWords, output.words[i]) - std::begin(OutputWords));
+    pair.ambiguity.firstChangedWord = std::min(pair.ambiguity.firstChangedWord, i);
+    pair.outputWordRank =
+        std::max(pair.outputWordRank, find(OutputWords, output.inputOutputWords[i]) - std::begin(OutputWords));
   }
   return pair;
 }
@@ -77,7 +80,7 @@ static std::vector<TestFilePair> possibleTestPairs(ArrayRef<std::string> names) 
   std::map<std::string, std::vector<TestFile>> byPattern;
   for (const std::string &name : names) {
     TestFile file(name);
-    byPattern[file.pattern].push_back(file);
+    byPattern[file.pathPattern].push_back(file);
   }
   std::vector<TestFilePair> pairs;
   for (const std::vector<TestFile> &files : make_second_range(byPattern))
@@ -86,7 +89,7 @@ static std::vector<TestFilePair> possibleTestPairs(ArrayRef<std::string> names) 
         if (std::optional<TestFilePair> pair = pairByWords(input, output))
           pairs.push_back(std::move(*pair));
   stable_sort(pairs, [](const TestFilePair &a, const TestFilePair &b) {
-    return std::tie(a.doubt, a.wordRank) < std::tie(b.doubt, b.wordRank);
+    return std::tie(a.ambiguity, a.outputWordRank) < std::tie(b.ambiguity, b.outputWordRank);
   });
   return pairs;
 }
@@ -94,13 +97,13 @@ static std::vector<TestFilePair> possibleTestPairs(ArrayRef<std::string> names) 
 /// Maps each input file to its output file, or to an empty name if that is missing.
 static std::map<std::string, std::string> pairTestFiles(ArrayRef<std::string> sorted) {
   std::map<std::string, std::string> pairs;
-  std::map<std::string, TestFilePair::Doubt> taken;
+  std::map<std::string, TestFilePair::Ambiguity> taken;
   for (const TestFilePair &pair : possibleTestPairs(sorted)) {
-    auto hasBetter = [&](const std::string &name) { return taken.contains(name) && taken[name] < pair.doubt; };
-    if (hasBetter(pair.input) || hasBetter(pair.output))
+    auto hasBetter = [&](const std::string &name) { return taken.contains(name) && taken[name] < pair.ambiguity; };
+    if (hasBetter(pair.inputPath) || hasBetter(pair.outputPath))
       continue;
-    taken[pair.input] = taken[pair.output] = pair.doubt;
-    pairs.try_emplace(pair.input, pair.output);
+    taken[pair.inputPath] = taken[pair.outputPath] = pair.ambiguity;
+    pairs.try_emplace(pair.inputPath, pair.outputPath);
   }
   for (const std::string &name : sorted) {
     if (taken.contains(name))
@@ -118,7 +121,7 @@ static std::map<std::string, std::string> pairTestFiles(ArrayRef<std::string> so
 }
 
 /// Converts Windows line endings, whose carriage returns are not part of a test.
-static std::string plainTestText(StringRef text) {
+static std::string withUnixLineEndings(StringRef text) {
   SmallVector<StringRef> lines;
   text.split(lines, "\r\n");
   return join(lines, "\n");
@@ -144,8 +147,8 @@ Expected<std::vector<ProgramTest>> readTests(StringRef folder) {
     if (!input || !output)
       return problem("cannot read '" + folder + "/" + (input ? outputName : inputName) +
                      "': " + (input ? output : input).getError().message());
-    std::string written = plainTestText((*output)->getBuffer());
-    tests.push_back({inputName, plainTestText((*input)->getBuffer()), trimmedOutput(written), written});
+    std::string written = withUnixLineEndings((*output)->getBuffer());
+    tests.push_back({inputName, withUnixLineEndings((*input)->getBuffer()), trimmedOutput(written), written});
   }
   if (tests.empty())
     return problem("there are no tests in '" + folder + "': they are pairs like 1.in and 1.out, or input1 and output1");

@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Solver/Smt.h"
 #include "tenon/Support/Stopwatch.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -86,25 +87,26 @@ public:
                unsigned ownBound, EarlierChecks &earlierChecks, const Budget &runBudget)
       : program(sequential), sources(sourceManager), options(checkOptions), bound(ownBound), earlier(earlierChecks),
         budget(runBudget), smt(terms),
-        solver(smt, ~uint64_t(0), program.isMath ? SmtTheory::General : SmtTheory::Bits) {}
+        solver(smt, ~uint64_t(0), program.usesUnboundedIntegers ? SmtTheory::General : SmtTheory::Bits) {}
 
   /// Gives up if the formula has more steps than `most`.
   std::optional<Answer> run(std::optional<uint64_t> most) {
-    if (hasSolver() && !program.floating.isValid()) {
+    if (hasSolver() && !program.firstFloatingPointUse.isValid()) {
       // Most errors are within the bound, and are found sooner there.
       decide(/*followsConstants=*/false, most);
       if (isTooLarge)
         return std::nullopt;
-      if (lacksFormula(result) && !runsWithoutInputs() && !limitOfRun().empty())
+      if (isUnknownForLackOfFormula(result) && !runsWithoutInputs() && !limitOfRun().empty())
         decline(limitOfRun());
       if (isCut && ((hasInputs && options.checkUndefined) || !runsWithoutInputs()) && (isLast() || !earlier.isEndless))
         decide(/*followsConstants=*/true, std::nullopt);
-      if (lacksFormula(result) && isCut)
+      if (isUnknownForLackOfFormula(result) && isCut)
         runsWithoutInputs();
-      if (result.verdict == Verdict::Unknown && !lacksFormula(result) && !cutOff.empty() && !limitOfRun().empty())
+      if (result.verdict == Verdict::Unknown && !isUnknownForLackOfFormula(result) && !cutOff.empty() &&
+          !limitOfRun().empty())
         unknownByCut(limitOfRun());
     } else if (!runsWithoutInputs()) {
-      std::string place = placeOf(sources, program.floating);
+      std::string place = placeOf(sources, program.firstFloatingPointUse);
       decline(!limitOfRun().empty() ? limitOfRun()
               : place.empty()
                   ? needsSolver()
@@ -118,7 +120,7 @@ public:
   }
 
 private:
-  bool isLast() const { return bound == options.bound; }
+  bool isLast() const { return bound == options.unwindingBound; }
   /// Says which limit has ended the only run of a program without inputs, if any has. No bound would help then.
   std::string limitOfRun() const {
     if (!earlier.plain || earlier.plain->hasTaken)
@@ -152,7 +154,7 @@ private:
   /// A program that takes no input has one execution, which decides if it ends soon enough.
   bool runsWithoutInputs() {
     const PlainRun &run =
-        earlier.plain ? *earlier.plain : earlier.plain.emplace(program, unboundedRun(options), budget);
+        earlier.plain ? *earlier.plain : earlier.plain.emplace(program, unboundedRunOptions(options), budget);
     if (run.hasTaken || !limitOfRun().empty() || (run.outcome.gap && !run.outcome.isError()))
       return false;
     if (run.outcome.isError())
@@ -165,7 +167,7 @@ private:
   void decide(bool followsConstants, std::optional<uint64_t> most) {
     UnwindOptions unwinding;
     unwinding.bound = bound;
-    unwinding.checkBounds = options.checkBounds;
+    unwinding.checkBounds = options.checkArrayBounds;
     unwinding.checkUndefined = options.checkUndefined;
     unwinding.followsConstants = followsConstants;
     unwinding.maxSteps = std::min(most.value_or(UINT64_MAX), unwinding.maxSteps);
@@ -245,7 +247,7 @@ private:
     isCut = !loops.empty() || !recursions.empty();
     if (!others.empty())
       return unknown("the call at " + others.front() + " can have arguments that are outside the subset of C" +
-                     (program.isMath ? ", such as a number with too many digits to print" : ""));
+                     (program.usesUnboundedIntegers ? ", such as a number with too many digits to print" : ""));
     if (!isCut)
       return proven();
     cutOff = loops.empty() ? "" : (loops.size() == 1 ? "loop at " : "loops at ") + join(loops, ", ");
@@ -295,16 +297,13 @@ private:
 
   /// Moves the model to inputs that are near to 0, one after the other as far as that is cheap.
   void improve(ArrayRef<Term> order) {
-    constexpr uint64_t Effort = 50'000;
-    constexpr unsigned MostFailures = 3;
     unsigned failures = 0;
-    solver.setEffort(Effort);
-    constexpr size_t MostInputs = 64;
-    for (Term name : order.take_front(MostInputs)) {
-      Term term = program.isMath ? name : distance(name);
+    solver.setEffort(tuning::EffortToMinimizeCInput);
+    for (Term name : order.take_front(tuning::MaxMinimizedCInputs)) {
+      Term term = program.usesUnboundedIntegers ? name : distance(name);
       if (std::optional<std::vector<DataValue>> least = leastValues(solver, term, budget))
         solver.add(terms.equal(term, terms.number(term->sort(), least->front().scalar())));
-      else if (++failures > MostFailures)
+      else if (++failures > tuning::MaxFailedInputMinimizations)
         break;
     }
     solver.setEffort(~uint64_t(0));
@@ -339,8 +338,8 @@ private:
 
 } // namespace
 
-RunOptions unboundedRun(const BoundedOptions &options) {
-  RunOptions running{NoBound, options.checkBounds};
+RunOptions unboundedRunOptions(const BoundedOptions &options) {
+  RunOptions running{NoBound, options.checkArrayBounds};
   running.checkUndefined = options.checkUndefined;
   return running;
 }
@@ -349,8 +348,8 @@ std::optional<Answer> replayViolation(const Program &program, const SourceMgr &s
                                       const InputValues &inputs, std::vector<Valuation> named, const Budget &budget) {
   Answer answer;
   Outcome outcome;
-  answer.counterexample =
-      describeRun(program, sources, inputs, unboundedRun(options), Substitution(), std::move(named), outcome, budget);
+  answer.counterexample = describeRun(program, sources, inputs, unboundedRunOptions(options), Substitution(),
+                                      std::move(named), outcome, budget);
   if (!outcome.isError())
     return std::nullopt;
   answer.verdict = Verdict::Violated;
@@ -362,7 +361,7 @@ std::optional<Answer> replayViolation(const Program &program, const SourceMgr &s
 
 std::string remarkOnProof(const Program &program, const BoundedOptions &options) {
   bool hasClaims =
-      options.checkBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
+      options.checkArrayBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
   // With Clang, not all undefined behavior is found, and an assertion that is constantly true is gone.
   if (!hasClaims && options.checkUndefined && program.clangBytecode)
     return "no assertion can fail";
@@ -390,7 +389,7 @@ std::string describeCutOff(const Program &program, const SourceMgr &sources, con
   case Outcome::Kind::StackOverflow:
     return call + " is nested too deeply for a stack of 8 MiB";
   case Outcome::Kind::BoundReached:
-    return describeGap(outcome.gap.value_or(Gap{Gap::Kind::Calls, {}}), place.empty() ? "" : " at " + place);
+    return describeGap(outcome.gap.value_or(Gap{Gap::Kind::CallsTooDeep, {}}), place.empty() ? "" : " at " + place);
   default:
     return "";
   }
@@ -409,7 +408,7 @@ InputValues inputsOf(const Program &program, const UnwoundFormula &formula, cons
       std::optional<DataValue> value = solver.value(name);
       Number number = value ? value->scalar().numerator : Number(0);
       // Words are without a sign in terms.
-      if (!program.isMath && type.isSigned && type.width > 1) {
+      if (!program.usesUnboundedIntegers && type.isSigned && type.width > 1) {
         Number half = Number(int64_t(1) << (type.width - 2)) * Number(2);
         if (number >= half)
           number = number - half - half;
@@ -425,21 +424,20 @@ Answer checkBounded(const Program &program, const SourceMgr &sources, const Boun
   // Each formula may be a few times as large as the last. So a hard one never comes before an easy one, and
   // the smaller ones add little to the cost of the last. A bound whose formula is too large gives way to the one that
   // is a quarter as far ahead.
-  constexpr uint64_t FirstSteps = 4096, Growth = 8;
   Stopwatch watch;
   EarlierChecks earlier;
-  for (unsigned done = 0, bound = std::min(options.bound, BoundedOptions().bound);;) {
+  for (unsigned done = 0, bound = std::min(options.unwindingBound, BoundedOptions().unwindingBound);;) {
     std::optional<uint64_t> most;
     if (bound > done + 1)
-      most = done ? Growth * earlier.steps : FirstSteps;
+      most = done ? tuning::UnwindingStepGrowth * earlier.steps : tuning::MaxStepsOfFirstUnwinding;
     std::optional<Answer> answer = BoundedCheck(program, sources, options, bound, earlier, budget).run(most);
     if (!answer) {
       bound = done + std::max(1U, (bound - done) / 4);
       continue;
     }
-    if (answer->verdict == Verdict::Unknown && bound < options.bound && !lacksFormula(*answer) &&
+    if (answer->verdict == Verdict::Unknown && bound < options.unwindingBound && !isUnknownForLackOfFormula(*answer) &&
         earlier.steps <= UnwindOptions().maxSteps) {
-      done = std::exchange(bound, options.bound);
+      done = std::exchange(bound, options.unwindingBound);
       continue;
     }
     answer->kind = CheckKind::Safety;
@@ -450,25 +448,24 @@ Answer checkBounded(const Program &program, const SourceMgr &sources, const Boun
   }
 }
 
-bool lacksFormula(const Answer &answer) {
+bool isUnknownForLackOfFormula(const Answer &answer) {
   return answer.verdict == Verdict::Unknown && answer.engine == NoFormula;
 }
 
-bool hasNoRun(const Program &program, const BoundedOptions &options, const Budget &budget) {
-  constexpr uint64_t FewSteps = 1'000'000, Effort = 1'000'000;
+bool allRunsViolateAssumption(const Program &program, const BoundedOptions &options, const Budget &budget) {
   if (none_of(program.stmts, [](const Stmt &statement) { return statement.kind == StmtKind::Assume; }))
     return false;
-  RunOptions running = unboundedRun(options);
-  running.maxSteps = FewSteps;
+  RunOptions running = unboundedRunOptions(options);
+  running.maxSteps = tuning::MaxStepsOfCVacuityCheck;
   PlainRun plain(program, running, budget);
   if (plain.outcome.kind != Outcome::Kind::AssumptionFailed)
     return false;
-  if (!plain.hasTaken || !hasSolver() || program.floating.isValid())
+  if (!plain.hasTaken || !hasSolver() || program.firstFloatingPointUse.isValid())
     return !plain.hasTaken && !plain.outcome.gap;
   TermContext terms;
   UnwindOptions unwinding;
-  unwinding.bound = options.bound;
-  unwinding.maxSteps = FewSteps;
+  unwinding.bound = options.unwindingBound;
+  unwinding.maxSteps = tuning::MaxStepsOfCVacuityCheck;
   UnwoundFormula formula(program, terms, unwinding, budget);
   std::vector<Term> otherEnds = formula.endings();
   append_range(otherEnds, map_range(formula.cuts(), std::mem_fn(&Cut::condition)));
@@ -476,17 +473,20 @@ bool hasNoRun(const Program &program, const BoundedOptions &options, const Budge
   if (formula.limit() != Budget::Limit::None)
     return false;
   SmtContext smt(terms);
-  SmtSolver solver(smt, Effort, program.isMath ? SmtTheory::General : SmtTheory::Bits);
+  SmtSolver solver(smt, tuning::EffortOfCVacuityCheck,
+                   program.usesUnboundedIntegers ? SmtTheory::General : SmtTheory::Bits);
   for (Term assumption : formula.assumptions())
     solver.add(assumption);
   solver.add(terms.orOf(otherEnds));
   return solver.check(budget) == SmtAnswer::Unsatisfiable;
 }
 
-bool refuseFloating(const Program &program, DiagnosticEngine &diagnostics) {
-  if (!program.floating.isValid())
+bool rejectFloatingPoint(const Program &program, DiagnosticEngine &diagnostics) {
+  if (!program.firstFloatingPointUse.isValid())
     return false;
-  diagnostics.error(program.floating, "floating point numbers are outside the subset of C in repairs by assertions")
+  diagnostics
+      .error(program.firstFloatingPointUse,
+             "floating point numbers are outside the subset of C in repairs by assertions")
       .note("they work where a program is run: in `check` and in `repair --tests`");
   return true;
 }

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-SourcePlace locatedPlace(const SourceMgr &sources, SMRange range) {
+SourcePlace sourcePlaceOrUnknown(const SourceMgr &sources, SMRange range) {
   unsigned buffer = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0;
   if (!buffer)
     return {};
@@ -24,7 +24,7 @@ SourcePlace locatedPlace(const SourceMgr &sources, SMRange range) {
 }
 
 std::string placeOf(const SourceMgr &sources, SMRange range) {
-  SourcePlace place = locatedPlace(sources, range);
+  SourcePlace place = sourcePlaceOrUnknown(sources, range);
   if (place.line == 0)
     return "";
   StringRef file = place.showsPath ? StringRef(place.file) : sys::path::filename(place.file);
@@ -44,13 +44,13 @@ Run::Step stepAt(const SourceMgr &sources, SMRange range, std::string text, cons
   Run::Step step;
   step.action = "  " + text;
   step.movers = {function};
-  SourcePlace place = locatedPlace(sources, range);
+  SourcePlace place = sourcePlaceOrUnknown(sources, range);
   if (place.line == 0)
     return step;
-  Run::Code code{sys::path::filename(place.file).str(), static_cast<unsigned>(place.line), std::move(text), place.file,
-                 place.showsPath};
+  Run::CSourceLine code{sys::path::filename(place.file).str(), static_cast<unsigned>(place.line), std::move(text),
+                        place.file, place.showsPath};
   step.action.insert(0, (place.showsPath ? code.path : code.file) + ":" + std::to_string(code.line));
-  step.code = std::make_shared<const Run::Code>(std::move(code));
+  step.cSourceLine = std::make_shared<const Run::CSourceLine>(std::move(code));
   return step;
 }
 
@@ -79,7 +79,7 @@ public:
 
   void assigned(ExprId id, VarId variable, uint64_t element, const Number &value) override {
     const Expr &node = program.exprs[id];
-    if (variable != None && program.variables[variable].isHidden)
+    if (variable != None && program.variables[variable].isGenerated)
       return;
     // What the library writes to the program's variables is shown at its call.
     SMRange range = node.source.range;
@@ -112,7 +112,7 @@ public:
     record(range, text, "", Number(0));
   }
   void entered(ExprId call, FunctionId function) override {
-    if (program.functions[function].isLibrary && program.exprs[call].isDiscarded)
+    if (program.functions[function].isLibrary && program.exprs[call].isResultDiscarded)
       record(program.exprs[call].source.range, "", "", Number(0));
     functions.push_back(function);
     calls.push_back(call);
@@ -145,10 +145,11 @@ private:
     if (!range.isValid())
       return;
     Run::Step step = stepAt(sources, range, text.empty() ? textOf(range) : std::move(text), functionName());
-    if (steps.empty() || steps.back().shown() != step.shown() || lastName == name || name.empty())
+    if (steps.empty() || steps.back().textWithReads() != step.textWithReads() || lastName == name || name.empty())
       steps.push_back(std::move(step));
     if (size_t count = omitMiddle(steps))
-      steps[KeptSteps] = stepAt(sources, {}, textOfOmission(leftOut += count), steps[KeptSteps].movers.front());
+      steps[KeptLeadingTraceSteps] =
+          stepAt(sources, {}, textOfOmission(leftOut += count), steps[KeptLeadingTraceSteps].movers.front());
     lastName = name;
     std::optional<Rational> shown = type.isFloat ? decimalOf(type, static_cast<int64_t>(value)) : Rational(value);
     if (!name.empty() && shown)
@@ -181,15 +182,15 @@ Run describeRun(const Program &program, const SourceMgr &sources, const InputVal
     result.trace.push_back(stepAt(sources, range, textOf(range), recorder.functionName()));
   }
   if (outcome.isError())
-    result.fault = placeOfError(program, sources, outcome);
+    result.faultLocation = placeOfError(program, sources, outcome);
   return result;
 }
 
 SourcePlace placeOfError(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
   if (outcome.expr != None)
-    return locatedPlace(sources, program.exprs[outcome.expr].source.range);
+    return sourcePlaceOrUnknown(sources, program.exprs[outcome.expr].source.range);
   bool isAssertion = outcome.kind == Outcome::Kind::AssertionFailed;
-  return locatedPlace(sources, isAssertion ? program.stmts[outcome.statement].range : SMRange());
+  return sourcePlaceOrUnknown(sources, isAssertion ? program.stmts[outcome.statement].range : SMRange());
 }
 
 std::string describeError(const Program &program, const SourceMgr &sources, const Outcome &outcome) {

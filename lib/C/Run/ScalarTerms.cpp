@@ -7,7 +7,7 @@
 namespace tenon::seq {
 
 Sort ScalarTerms::sortOf(ScalarType type) const {
-  if (type.isTruth())
+  if (type.isTruthValue())
     return Sort::boolean();
   return isMath ? Sort::integer() : Sort::bits(type.width);
 }
@@ -18,7 +18,7 @@ Term ScalarTerms::bits(unsigned width, uint64_t value) const {
 }
 
 Term ScalarTerms::constant(ScalarType type, int64_t value) const {
-  if (type.isTruth())
+  if (type.isTruthValue())
     return terms.boolean(value != 0);
   return isMath ? terms.integer(value) : bits(type.width, static_cast<uint64_t>(value));
 }
@@ -47,17 +47,17 @@ Term ScalarTerms::resize(Term value, ScalarType from, unsigned width) const {
 Term ScalarTerms::convert(Term value, ScalarType from, ScalarType to) const {
   if (from == to)
     return value;
-  if (from.isTruth())
+  if (from.isTruthValue())
     return terms.ifThenElse(value, constant(to, 1), constant(to, 0));
   if (to.width <= 1) {
     Term isTrue = terms.notEqual(value, constant(from, 0));
-    return to.isTruth() ? isTrue : terms.ifThenElse(isTrue, constant(to, 1), constant(to, 0));
+    return to.isTruthValue() ? isTrue : terms.ifThenElse(isTrue, constant(to, 1), constant(to, 0));
   }
   return isMath ? value : resize(value, from, to.width);
 }
 
 Term ScalarTerms::domain(Term value, ScalarType type) const {
-  if (!isMath || type.isTruth())
+  if (!isMath || type.isTruthValue())
     return terms.boolean(true);
   Term least = terms.integer(0), most = terms.integer(1);
   if (type.width >= 32)
@@ -163,7 +163,7 @@ Term ScalarTerms::compare(Op op, ScalarType type, Term a, Term b) const {
   default:
     break;
   }
-  Term equality = type.isTruth() ? terms.equal(a, b) : simpler(a, b);
+  Term equality = type.isTruthValue() ? terms.equal(a, b) : simpler(a, b);
   if (!equality)
     equality = terms.equal(a, b);
   return op == Op::Equal ? equality : terms.notOf(equality);
@@ -220,7 +220,7 @@ Term ScalarTerms::narrowed(Term value, ScalarType type) const {
   Term low = convert(value, type, ScalarType::integer());
   if (isMath || type.width <= 32)
     return low;
-  return terms.ifThenElse(isBelow(value, constant(type, MostCells + 1)), low, constant(ScalarType::integer(), -1));
+  return terms.ifThenElse(isBelow(value, constant(type, MaxObjectCells + 1)), low, constant(ScalarType::integer(), -1));
 }
 
 /// This needs no product of twice the width. Either the leading bits of the factors are too high together, or the

@@ -2,35 +2,35 @@
 
 #include "CodeOutline.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringSwitch.h"
 
 using namespace llvm;
 
 namespace tenon::seq::sync {
 
-static constexpr unsigned MostWrappers = 4;
-
 static unsigned roleOf(const Function &function) {
   StringRef name = function.name;
   if (!function.isLibrary)
     return 0;
   if (name.starts_with("atomic_") || name.starts_with("__atomic_") || name.starts_with("__sync_"))
-    return name.contains("compare") ? IsAtomic | Exchanges : IsAtomic;
+    return name.contains("compare") ? IsAtomic | CompareExchanges : IsAtomic;
   return StringSwitch<unsigned>(name)
       .Cases({"pthread_mutex_lock", "pthread_spin_lock", "pthread_rwlock_rdlock", "pthread_rwlock_wrlock", "mtx_lock"},
              Locks)
       .Cases({"pthread_mutex_unlock", "pthread_spin_unlock", "pthread_rwlock_unlock", "mtx_unlock"}, Unlocks)
       .Case("sem_wait", WaitsOnSemaphore)
       .Case("sem_post", PostsSemaphore)
-      .Cases({"pthread_cond_wait", "pthread_cond_timedwait", "cnd_wait", "cnd_timedwait"}, Waits)
+      .Cases({"pthread_cond_wait", "pthread_cond_timedwait", "cnd_wait", "cnd_timedwait"}, WaitsOnCondition)
       .Cases({"pthread_cond_signal", "cnd_signal"}, Signals)
       .Cases({"pthread_cond_broadcast", "cnd_broadcast"}, Broadcasts)
-      .Cases({"pthread_create", "thrd_create"}, Creates)
-      .Cases({"pthread_join", "thrd_join"}, Joins)
+      .Cases({"pthread_create", "thrd_create"}, CreatesThread)
+      .Cases({"pthread_join", "thrd_join"}, JoinsThread)
       .Case("pthread_barrier_wait", WaitsAtBarrier)
       .Cases({"pthread_mutex_init", "pthread_spin_init", "pthread_rwlock_init", "pthread_cond_init",
               "pthread_barrier_init", "sem_init", "mtx_init", "cnd_init"},
-             Initializes)
+             InitializesSyncObject)
       .Cases({"pthread_exit", "thrd_exit"}, EndsThread)
       .Default(0);
 }
@@ -42,23 +42,23 @@ static bool isSleep(const Function &function) {
 }
 
 /// Returns the truth value of a constant expression, or nothing if it is not constant.
-static std::optional<bool> truthOf(const Program &program, ExprId id) {
+static std::optional<bool> constantTruthValueOf(const Program &program, ExprId id) {
   const Expr &expr = program.expr(id);
   if (expr.op == Op::Constant)
     return expr.constant != 0;
   if (expr.op == Op::Convert || expr.op == Op::Negate || (expr.op == Op::NotEqual && expr.isImplicit))
-    return truthOf(program, expr.operands[0]);
-  if (expr.op == Op::And && truthOf(program, expr.operands[0]) == false)
+    return constantTruthValueOf(program, expr.operands[0]);
+  if (expr.op == Op::And && constantTruthValueOf(program, expr.operands[0]) == false)
     return false;
   return std::nullopt;
 }
 
 static bool alwaysFails(const Program &program, StmtId id, unsigned depth) {
-  if (id == None || depth > MostWrappers)
+  if (id == None || depth > tuning::MaxSyncWrapperDepth)
     return false;
   const Stmt &statement = program.stmt(id);
   if (statement.kind == StmtKind::Assert || statement.kind == StmtKind::Assume)
-    return truthOf(program, statement.expr) == false;
+    return constantTruthValueOf(program, statement.expr) == false;
   for (StmtId item : statement.items) {
     if (alwaysFails(program, item, depth))
       return true;
@@ -70,7 +70,7 @@ static bool alwaysFails(const Program &program, StmtId id, unsigned depth) {
   const Expr &call = program.expr(statement.expr);
   const Function &callee = program.functions[call.callee];
   if (callee.isLibrary && callee.name == "exit")
-    return truthOf(program, call.operands[0]) == true;
+    return constantTruthValueOf(program, call.operands[0]) == true;
   return alwaysFails(program, callee.body, depth + 1);
 }
 
@@ -81,7 +81,7 @@ static unsigned effectsOf(const Program &program, const Expr &expr) {
     return UsesMemory | WritesMemory | Assigns;
   if (expr.op == Op::Assign)
     return Assigns;
-  if (expr.op == Op::CallThrough || (expr.op == Op::Call && !program.functions[expr.callee].isLibrary))
+  if (expr.op == Op::IndirectCall || (expr.op == Op::Call && !program.functions[expr.callee].isLibrary))
     return UsesMemory | CallsUserCode;
   if (expr.op == Op::Call && isSleep(program.functions[expr.callee]))
     return UsesMemory | Sleeps;
@@ -92,27 +92,27 @@ static unsigned effectsOf(const Program &program, const Expr &expr) {
   return 0;
 }
 
-void CodeOutline::attachProgram() {
+void CodeOutline::annotateNodesFromProgram() {
   for (auto [id, expr] : enumerate(program.exprs)) {
-    Node *node = find(expr.source.range.Start);
+    StatementNode *node = findInnermostNode(expr.source.range.Start);
     if (!node)
       continue;
     node->effects |= effectsOf(program, expr);
     if (expr.op == Op::Load || (expr.variable != None && program.variables[expr.variable].function == None))
       node->effects |= MayAccessShared;
     if (expr.isAtomic)
-      node->roles |= IsAtomic;
+      node->syncRoles |= IsAtomic;
     if (expr.op == Op::Call) {
       node->calls.push_back(id);
-      node->roles |= roleOf(program.functions[expr.callee]);
+      node->syncRoles |= roleOf(program.functions[expr.callee]);
     }
   }
   for (auto [id, statement] : enumerate(program.stmts)) {
-    Node *node = find(statement.range.Start);
+    StatementNode *node = findInnermostNode(statement.range.Start);
     if (!node || statement.kind == StmtKind::Block || statement.kind == StmtKind::Declare)
       continue;
     node->statements.push_back(id);
-    node->fails = node->statements.size() == 1 && node->children.empty() && alwaysFails(program, id, 0);
+    node->alwaysEndsInError = node->statements.size() == 1 && node->children.empty() && alwaysFails(program, id, 0);
     if (statement.kind == StmtKind::Assert)
       node->effects |= Asserts;
     if (node->isLoop())
@@ -121,28 +121,28 @@ void CodeOutline::attachProgram() {
 }
 
 void CodeOutline::propagateEffects() {
-  std::vector<std::pair<const Node *, Node *>> flows;
-  for (Node &node : reverse(nodes)) {
+  std::vector<std::pair<const StatementNode *, StatementNode *>> flows;
+  for (StatementNode &node : reverse(nodes)) {
     for (ExprId call : node.calls)
-      if (const Node *body = bodyOf(program.expr(call).callee))
+      if (const StatementNode *body = bodyOf(program.expr(call).callee))
         flows.emplace_back(body, &node);
     if (node.parent)
       flows.emplace_back(&node, node.parent);
   }
   for (bool hasGrown = true; std::exchange(hasGrown, false);)
     for (auto [from, to] : flows) {
-      hasGrown |= (from->roles & ~to->roles) || (from->effects & ~to->effects);
-      to->roles |= from->roles;
+      hasGrown |= (from->syncRoles & ~to->syncRoles) || (from->effects & ~to->effects);
+      to->syncRoles |= from->syncRoles;
       to->effects |= from->effects;
     }
 }
 
 /// Returns a key for the object that an expression denotes. Variables are identified by name, so `&q->lock` has the
 /// same key in every function with a `q`.
-std::string CodeOutline::objectOf(ExprId id, const Bindings &bindings) const {
+std::string CodeOutline::objectKeyOf(ExprId id, const ObjectKeyOfParameter &bindings) const {
   const Expr &expr = program.expr(id);
   if (expr.op == Op::Convert)
-    return objectOf(expr.operands[0], bindings);
+    return objectKeyOf(expr.operands[0], bindings);
   if (auto bound = bindings.find(expr.variable); bound != bindings.end())
     return bound->second;
   std::string key = "(" + std::to_string(static_cast<int>(expr.op)) + " " + std::to_string(expr.constant) + " ";
@@ -151,46 +151,50 @@ std::string CodeOutline::objectOf(ExprId id, const Bindings &bindings) const {
   if (expr.op == Op::Call)
     key += program.functions[expr.callee].name;
   for (ExprId operand : expr.operands)
-    key += objectOf(operand, bindings);
+    key += objectKeyOf(operand, bindings);
   return key + ")";
 }
 
-Operation CodeOutline::operationOf(const Node &node, const Bindings &bindings, unsigned depth) const {
-  bool handlesError = node.form == Form::If && !node.isElseIf && node.children.size() == 1 && !node.children[0]->roles;
-  bool isSimple = node.form == Form::Expression || node.form == Form::Declare || (depth && node.form == Form::Return);
-  if (!isPowerOf2_32(node.roles) || node.roles == IsAtomic || !(isSimple || handlesError) || depth > MostWrappers)
+SyncOperation CodeOutline::operationOf(const StatementNode &node, const ObjectKeyOfParameter &bindings,
+                                       unsigned depth) const {
+  bool handlesError =
+      node.kind == StmtSyntaxKind::If && !node.isElseIf && node.children.size() == 1 && !node.children[0]->syncRoles;
+  bool isSimple = node.kind == StmtSyntaxKind::Expression || node.kind == StmtSyntaxKind::Declare ||
+                  (depth && node.kind == StmtSyntaxKind::Return);
+  if (!isPowerOf2_32(node.syncRoles) || node.syncRoles == IsAtomic || !(isSimple || handlesError) ||
+      depth > tuning::MaxSyncWrapperDepth)
     return {};
   auto synchronizing = to_vector(make_filter_range(node.calls, [&](ExprId id) {
-    const Node *body = bodyOf(program.expr(id).callee);
-    return body ? body->roles : roleOf(program.functions[program.expr(id).callee]);
+    const StatementNode *body = bodyOf(program.expr(id).callee);
+    return body ? body->syncRoles : roleOf(program.functions[program.expr(id).callee]);
   }));
   if (synchronizing.size() != 1)
     return {};
   const Expr &call = program.expr(synchronizing.front());
   const Function &callee = program.functions[call.callee];
-  Operation found;
-  if (const Node *body = bodyOf(call.callee)) {
-    auto inner = to_vector(make_filter_range(body->children, std::mem_fn(&Node::roles)));
+  SyncOperation found;
+  if (const StatementNode *body = bodyOf(call.callee)) {
+    auto inner = to_vector(make_filter_range(body->children, std::mem_fn(&StatementNode::syncRoles)));
     if (inner.size() != 1 || body->effects & WritesMemory)
       return {};
-    Bindings passed;
+    ObjectKeyOfParameter passed;
     for (auto [parameter, operand] : zip(callee.parameters, call.operands))
-      passed[parameter] = objectOf(operand, bindings);
+      passed[parameter] = objectKeyOf(operand, bindings);
     found = operationOf(*inner.front(), passed, depth + 1);
   } else {
-    found = {node.roles, callee.name, objectOf(call.operands.front(), bindings)};
+    found = {node.syncRoles, callee.name, objectKeyOf(call.operands.front(), bindings)};
   }
   if (call.source.isInMacro() && node.effects & WritesMemory)
     return {};
-  found.call = textAt(call.source.range);
-  found.argument = {};
+  found.callText = textAt(call.source.range);
+  found.objectArgumentText = {};
   for (const ast::CExpr *written : node.expressions) {
-    if (written->kind != ExprForm::Call || written->name != callee.name)
+    if (written->kind != ExprSyntaxKind::Call || written->name != callee.name)
       continue;
     for (auto [operand, argument] : zip(call.operands, written->operands))
       if (StringRef typed = textAt(argument->source.origin);
-          encloses(found.call, typed) && objectOf(operand, bindings) == found.object)
-        found.argument = typed;
+          encloses(found.callText, typed) && objectKeyOf(operand, bindings) == found.objectKey)
+        found.objectArgumentText = typed;
   }
   return found;
 }

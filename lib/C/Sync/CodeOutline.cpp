@@ -12,11 +12,11 @@ using namespace llvm;
 namespace tenon::seq::sync {
 
 std::string replaceSubstring(StringRef whole, StringRef part, StringRef other) {
-  return (between(whole.begin(), part.begin()) + other + between(part.end(), whole.end())).str();
+  return (textBetween(whole.begin(), part.begin()) + other + textBetween(part.end(), whole.end())).str();
 }
 
-std::string Operation::statementFor(StringRef other) const {
-  return replaceSubstring(call, argument, other) + ";";
+std::string SyncOperation::statementTextForObject(StringRef other) const {
+  return replaceSubstring(callText, objectArgumentText, other) + ";";
 }
 
 std::string quote(StringRef text) {
@@ -27,65 +27,68 @@ bool haveCommonName(const Names &a, const Names &b) {
   return any_of(a, [&](StringRef name) { return b.contains(name); });
 }
 
-bool Node::isJump() const {
-  return is_contained({Form::Return, Form::Break, Form::Continue, Form::Goto}, form) || is(EndsThread);
+bool StatementNode::isJump() const {
+  return is_contained({StmtSyntaxKind::Return, StmtSyntaxKind::Break, StmtSyntaxKind::Continue, StmtSyntaxKind::Goto},
+                      kind) ||
+         isSyncCall(EndsThread);
 }
 
-bool Node::onlySleeps() const {
+bool StatementNode::onlySleeps() const {
   bool mayWork = effects & (WritesMemory | Asserts) || (effects & CallsUserCode && effects & MayAccessShared);
-  return form == Form::Expression && effects & Sleeps && !roles && !mayWork;
+  return kind == StmtSyntaxKind::Expression && effects & Sleeps && !syncRoles && !mayWork;
 }
 
-bool Node::alwaysLeadsToFailure() const {
-  const Node *at = this;
-  while (at && !at->fails && at->children.empty() && !at->isJump())
+bool StatementNode::alwaysLeadsToFailure() const {
+  const StatementNode *at = this;
+  while (at && !at->alwaysEndsInError && at->children.empty() && !at->isJump())
     at = at->next;
-  return at && (at->fails || (at->form == Form::Block && at->children.front()->alwaysLeadsToFailure()));
+  return at &&
+         (at->alwaysEndsInError || (at->kind == StmtSyntaxKind::Block && at->children.front()->alwaysLeadsToFailure()));
 }
 
-const Node *Node::loop() const {
-  return !parent || parent->isLoop() ? parent : parent->loop();
+const StatementNode *StatementNode::enclosingLoop() const {
+  return !parent || parent->isLoop() ? parent : parent->enclosingLoop();
 }
 
-std::vector<const Node *> Node::all() const {
-  std::vector<const Node *> found{this};
-  for (const Node *child : children)
-    append_range(found, child->all());
+std::vector<const StatementNode *> StatementNode::selfAndDescendants() const {
+  std::vector<const StatementNode *> found{this};
+  for (const StatementNode *child : children)
+    append_range(found, child->selfAndDescendants());
   return found;
 }
 
-StringRef Node::condition() const {
+StringRef StatementNode::expressionText() const {
   return syntax->expr ? textAt(syntax->expr->source.range) : "";
 }
 
 /// Appends an expression and all its subexpressions in preorder. `expr` may be null.
-static void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found) {
+static void collectSubexpressions(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found) {
   if (!expr)
     return;
   found.push_back(expr);
   for (const ast::CExpr *operand : expr->operands)
-    flatten(operand, found);
+    collectSubexpressions(operand, found);
 }
 
-static void flatten(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found) {
+static void collectSubexpressions(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found) {
   if (!initial)
     return;
-  flatten(initial->value, found);
+  collectSubexpressions(initial->value, found);
   for (const ast::CInitializer *item : initial->items)
-    flatten(item, found);
+    collectSubexpressions(item, found);
 }
 
 Names namesIn(const ast::CExpr *expr) {
   std::vector<const ast::CExpr *> parts;
-  flatten(expr, parts);
+  collectSubexpressions(expr, parts);
   Names names;
   for (const ast::CExpr *part : parts)
-    if (part->kind == ExprForm::Name || part->kind == ExprForm::Member)
+    if (part->kind == ExprSyntaxKind::Name || part->kind == ExprSyntaxKind::Member)
       names.insert(part->name);
   return names;
 }
 
-static SmallVector<const ast::CStmt *> partsOf(const ast::CStmt *syntax) {
+static SmallVector<const ast::CStmt *> substatementsOf(const ast::CStmt *syntax) {
   SmallVector<const ast::CStmt *> parts(syntax->items);
   for (const ast::CStmt *part : {syntax->first, syntax->second})
     if (part)
@@ -93,74 +96,75 @@ static SmallVector<const ast::CStmt *> partsOf(const ast::CStmt *syntax) {
   return parts;
 }
 
-static void takeExpressions(const ast::CStmt *syntax, bool withParts, Node &node) {
+static void collectExpressions(const ast::CStmt *syntax, bool withParts, StatementNode &node) {
   for (const ast::CExpr *expr : {syntax->initial, syntax->expr, syntax->step})
-    flatten(expr, node.expressions);
+    collectSubexpressions(expr, node.expressions);
   for (const ast::CDeclarator &item : syntax->declaration.items) {
-    flatten(item.initial, node.expressions);
+    collectSubexpressions(item.initial, node.expressions);
     node.assignedNames.insert(item.name.name);
   }
   if (withParts)
-    for (const ast::CStmt *part : partsOf(syntax))
-      takeExpressions(part, withParts, node);
+    for (const ast::CStmt *part : substatementsOf(syntax))
+      collectExpressions(part, withParts, node);
 }
 
-static void collectNames(Node &node) {
+static void collectNames(StatementNode &node) {
   for (const ast::CExpr *expr : node.expressions) {
-    if (expr->kind == ExprForm::Name || expr->kind == ExprForm::Member)
+    if (expr->kind == ExprSyntaxKind::Name || expr->kind == ExprSyntaxKind::Member)
       node.mentionedNames.insert(expr->name);
-    if (expr->kind != ExprForm::Assign && expr->kind != ExprForm::Step)
+    if (expr->kind != ExprSyntaxKind::Assign && expr->kind != ExprSyntaxKind::Step)
       continue;
     const ast::CExpr *target = expr;
     while (target->name.empty() && !target->operands.empty())
       target = target->operands.front();
     node.assignedNames.insert(target->name);
   }
-  for (const Node *child : node.children) {
+  for (const StatementNode *child : node.children) {
     node.mentionedNames.insert(child->mentionedNames.begin(), child->mentionedNames.end());
     node.assignedNames.insert(child->assignedNames.begin(), child->assignedNames.end());
   }
 }
 
 /// Returns true if the statement's text begins with its own keyword or token, and not with a macro.
-static bool isWrittenOut(Form form, StringRef text) {
-  static constexpr std::pair<Form, const char *> Keywords[] = {{Form::If, "if"},         {Form::While, "while"},
-                                                               {Form::DoWhile, "do"},    {Form::For, "for"},
-                                                               {Form::Switch, "switch"}, {Form::Return, "return"}};
+static bool beginsWithoutMacro(StmtSyntaxKind form, StringRef text) {
+  static constexpr std::pair<StmtSyntaxKind, const char *> Keywords[] = {
+      {StmtSyntaxKind::If, "if"},   {StmtSyntaxKind::While, "while"},   {StmtSyntaxKind::DoWhile, "do"},
+      {StmtSyntaxKind::For, "for"}, {StmtSyntaxKind::Switch, "switch"}, {StmtSyntaxKind::Return, "return"}};
   for (auto [introduced, keyword] : Keywords)
     if (form == introduced)
       return text.take_while([](char c) { return isAlnum(c) || c == '_'; }) == keyword;
-  return form != Form::Block || text.starts_with("{");
+  return form != StmtSyntaxKind::Block || text.starts_with("{");
 }
 
-Node *CodeOutline::add(const ast::CStmt *syntax, const ast::CFunction &function, Node *parent) {
-  Node &node = nodes.emplace_back();
+StatementNode *CodeOutline::addNode(const ast::CStmt *syntax, const ast::CFunction &function, StatementNode *parent) {
+  StatementNode &node = nodes.emplace_back();
   node.syntax = syntax;
   node.function = &function;
   node.parent = parent;
   node.text = textAt(syntax->range);
-  node.isElseIf = parent && parent->syntax->second == syntax && syntax->kind == Form::If &&
+  node.isElseIf = parent && parent->syntax->second == syntax && syntax->kind == StmtSyntaxKind::If &&
                   syntax->first->range.Start != syntax->range.Start;
   if (node.isElseIf)
-    node.text = between(node.text.begin(), parent->text.end());
-  bool isMacro = !node.isElseIf && !isWrittenOut(syntax->kind, node.text);
-  takeExpressions(syntax, isMacro, node);
+    node.text = textBetween(node.text.begin(), parent->text.end());
+  bool isMacro = !node.isElseIf && !beginsWithoutMacro(syntax->kind, node.text);
+  collectExpressions(syntax, isMacro, node);
   if (isMacro)
     return &node;
-  node.form = syntax->kind;
-  for (const ast::CStmt *part : partsOf(syntax)) {
-    Node *last = node.form == Form::Block && !node.children.empty() ? node.children.back() : nullptr;
+  node.kind = syntax->kind;
+  for (const ast::CStmt *part : substatementsOf(syntax)) {
+    StatementNode *last = node.kind == StmtSyntaxKind::Block && !node.children.empty() ? node.children.back() : nullptr;
     StringRef text = textAt(part->range);
     if (!encloses(node.text, text))
       continue;
     // Merge this statement into the previous node if both come from one macro use, or if it is the `;` after that use.
-    if (last && text.begin() < last->text.end() + (part->kind == Form::Empty)) {
-      for (Node *at = last; at; at = at->children.empty() || at->form == Form::Block ? nullptr : at->children.back())
-        at->text = between(at->text.begin(), text.end());
-      takeExpressions(part, /*withParts=*/true, *last);
+    if (last && text.begin() < last->text.end() + (part->kind == StmtSyntaxKind::Empty)) {
+      for (StatementNode *at = last; at;
+           at = at->children.empty() || at->kind == StmtSyntaxKind::Block ? nullptr : at->children.back())
+        at->text = textBetween(at->text.begin(), text.end());
+      collectExpressions(part, /*withParts=*/true, *last);
       continue;
     }
-    node.children.push_back(add(part, function, &node));
+    node.children.push_back(addNode(part, function, &node));
     node.children.back()->previous = last;
     if (last)
       last->next = node.children.back();
@@ -173,20 +177,20 @@ CodeOutline::CodeOutline(const CFrontend &frontend)
   for (const ast::CFile &file : frontend.files())
     for (const ast::CExternal &item : file.items)
       if (item.function && item.function->body && fileOf(textAt(item.function->body->range)) &&
-          !find(item.function->body->range.Start))
-        bodies.push_back(add(item.function->body, *item.function, nullptr));
-  for (Node &node : reverse(nodes))
+          !findInnermostNode(item.function->body->range.Start))
+        functionBodies.push_back(addNode(item.function->body, *item.function, nullptr));
+  for (StatementNode &node : reverse(nodes))
     collectNames(node);
-  attachProgram();
+  annotateNodesFromProgram();
   propagateEffects();
-  for (Node &node : nodes)
-    node.operation = operationOf(node, {}, 0);
+  for (StatementNode &node : nodes)
+    node.syncOperation = operationOf(node, {}, 0);
 }
 
-Node *CodeOutline::find(SMLoc place) const {
-  auto hasPlace = [&](const Node *node) { return encloses(node->text, {place.getPointer(), 1}); };
-  Node *found = nullptr;
-  for (ArrayRef<Node *> level = bodies; place.isValid(); level = found->children) {
+StatementNode *CodeOutline::findInnermostNode(SMLoc place) const {
+  auto hasPlace = [&](const StatementNode *node) { return encloses(node->text, {place.getPointer(), 1}); };
+  StatementNode *found = nullptr;
+  for (ArrayRef<StatementNode *> level = functionBodies; place.isValid(); level = found->children) {
     const auto *inner = find_if(level, hasPlace);
     if (inner == level.end())
       break;
@@ -195,37 +199,37 @@ Node *CodeOutline::find(SMLoc place) const {
   return found;
 }
 
-std::vector<const Node *> CodeOutline::nodesAt(ArrayRef<SMRange> places) const {
-  std::vector<const Node *> found;
+std::vector<const StatementNode *> CodeOutline::nodesAt(ArrayRef<SMRange> places) const {
+  std::vector<const StatementNode *> found;
   for (SMRange place : places)
-    if (const Node *node = find(place.Start); node && node->parent)
+    if (const StatementNode *node = findInnermostNode(place.Start); node && node->parent)
       found.push_back(node);
   return found;
 }
 
-const Node *CodeOutline::bodyOf(FunctionId function) const {
+const StatementNode *CodeOutline::bodyOf(FunctionId function) const {
   StmtId body = program.functions[function].body;
   if (body == None || program.functions[function].isLibrary)
     return nullptr;
-  for (const Node *node : bodies)
+  for (const StatementNode *node : functionBodies)
     if (node->function->name.source.range.Start == program.functions[function].range.Start)
       return node;
-  return find(program.stmt(body).range.Start);
+  return findInnermostNode(program.stmt(body).range.Start);
 }
 
-std::vector<const Node *> CodeOutline::calleesOf(const std::vector<const Node *> &statements) const {
-  SetVector<const Node *, std::vector<const Node *>> reached;
+std::vector<const StatementNode *> CodeOutline::calleesOf(const std::vector<const StatementNode *> &statements) const {
+  SetVector<const StatementNode *, std::vector<const StatementNode *>> reached;
   for (size_t next = 0; next <= reached.size(); ++next)
-    for (const Node *part : next == 0 ? statements : reached[next - 1]->all())
+    for (const StatementNode *part : next == 0 ? statements : reached[next - 1]->selfAndDescendants())
       for (ExprId call : part->calls)
-        if (const Node *callee = bodyOf(program.expr(call).callee))
+        if (const StatementNode *callee = bodyOf(program.expr(call).callee))
           reached.insert(callee);
   return reached.takeVector();
 }
 
-Names CodeOutline::namesMentionedInCalls(const Node &node) const {
+Names CodeOutline::namesMentionedInCalls(const StatementNode &node) const {
   Names names = node.mentionedNames;
-  for (const Node *callee : calleesOf(node.all()))
+  for (const StatementNode *callee : calleesOf(node.selfAndDescendants()))
     names.insert(callee->mentionedNames.begin(), callee->mentionedNames.end());
   return names;
 }

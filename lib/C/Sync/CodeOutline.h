@@ -16,42 +16,43 @@
 namespace tenon::seq::sync {
 
 /// The kind of synchronization that a library function performs. A set of roles is a bit mask.
-enum Role : unsigned {
+enum SyncRole : unsigned {
   Locks = 1 << 0,
   Unlocks = 1 << 1,
   WaitsOnSemaphore = 1 << 2,
   PostsSemaphore = 1 << 3,
-  Waits = 1 << 4,
+  WaitsOnCondition = 1 << 4,
   Signals = 1 << 5,
   Broadcasts = 1 << 6,
-  Creates = 1 << 7,
-  Joins = 1 << 8,
+  CreatesThread = 1 << 7,
+  JoinsThread = 1 << 8,
   WaitsAtBarrier = 1 << 9,
-  Initializes = 1 << 10,
+  InitializesSyncObject = 1 << 10,
   EndsThread = 1 << 11,
   IsAtomic = 1 << 12,
-  Exchanges = 1 << 13, ///< A compare-exchange, which can fail.
-  AcquiresAny = Locks | WaitsOnSemaphore,
-  ReleasesAny = Unlocks | PostsSemaphore,
-  Wakes = Signals | Broadcasts,
-  WaitsForOthers = WaitsOnSemaphore | Waits | Joins | WaitsAtBarrier,
+  CompareExchanges = 1 << 13, ///< A compare-exchange, which can fail.
+  AcquiresLockOrSemaphore = Locks | WaitsOnSemaphore,
+  ReleasesLockOrSemaphore = Unlocks | PostsSemaphore,
+  SignalsOrBroadcasts = Signals | Broadcasts,
+  WaitsForOthers = WaitsOnSemaphore | WaitsOnCondition | JoinsThread | WaitsAtBarrier,
 };
 
 /// A call that performs one synchronization and nothing else, directly or through a wrapper function or a macro.
-struct Operation {
+struct SyncOperation {
   unsigned role = 0;
-  llvm::StringRef primitive = {}; ///< The name of the library function that is finally called.
-  std::string object = {}; ///< Identifies the mutex or other object. Two keys are equal if the same expression computes the object.
-  llvm::StringRef call = {};
-  llvm::StringRef argument = {}; ///< The part of `callText` that names the object, such as `&m`, or empty.
+  llvm::StringRef libraryFunction = {}; ///< The name of the library function that is finally called.
+  std::string objectKey =
+      {}; ///< Identifies the mutex or other object. Two keys are equal if the same expression computes the object.
+  llvm::StringRef callText = {};
+  llvm::StringRef objectArgumentText = {}; ///< The part of `callText` that names the object, such as `&m`, or empty.
 
-  std::string statement() const { return call.str() + ";"; }
+  std::string statementText() const { return callText.str() + ";"; }
   /// Returns the text of the same call on the object `other`, as a statement. `objectArgumentText` must not be empty.
-  std::string statementFor(llvm::StringRef other) const;
+  std::string statementTextForObject(llvm::StringRef other) const;
 };
 
 /// What a statement may do, including its substatements and callees.
-enum Effect : unsigned {
+enum StatementEffect : unsigned {
   UsesMemory = 1 << 0, ///< Accesses anything other than a local variable whose address is never taken.
   WritesMemory = 1 << 1,
   Assigns = 1 << 2,
@@ -63,49 +64,55 @@ enum Effect : unsigned {
   CallsLibrary = 1 << 8,    ///< Calls a library function that neither synchronizes nor sleeps.
 };
 
-using Form = ast::CStmt::Kind;
-using ExprForm = ast::CExpr::Kind;
+using StmtSyntaxKind = ast::CStmt::Kind;
+using ExprSyntaxKind = ast::CExpr::Kind;
 using Names = std::set<llvm::StringRef>;
 
-struct Node {
+struct StatementNode {
   const ast::CStmt *syntax = nullptr;
   const ast::CFunction *function = nullptr;
-  Node *parent = nullptr, *previous = nullptr, *next = nullptr; ///< Only the items of a block have neighbors.
-  std::vector<Node *> children;
-  Form form = Form::Expression;
+  StatementNode *parent = nullptr, *previous = nullptr, *next = nullptr; ///< Only the items of a block have neighbors.
+  std::vector<StatementNode *> children;
+  StmtSyntaxKind kind = StmtSyntaxKind::Expression;
   llvm::StringRef text;
-  bool isElseIf = false; ///< True for an `else if`. Its text begins at the condition, so no code can be inserted around it.
-  unsigned roles = 0, effects = 0;
-  Operation operation;
-  bool fails = false;
+  bool isElseIf =
+      false; ///< True for an `else if`. Its text begins at the condition, so no code can be inserted around it.
+  unsigned syncRoles = 0, effects = 0;
+  SyncOperation syncOperation;
+  bool alwaysEndsInError = false;
   Names mentionedNames, assignedNames; ///< The names of variables and struct members, including those in substatements.
   // The next three lists cover only the statement itself, not its substatements.
   std::vector<const ast::CExpr *> expressions;
   std::vector<ExprId> calls;
   std::vector<StmtId> statements;
 
-  bool is(unsigned role) const { return operation.role & role; }
-  bool is(unsigned role, llvm::StringRef object) const { return is(role) && operation.object == object; }
-  bool isLoop() const { return form == Form::While || form == Form::DoWhile || form == Form::For; }
+  bool isSyncCall(unsigned role) const { return syncOperation.role & role; }
+  bool isSyncCall(unsigned role, llvm::StringRef object) const {
+    return isSyncCall(role) && syncOperation.objectKey == object;
+  }
+  bool isLoop() const {
+    return kind == StmtSyntaxKind::While || kind == StmtSyntaxKind::DoWhile || kind == StmtSyntaxKind::For;
+  }
   bool isJump() const;
   /// Returns true if the statement is a single call that only sleeps.
   bool onlySleeps() const;
-  /// Returns true if this statement is an error like `assert(0)` or `exit(1)`, or straight-line code leads from it to one.
+  /// Returns true if this statement is an error like `assert(0)` or `exit(1)`, or straight-line code leads from it to
+  /// one.
   bool alwaysLeadsToFailure() const;
   /// Returns the innermost enclosing loop, or null.
-  const Node *loop() const;
+  const StatementNode *enclosingLoop() const;
   /// Returns this statement and all statements within it, in source order.
-  std::vector<const Node *> all() const;
-  llvm::StringRef condition() const;
+  std::vector<const StatementNode *> selfAndDescendants() const;
+  llvm::StringRef expressionText() const;
   /// Returns true if this statement comes before another one of the same function.
-  bool precedes(const Node &other) const { return text.begin() < other.text.begin(); }
+  bool precedes(const StatementNode &other) const { return text.begin() < other.text.begin(); }
 };
 
 inline llvm::StringRef textAt(llvm::SMRange range) {
   const char *start = range.Start.getPointer(), *end = range.End.getPointer();
   return start < end ? llvm::StringRef(start, end - start) : llvm::StringRef();
 }
-inline llvm::StringRef between(const char *start, const char *end) {
+inline llvm::StringRef textBetween(const char *start, const char *end) {
   return {start, static_cast<size_t>(end - start)};
 }
 inline bool encloses(llvm::StringRef outer, llvm::StringRef inner) {
@@ -125,34 +132,35 @@ public:
   CodeOutline(const CodeOutline &) = delete;
 
   /// Returns the innermost statement at a location, or null.
-  const Node *nodeAt(llvm::SMLoc place) const { return find(place); }
+  const StatementNode *nodeAt(llvm::SMLoc place) const { return findInnermostNode(place); }
   /// Returns the body of a function, or null for a library function.
-  const Node *bodyOf(FunctionId function) const;
+  const StatementNode *bodyOf(FunctionId function) const;
   /// Returns the variables and members that a statement or its callees mention.
-  Names namesMentionedInCalls(const Node &node) const;
+  Names namesMentionedInCalls(const StatementNode &node) const;
   /// Returns the statements at these locations, except those in the library.
-  std::vector<const Node *> nodesAt(llvm::ArrayRef<llvm::SMRange> places) const;
+  std::vector<const StatementNode *> nodesAt(llvm::ArrayRef<llvm::SMRange> places) const;
   /// Returns the file that contains this text, or null.
   const SourceFile *fileOf(llvm::StringRef text) const;
 
   const CFrontend &frontend;
   const Program &program;
   const std::vector<SourceFile> files;
-  std::deque<Node> nodes; ///< All statements. Those of one function are in source order.
-  std::vector<Node *> bodies;
+  std::deque<StatementNode> nodes; ///< All statements. Those of one function are in source order.
+  std::vector<StatementNode *> functionBodies;
 
 private:
-  Node *find(llvm::SMLoc place) const;
-  /// Returns the bodies of the functions that these statements call, directly or transitively. Calls in substatements of `statements` are ignored.
-  std::vector<const Node *> calleesOf(const std::vector<const Node *> &statements) const;
-  Node *add(const ast::CStmt *syntax, const ast::CFunction &function, Node *parent);
+  StatementNode *findInnermostNode(llvm::SMLoc place) const;
+  /// Returns the bodies of the functions that these statements call, directly or transitively. Calls in substatements
+  /// of `statements` are ignored.
+  std::vector<const StatementNode *> calleesOf(const std::vector<const StatementNode *> &statements) const;
+  StatementNode *addNode(const ast::CStmt *syntax, const ast::CFunction &function, StatementNode *parent);
 
   // The synchronization roles and effects of statements (CodeMeanings.cpp).
-  using Bindings = std::map<VarId, std::string>;
-  void attachProgram();
+  using ObjectKeyOfParameter = std::map<VarId, std::string>;
+  void annotateNodesFromProgram();
   void propagateEffects();
-  std::string objectOf(ExprId id, const Bindings &bindings) const;
-  Operation operationOf(const Node &node, const Bindings &bindings, unsigned depth) const;
+  std::string objectKeyOf(ExprId id, const ObjectKeyOfParameter &bindings) const;
+  SyncOperation operationOf(const StatementNode &node, const ObjectKeyOfParameter &bindings, unsigned depth) const;
 };
 
 } // namespace tenon::seq::sync

@@ -9,13 +9,14 @@
 namespace tenon::seq::sync {
 
 /// A candidate patch: the texts of all files after some edits.
-struct Draft {
-  std::vector<std::string> texts;
-  std::vector<std::string> changes = {};
+struct CandidatePatch {
+  std::vector<std::string> fileTexts;
+  std::vector<std::string> changeDescriptions = {};
   unsigned price = 0;
 };
 
-/// Identifies the faults of a program in a form that survives edits of other statements: for each, the violated goal, the function's name and the source text.
+/// Identifies the faults of a program in a form that survives edits of other statements: for each, the violated goal,
+/// the function's name and the source text.
 using SymptomKeys = std::set<std::tuple<CheckKind, std::string, std::string>>;
 SymptomKeys symptomKeysOf(const CodeOutline &outline, const ThreadSurvey &survey);
 /// Returns one sentence for each violated goal.
@@ -24,38 +25,42 @@ std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const llvm
 struct Judgement {
   enum class PatchStatus {
     Repaired,
-    Unproved, ///< No fault was found, but not all runs were explored.
-    Partial,  ///< Races and deadlocks are gone, and a fault of the original remains.
-    Faulty,
-    Unreadable,
+    Unproved,       ///< No fault was found, but not all runs were explored.
+    PartlyRepaired, ///< Races and deadlocks are gone, and a fault of the original remains.
+    StillFaulty,
+    DoesNotCompile,
   };
-  PatchStatus patchStatus = PatchStatus::Unreadable;
-  bool isTrivial = false; ///< True if the patch removes faults only by doing harm, such as losing a thread, concurrency or reachable code.
+  PatchStatus patchStatus = PatchStatus::DoesNotCompile;
+  bool isTrivial = false; ///< True if the patch removes faults only by doing harm, such as losing a thread, concurrency
+                          ///< or reachable code.
   bool isVerified = false;
   unsigned extraCost = 0;
-  std::vector<std::string> grounds, costs;
+  std::vector<std::string> supportingFacts, drawbacks;
   SymptomKeys symptomKeys;
   std::vector<Proposal> proposals; ///< Further edits that may fix the remaining faults.
 };
 
-MutationReport::Repair describePatch(const Draft &draft, const Judgement &judgement, llvm::ArrayRef<SourceFile> files);
+MutationReport::Repair describePatch(const CandidatePatch &draft, const Judgement &judgement,
+                                     llvm::ArrayRef<SourceFile> files);
 
 class PatchJudge {
 public:
-  PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncOptions &options, const Budget &budget);
+  PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncRepairOptions &options,
+             const Budget &budget);
 
-  /// Parses and checks a candidate patch within the budget. After the first violation, the check spends at most `workAfterFinding` on finding further faults.
-  Judgement judge(const Draft &draft, Work workAfterFinding, const Budget &budget);
+  /// Parses and checks a candidate patch within the budget. After the first violation, the check spends at most
+  /// `workAfterFinding` on finding further faults.
+  Judgement judge(const CandidatePatch &draft, Work workAfterFinding, const Budget &budget);
 
 private:
   void compareWithOriginal(const SurveyedProgram &version, const Budget &budget, Judgement &judgement);
 
   const CodeOutline &original;
-  const ThreadSurvey &before;
-  const SyncOptions &options;
-  SymptomKeys symptomKeys;
+  const ThreadSurvey &originalSurvey;
+  const SyncRepairOptions &options;
+  SymptomKeys originalSymptomKeys;
   size_t usesBeforeDeclaration;
-  VersionJudge versions;
+  VersionJudge versionJudge;
 };
 
 } // namespace tenon::seq::sync

@@ -2,6 +2,8 @@
 
 #include "PatchSearch.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/xxhash.h"
 
@@ -11,127 +13,133 @@ namespace tenon::seq::sync {
 
 using PatchStatus = Judgement::PatchStatus;
 
-static constexpr Work WorkOfReading = 10 * WorkPerMillisecond, WorkOfByte = 1000;
-static constexpr Work WorkForSymptoms = 30 * WorkPerMillisecond;
-static constexpr Work WorkOfTrial = 1000 * WorkPerMillisecond, WorkOfProof = 5000 * WorkPerMillisecond;
-static constexpr Work WorkOfSearch = 8000 * WorkPerMillisecond, WorkForBetter = 1000 * WorkPerMillisecond;
-static constexpr Work NoEnd = UINT64_MAX / 2;
-static constexpr unsigned MostDetours = 2, DelayOfDetour = 8;
+static constexpr Work UnlimitedWork = UINT64_MAX / 2;
 
-static uint64_t hashOf(const Draft &draft) {
-  return xxh3_64bits(join(draft.texts, "\f")) >> 1;
+static uint64_t hashOf(const CandidatePatch &draft) {
+  return xxh3_64bits(join(draft.fileTexts, "\f")) >> 1;
 }
 
-PatchSearch::PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
+PatchSearch::PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncRepairOptions &options,
                          const Budget &budget)
     : options(options), budget(budget), judge(original, survey, options, budget),
-      workLimit(options.hasTimeLimit ? NoEnd : WorkOfSearch) {
-  Draft unchanged;
+      workLimit(options.hasTimeLimit ? UnlimitedWork : tuning::WorkToFindFirstSyncPatch) {
+  CandidatePatch unchanged;
   for (const SourceFile &file : original.files)
-    unchanged.texts.push_back(file.text.str());
-  tried.insert(hashOf(unchanged));
-  extend({unchanged, symptomKeysOf(original, survey)}, proposeEdits(original, survey, options));
+    unchanged.fileTexts.push_back(file.text.str());
+  triedTextHashes.insert(hashOf(unchanged));
+  enqueueProposals({unchanged, symptomKeysOf(original, survey)}, proposeEdits(original, survey, options));
 }
 
-void PatchSearch::extend(BaseDraft base, std::vector<Proposal> proposals) {
-  if (base.unhelpfulEdits > MostDetours || (options.maxSize && base.draft.changes.size() >= options.maxSize))
+void PatchSearch::enqueueProposals(ParentPatch base, std::vector<Proposal> proposals) {
+  if (base.unhelpfulEditCount > tuning::MaxUnhelpfulSyncEdits ||
+      (options.maxEditsPerPatch && base.patch.changeDescriptions.size() >= options.maxEditsPerPatch))
     return;
-  const BaseDraft &kept = bases.emplace_back(std::move(base));
+  const ParentPatch &kept = parentPatches.emplace_back(std::move(base));
   statistics.mutations += proposals.size();
   for (Proposal &proposal : proposals) {
-    unsigned turn = kept.draft.price / 2 + kept.unhelpfulEdits * DelayOfDetour + proposal.price;
+    unsigned turn =
+        kept.patch.price / 2 + kept.unhelpfulEditCount * tuning::PenaltyPerUnhelpfulSyncEdit + proposal.price;
     frontier.emplace(turn, std::pair(&kept, std::move(proposal)));
   }
 }
 
-Judgement PatchSearch::judgeWithin(const Draft &draft, Work limit, Work afterFinding) {
-  spent += WorkOfReading;
-  for (const std::string &text : draft.texts)
-    spent += text.size() * WorkOfByte;
+Judgement PatchSearch::judgeWithWorkLimit(const CandidatePatch &draft, Work limit, Work afterFinding) {
+  spentWork += tuning::WorkToParseSyncPatch;
+  for (const std::string &text : draft.fileTexts)
+    spentWork += text.size() * tuning::WorkPerByteOfSyncPatch;
   Budget own;
   own.inherit(budget);
-  own.onWork = [this, end = spent + limit](Work more) { return (spent += more) < end; };
+  own.onWork = [this, end = spentWork + limit](Work more) { return (spentWork += more) < end; };
   return judge.judge(draft, afterFinding, own);
 }
 
-static bool hasAllChangesOf(const Draft &draft, const Draft &other) {
-  return all_of(other.changes, [&](const std::string &change) { return is_contained(draft.changes, change); });
+static bool hasAllChangesOf(const CandidatePatch &draft, const CandidatePatch &other) {
+  return all_of(other.changeDescriptions,
+                [&](const std::string &change) { return is_contained(draft.changeDescriptions, change); });
 }
 
-bool PatchSearch::isWorthTrying(const Draft &draft) const {
-  return found.size() < options.alternatives ||
-         std::pair(std::pair(PatchStatus::Repaired, false), draft.price) < found[options.alternatives - 1].rank();
+bool PatchSearch::isWorthTrying(const CandidatePatch &draft) const {
+  return foundPatches.size() < options.maxAlternatives ||
+         std::pair(std::pair(PatchStatus::Repaired, false), draft.price) <
+             foundPatches[options.maxAlternatives - 1].rank();
 }
 
 bool PatchSearch::isAcceptable(const Judgement &judgement) {
-  if (judgement.patchStatus >= PatchStatus::Faulty)
+  if (judgement.patchStatus >= PatchStatus::StillFaulty)
     return false;
   // Do not reject a candidate as unverified while its goals are unproved, since more work may still verify it.
-  bool isGuess = !options.allowsGuess && !judgement.isVerified && judgement.patchStatus != PatchStatus::Unproved;
-  if ((!judgement.isTrivial && !isGuess) || options.allowsTrivial)
+  bool isGuess =
+      !options.allowsUnverifiedPatch && !judgement.isVerified && judgement.patchStatus != PatchStatus::Unproved;
+  if ((!judgement.isTrivial && !isGuess) || options.allowsTrivialPatch)
     return true;
   if (rejectionReason.empty() && judgement.patchStatus == PatchStatus::Repaired)
-    rejectionReason = join(judgement.costs, "; ");
+    rejectionReason = join(judgement.drawbacks, "; ");
   return false;
 }
 
 /// Adds a patch to the results, unless it contains all changes of another patch that ranks at least as well.
-void PatchSearch::keep(Draft draft, Judgement judgement) {
+void PatchSearch::addFoundPatch(CandidatePatch draft, Judgement judgement) {
   FoundPatch fresh{std::move(draft), std::move(judgement)};
   auto outdoes = [](const FoundPatch &a, const FoundPatch &b) {
-    return a.rank() <= b.rank() && hasAllChangesOf(b.draft, a.draft);
+    return a.rank() <= b.rank() && hasAllChangesOf(b.patch, a.patch);
   };
-  if (any_of(found, [&](const FoundPatch &other) { return outdoes(other, fresh); }))
+  if (any_of(foundPatches, [&](const FoundPatch &other) { return outdoes(other, fresh); }))
     return;
-  erase_if(found, [&](const FoundPatch &other) { return outdoes(fresh, other); });
-  bool isMakeshift = fresh.judgement.patchStatus == PatchStatus::Partial || fresh.judgement.isTrivial;
-  workLimit = std::min(workLimit, spent + (isMakeshift ? WorkOfSearch : WorkForBetter * options.alternatives));
-  auto place = std::ranges::upper_bound(found, fresh.rank(), {}, &FoundPatch::rank);
-  found.insert(place, std::move(fresh));
+  erase_if(foundPatches, [&](const FoundPatch &other) { return outdoes(fresh, other); });
+  bool isMakeshift = fresh.judgement.patchStatus == PatchStatus::PartlyRepaired || fresh.judgement.isTrivial;
+  workLimit =
+      std::min(workLimit, spentWork + (isMakeshift ? tuning::WorkToFindFirstSyncPatch
+                                                   : tuning::WorkPerAlternativeSyncPatch * options.maxAlternatives));
+  auto place = std::ranges::upper_bound(foundPatches, fresh.rank(), {}, &FoundPatch::rank);
+  foundPatches.insert(place, std::move(fresh));
 }
 
-void PatchSearch::tryEdit(const BaseDraft &base, const Proposal &proposal) {
-  Draft draft = base.draft;
+void PatchSearch::tryEdit(const ParentPatch &base, const Proposal &proposal) {
+  CandidatePatch draft = base.patch;
   draft.price += proposal.price;
   if (!isWorthTrying(draft))
     return;
-  draft.changes.push_back(proposal.change);
-  for (auto [text, edits] : zip(draft.texts, proposal.edits))
+  draft.changeDescriptions.push_back(proposal.description);
+  for (auto [text, edits] : zip(draft.fileTexts, proposal.edits))
     text = applyEdits(text, edits);
-  if (!tried.insert(hashOf(draft)).second)
+  if (!triedTextHashes.insert(hashOf(draft)).second)
     return;
   ++statistics.candidates;
-  Judgement judgement = judgeWithin(draft, WorkOfTrial, WorkForSymptoms);
+  Judgement judgement = judgeWithWorkLimit(draft, tuning::WorkToCheckSyncPatch, tuning::WorkForMoreFaultsOfSyncPatch);
   if (const SymptomKeys &now = judgement.symptomKeys; !now.empty()) {
-    // Extend the candidate with further edits, unless it kept all faults and added new ones. An edit that replaces one fault with another may just have uncovered the next bug.
+    // Extend the candidate with further edits, unless it kept all faults and added new ones. An edit that replaces one
+    // fault with another may just have uncovered the next bug.
     bool hasNew = !std::ranges::includes(base.symptomKeys, now), hasAll = std::ranges::includes(now, base.symptomKeys);
     if (!hasNew || !hasAll)
-      extend({draft, now, base.unhelpfulEdits + (hasNew || hasAll)}, std::exchange(judgement.proposals, {}));
+      enqueueProposals({draft, now, base.unhelpfulEditCount + (hasNew || hasAll)},
+                       std::exchange(judgement.proposals, {}));
   }
   if (isAcceptable(judgement))
-    keep(std::move(draft), std::move(judgement));
+    addFoundPatch(std::move(draft), std::move(judgement));
 }
 
 std::vector<PatchSearch::FoundPatch> PatchSearch::run() {
   auto hasTime = [&] { return budget.exceeded() == Budget::Limit::None; };
-  while (!frontier.empty() && spent < workLimit && hasTime()) {
+  while (!frontier.empty() && spentWork < workLimit && hasTime()) {
     auto entry = frontier.extract(frontier.begin());
     tryEdit(*entry.mapped().first, entry.mapped().second);
   }
   hasGivenUp = !frontier.empty() && !options.hasTimeLimit;
-  while (!found.empty() && found.front().judgement.patchStatus == PatchStatus::Unproved && hasTime()) {
-    Judgement &best = found.front().judgement;
-    best = judgeWithin(found.front().draft, options.hasTimeLimit ? NoEnd : WorkOfProof,
-                       options.hasTimeLimit ? WorkOfProof : WorkOfTrial);
+  while (!foundPatches.empty() && foundPatches.front().judgement.patchStatus == PatchStatus::Unproved && hasTime()) {
+    Judgement &best = foundPatches.front().judgement;
+    best = judgeWithWorkLimit(foundPatches.front().patch,
+                              options.hasTimeLimit ? UnlimitedWork : tuning::WorkToProveSyncPatch,
+                              options.hasTimeLimit ? tuning::WorkToProveSyncPatch : tuning::WorkToCheckSyncPatch);
     if ((best.patchStatus == PatchStatus::Repaired ||
-         (best.patchStatus == PatchStatus::Unproved && options.allowsGuess)) &&
+         (best.patchStatus == PatchStatus::Unproved && options.allowsUnverifiedPatch)) &&
         isAcceptable(best))
       break;
-    found.erase(found.begin());
+    foundPatches.erase(foundPatches.begin());
   }
-  while (!found.empty() && (found.size() > options.alternatives || found.back().quality() != found.front().quality()))
-    found.pop_back();
-  return std::move(found);
+  while (!foundPatches.empty() && (foundPatches.size() > options.maxAlternatives ||
+                                   foundPatches.back().quality() != foundPatches.front().quality()))
+    foundPatches.pop_back();
+  return std::move(foundPatches);
 }
 
 } // namespace tenon::seq::sync

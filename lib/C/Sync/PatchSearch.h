@@ -1,6 +1,7 @@
 //===- PatchSearch.h - Best-first search over combinations of edits -------===//
 //
-// Candidate patches are tried cheapest first. One that is still faulty is extended with edits for its remaining faults. These edits are tried early if the candidate has fewer faults than its parent, and late otherwise.
+// Candidate patches are tried cheapest first. One that is still faulty is extended with edits for its remaining faults.
+// These edits are tried early if the candidate has fewer faults than its parent, and late otherwise.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,45 +17,47 @@ namespace tenon::seq::sync {
 class PatchSearch {
 public:
   struct FoundPatch {
-    Draft draft;
+    CandidatePatch patch;
     Judgement judgement;
 
     auto quality() const { return std::pair(judgement.patchStatus, judgement.isTrivial); }
-    auto rank() const { return std::pair(quality(), draft.price + judgement.extraCost); }
+    auto rank() const { return std::pair(quality(), patch.price + judgement.extraCost); }
   };
 
-  PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
+  PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncRepairOptions &options,
               const Budget &budget);
 
   /// Returns the best patches, which all have the same FoundPatch::quality().
   std::vector<FoundPatch> run();
 
   MutationStatistics statistics;
-  std::string rejectionReason; ///< Why the first patch that made the goals hold was rejected as trivial or unverified, if one was.
-  bool hasGivenUp = false; ///< True if candidates remain untried, which the search would have gone on with if the user had set a timeout.
+  std::string rejectionReason; ///< Why the first patch that made the goals hold was rejected as trivial or unverified,
+                               ///< if one was.
+  bool hasGivenUp = false; ///< True if candidates remain untried, which the search would have gone on with if the user
+                           ///< had set a timeout.
 
 private:
-  struct BaseDraft {
-    Draft draft;
+  struct ParentPatch {
+    CandidatePatch patch;
     SymptomKeys symptomKeys;
-    unsigned unhelpfulEdits = 0; ///< The number of the patch's edits that did not reduce the set of faults.
+    unsigned unhelpfulEditCount = 0; ///< The number of the patch's edits that did not reduce the set of faults.
   };
 
-  void extend(BaseDraft base, std::vector<Proposal> proposals);
-  Judgement judgeWithin(const Draft &draft, Work limit, Work afterFinding);
-  bool isWorthTrying(const Draft &draft) const;
+  void enqueueProposals(ParentPatch base, std::vector<Proposal> proposals);
+  Judgement judgeWithWorkLimit(const CandidatePatch &draft, Work limit, Work afterFinding);
+  bool isWorthTrying(const CandidatePatch &draft) const;
   bool isAcceptable(const Judgement &judgement);
-  void tryEdit(const BaseDraft &base, const Proposal &proposal);
-  void keep(Draft draft, Judgement judgement);
+  void tryEdit(const ParentPatch &base, const Proposal &proposal);
+  void addFoundPatch(CandidatePatch draft, Judgement judgement);
 
-  const SyncOptions &options;
+  const SyncRepairOptions &options;
   const Budget &budget;
   PatchJudge judge;
-  std::deque<BaseDraft> bases;
-  std::multimap<unsigned, std::pair<const BaseDraft *, Proposal>> frontier;
-  llvm::DenseSet<uint64_t> tried;
-  std::vector<FoundPatch> found;  ///< Sorted by rank.
-  Work spent = 0, workLimit;
+  std::deque<ParentPatch> parentPatches;
+  std::multimap<unsigned, std::pair<const ParentPatch *, Proposal>> frontier;
+  llvm::DenseSet<uint64_t> triedTextHashes;
+  std::vector<FoundPatch> foundPatches; ///< Sorted by rank.
+  Work spentWork = 0, workLimit;
 };
 
 } // namespace tenon::seq::sync

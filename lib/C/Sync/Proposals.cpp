@@ -6,42 +6,47 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-bool SymptomSite::holds(const Lock &lock) const {
-  return any_of(nodes, [&](const Node *node) {
-    const Node *taker = acquirerOf(*node, lock.object);
-    return taker && !(symptom->isWrite && taker->operation.statement() == lock.acquireForReading);
+bool SymptomSite::holdsLock(const Lock &lock) const {
+  return any_of(callStack, [&](const StatementNode *node) {
+    const StatementNode *taker = acquirerOf(*node, lock.objectKey);
+    return taker && !(symptom->isWrite && taker->syncOperation.statementText() == lock.acquireForReading);
   });
 }
 
-Proposer::Proposer(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options)
+Proposer::Proposer(const CodeOutline &outline, const ThreadSurvey &survey, const SyncRepairOptions &options)
     : outline(outline), locks(outline, options.testFiles), options(options) {
   for (const Symptom &symptom : survey.symptoms) {
-    SymptomSite site{&symptom, outline.nodesAt(symptom.calls)};
-    if (!site.nodes.empty())
-      (symptom.goal == CheckKind::Safety ? faults : symptom.goal == CheckKind::Race ? races : waits).push_back(site);
+    SymptomSite site{&symptom, outline.nodesAt(symptom.callStack)};
+    if (!site.callStack.empty())
+      (symptom.goal == CheckKind::Safety ? safetyViolationSites
+       : symptom.goal == CheckKind::Race ? raceSites
+                                         : deadlockSites)
+          .push_back(site);
   }
-  auto runs = [&](const Node *node) { return any_of(node->statements, [&](StmtId id) { return survey.reached[id]; }); };
-  for (const Node *body : outline.bodies)
-    if (std::vector<const Node *> all = body->all(); mayEdit(*body) && any_of(all, runs))
-      append_range(nodes, drop_begin(all));
+  auto runs = [&](const StatementNode *node) {
+    return any_of(node->statements, [&](StmtId id) { return survey.reachedStatementIds[id]; });
+  };
+  for (const StatementNode *body : outline.functionBodies)
+    if (std::vector<const StatementNode *> all = body->selfAndDescendants(); mayEdit(*body) && any_of(all, runs))
+      append_range(editableStatements, drop_begin(all));
 }
 
 bool Proposer::mayEdit(const SourceFile &file) const {
-  return (options.editsHeaders || !file.isHeader) && !is_contained(options.testFiles, file.name);
+  return (options.mayEditHeaders || !file.isHeader) && !is_contained(options.testFiles, file.name);
 }
 
-bool Proposer::mayEdit(const Node &node) const {
-  return !is_contained(options.fixedFunctions, node.function->name.name) && mayEdit(*outline.fileOf(node.text));
+bool Proposer::mayEdit(const StatementNode &node) const {
+  return !is_contained(options.protectedFunctions, node.function->name.name) && mayEdit(*outline.fileOf(node.text));
 }
 
-bool Proposer::has(ArrayRef<SymptomSite> sites, const Node &node) const {
+bool Proposer::containsAnySite(ArrayRef<SymptomSite> sites, const StatementNode &node) const {
   return any_of(sites, [&](const SymptomSite &site) {
-    return any_of(site.nodes, [&](const Node *own) { return encloses(node.text, own->text); });
+    return any_of(site.callStack, [&](const StatementNode *own) { return encloses(node.text, own->text); });
   });
 }
 
 bool Proposer::holdsAnyLock(const SymptomSite &site) const {
-  return any_of(locks.known, [&](const Lock &lock) { return site.holds(lock); });
+  return any_of(locks.programLocks, [&](const Lock &lock) { return site.holdsLock(lock); });
 }
 
 void Proposer::addProposal(Rewriter &rewriter, unsigned price, const std::string &change) {
@@ -50,21 +55,22 @@ void Proposer::addProposal(Rewriter &rewriter, unsigned price, const std::string
     return;
   for (auto [file, own] : zip(outline.files, *edits))
     for (const SourceEdit &edit : own) {
-      const Node *node = outline.nodeAt(SMLoc::getFromPointer(file.text.begin() + edit.offset));
+      const StatementNode *node = outline.nodeAt(SMLoc::getFromPointer(file.text.begin() + edit.offset));
       if (!mayEdit(file) || (node && !mayEdit(*node)))
         return;
     }
   proposals.push_back({std::move(*edits), change, price});
 }
 
-void Proposer::addProposal(Rewriter &rewriter, unsigned price, const std::string &change, const Node &where) {
+void Proposer::addProposal(Rewriter &rewriter, unsigned price, const std::string &change, const StatementNode &where) {
   addProposal(rewriter, price, "in " + quote(where.function->name.name) + ", " + change);
 }
 
-std::vector<Proposal> proposeEdits(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options) {
+std::vector<Proposal> proposeEdits(const CodeOutline &outline, const ThreadSurvey &survey,
+                                   const SyncRepairOptions &options) {
   Proposer proposer(outline, survey, options);
-  for (auto *family :
-       {proposeRetests, proposeVariableEdits, proposeCounterparts, proposeCriticalSections, proposeReorderings})
+  for (auto *family : {proposeConditionRechecks, proposeVariableEdits, proposeMatchingOperations,
+                       proposeCriticalSections, proposeReorderings})
     family(proposer);
   return std::move(proposer.proposals);
 }

@@ -25,7 +25,7 @@ static StringRef suffixOf(StringRef literal) {
   return literal.substr(literal.rtrim("uUlLzZ").size());
 }
 
-Replacement NamedConstant::raised() const {
+Replacement NamedConstant::incrementEdit() const {
   return {literal, std::to_string(value + 1) + suffixOf(literal).str()};
 }
 
@@ -34,7 +34,7 @@ static void addIfInteger(StringRef name, StringRef literal, std::vector<NamedCon
     constants.push_back({name, literal, value});
 }
 
-static void addMacros(StringRef text, std::vector<NamedConstant> &constants) {
+static void addMacroConstants(StringRef text, std::vector<NamedConstant> &constants) {
   for (StringRef line : split(text, '\n')) {
     if (line = line.ltrim(); !line.consume_front("#"))
       continue;
@@ -62,13 +62,14 @@ static void addDeclaredConstants(StringRef text, std::vector<NamedConstant> &con
 std::vector<NamedConstant> namedConstantsIn(ArrayRef<SourceFile> files) {
   std::vector<NamedConstant> constants;
   for (const SourceFile &file : files) {
-    addMacros(file.text, constants);
+    addMacroConstants(file.text, constants);
     addDeclaredConstants(file.text, constants);
   }
   return constants;
 }
 
-/// Adds a change for each named constant whose value differs. A name may have several definitions, so a value counts as changed only if no definition in the other version has it.
+/// Adds a change for each named constant whose value differs. A name may have several definitions, so a value counts as
+/// changed only if no definition in the other version has it.
 static void addChangedConstants(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
                                 std::vector<SpecificationChange> &changes) {
   std::vector<NamedConstant> before = namedConstantsIn(old), after = namedConstantsIn(now);
@@ -109,24 +110,24 @@ static std::vector<StringRef> callsOnlyIn(ArrayRef<SourceFile> files, ArrayRef<S
                                           ArrayRef<StringRef> functions) {
   std::set<std::string> known;
   for (StringRef call : callsOf(functions, others))
-    known.insert(codeAt(rangeOfText(call)));
+    known.insert(tokenTextOf(rangeOfText(call)));
   std::vector<StringRef> calls = callsOf(functions, files);
-  erase_if(calls, [&](StringRef call) { return known.contains(codeAt(rangeOfText(call))); });
+  erase_if(calls, [&](StringRef call) { return known.contains(tokenTextOf(rangeOfText(call))); });
   return calls;
 }
 
-static constexpr std::array<StringRef, 3> Assertions{"assert", "__VERIFIER_assert", "__CPROVER_assert"};
+static constexpr std::array<StringRef, 3> AssertionFunctions{"assert", "__VERIFIER_assert", "__CPROVER_assert"};
 
 StringRef findLostAssertion(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now) {
-  std::vector<StringRef> lost = callsOnlyIn(old, now, Assertions);
-  return lost.size() <= callsOnlyIn(now, old, Assertions).size() ? "" : lost.front();
+  std::vector<StringRef> lost = callsOnlyIn(old, now, AssertionFunctions);
+  return lost.size() <= callsOnlyIn(now, old, AssertionFunctions).size() ? "" : lost.front();
 }
 
 /// Adds the rewritten assertions. A correct fix may have to rewrite one, for example when its variable becomes atomic.
 static void addChangedAssertions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
                                  std::vector<SpecificationChange> &changes) {
-  std::vector<StringRef> added = callsOnlyIn(now, old, Assertions);
-  for (StringRef before : callsOnlyIn(old, now, Assertions)) {
+  std::vector<StringRef> added = callsOnlyIn(now, old, AssertionFunctions);
+  for (StringRef before : callsOnlyIn(old, now, AssertionFunctions)) {
     std::vector<StringRef> tokens = roughTokensOf(before);
     auto countKept = [&](StringRef after) {
       std::vector<StringRef> others = roughTokensOf(after);
@@ -135,7 +136,7 @@ static void addChangedAssertions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> 
     auto closest = std::ranges::max_element(added, {}, countKept);
     if (closest == added.end())
       return;
-    changes.push_back({.sentence = "it changes `" + textOf(rangeOfText(before)) + "`",
+    changes.push_back({.description = "it changes `" + textOf(rangeOfText(before)) + "`",
                        .undoEdits = {{*closest, before.str()}},
                        .changesAssertion = true});
     added.erase(closest);
@@ -152,7 +153,7 @@ static void addNewAssumptions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now
 
 /// Returns the lines that the user's compiler may treat differently than the check: conditional directives, and uses of
 /// verifier constructs such as atomic sections.
-static std::multiset<StringRef> uncheckedLinesIn(ArrayRef<SourceFile> files) {
+static std::multiset<StringRef> compilerDependentLinesIn(ArrayRef<SourceFile> files) {
   std::multiset<StringRef> lines;
   for (const SourceFile &file : files)
     for (StringRef line : split(file.text, '\n')) {
@@ -164,10 +165,10 @@ static std::multiset<StringRef> uncheckedLinesIn(ArrayRef<SourceFile> files) {
   return lines;
 }
 
-static void addUncheckedLines(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
-                              std::vector<SpecificationChange> &changes) {
+static void addCompilerDependentLines(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
+                                      std::vector<SpecificationChange> &changes) {
   std::vector<StringRef> added;
-  std::ranges::set_difference(uncheckedLinesIn(now), uncheckedLinesIn(old), std::back_inserter(added));
+  std::ranges::set_difference(compilerDependentLinesIn(now), compilerDependentLinesIn(old), std::back_inserter(added));
   if (!added.empty())
     changes.push_back({formatv("it adds `{0}`, which your compiler may read in another way", added.front())});
 }
@@ -177,21 +178,22 @@ static void addUncheckedLines(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now
 namespace {
 
 /// The `tenon: allow` comments for one warning, in one version of the program.
-struct Marks {
-  Marks(const SourceMgr &sources, const AllowComments &comments, StringRef name);
+struct AllowCommentCoverage {
+  AllowCommentCoverage(const SourceMgr &sources, const AllowComments &comments, StringRef name);
 
-  bool isEverywhere = false;
+  bool coversWholeProgram = false;
   std::multiset<StringRef> coveredLines;
-  /// The `tenon:` token of each comment. The key is the comment's line, plus the next non-blank line if the comment is alone on its own.
-  std::multimap<StringRef, StringRef> words;
+  /// The `tenon:` token of each comment. The key is the comment's line, plus the next non-blank line if the comment is
+  /// alone on its own.
+  std::multimap<StringRef, StringRef> markerTokenOfComment;
 };
 
 } // namespace
 
-Marks::Marks(const SourceMgr &sources, const AllowComments &comments, StringRef name) {
+AllowCommentCoverage::AllowCommentCoverage(const SourceMgr &sources, const AllowComments &comments, StringRef name) {
   constexpr StringLiteral Word = "tenon:";
   auto covers = [&](SMRange range) { return comments.silences({Severity::Remark, range, "", {}, name}); };
-  isEverywhere = covers({});
+  coversWholeProgram = covers({});
   for (const SourceFile &file : sourceFilesIn(sources))
     for (StringRef untrimmed : split(file.text, '\n')) {
       StringRef line = untrimmed.trim();
@@ -201,23 +203,25 @@ Marks::Marks(const SourceMgr &sources, const AllowComments &comments, StringRef 
       if (!line.contains(Word) || !line.contains(name))
         continue;
       StringRef rest(line.end(), file.text.end() - line.end()), next = rest.ltrim().split('\n').first;
-      words.emplace(isComment ? StringRef(line.begin(), next.end() - line.begin()) : line,
-                    line.substr(line.find(Word), Word.size()));
+      markerTokenOfComment.emplace(isComment ? StringRef(line.begin(), next.end() - line.begin()) : line,
+                                   line.substr(line.find(Word), Word.size()));
     }
 }
 
-/// Adds a change for each warning that `tenon: allow` comments now silence on new lines. It gets undo edits only if comments were added, not if one merely moved or its line was edited.
-static void addNewMarks(const SourceMgr &old, const SourceMgr &now, std::vector<SpecificationChange> &changes) {
+/// Adds a change for each warning that `tenon: allow` comments now silence on new lines. It gets undo edits only if
+/// comments were added, not if one merely moved or its line was edited.
+static void addNewAllowComments(const SourceMgr &old, const SourceMgr &now, std::vector<SpecificationChange> &changes) {
   AllowComments oldComments(old), newComments(now);
   for (StringRef name : WarningNames) {
     if (none_of(sourceFilesIn(now), [&](const SourceFile &file) { return file.text.contains(name); }))
       continue;
-    Marks before(old, oldComments, name), after(now, newComments, name);
-    if (before.isEverywhere || std::ranges::includes(before.coveredLines, after.coveredLines))
+    AllowCommentCoverage before(old, oldComments, name), after(now, newComments, name);
+    if (before.coversWholeProgram || std::ranges::includes(before.coveredLines, after.coveredLines))
       continue;
     SpecificationChange &change = changes.emplace_back(("it allows `" + name + "` on other lines than before").str());
-    for (auto [place, word] : after.words)
-      if (after.words.size() > before.words.size() && !before.words.contains(place))
+    for (auto [place, word] : after.markerTokenOfComment)
+      if (after.markerTokenOfComment.size() > before.markerTokenOfComment.size() &&
+          !before.markerTokenOfComment.contains(place))
         change.undoEdits.push_back({word, ""});
   }
 }
@@ -228,8 +232,8 @@ std::vector<SpecificationChange> findSpecificationChanges(const SourceMgr &old, 
   addChangedConstants(oldFiles, newFiles, changes);
   addChangedAssertions(oldFiles, newFiles, changes);
   addNewAssumptions(oldFiles, newFiles, changes);
-  addUncheckedLines(oldFiles, newFiles, changes);
-  addNewMarks(old, now, changes);
+  addCompilerDependentLines(oldFiles, newFiles, changes);
+  addNewAllowComments(old, now, changes);
   return changes;
 }
 

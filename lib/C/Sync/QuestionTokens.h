@@ -17,8 +17,8 @@ namespace tenon::seq::sync {
 
 /// An edit that replaces a substring of a source file.
 struct Replacement {
-  llvm::StringRef part;
-  std::string text;
+  llvm::StringRef oldText;
+  std::string newText;
 };
 
 /// A macro, a `const` or `constexpr` variable or an enumerator that is defined by an integer literal.
@@ -27,17 +27,19 @@ struct NamedConstant {
   uint64_t value = 0;
 
   /// Returns the edit that increments the constant.
-  Replacement raised() const;
+  Replacement incrementEdit() const;
 };
 std::vector<NamedConstant> namedConstantsIn(llvm::ArrayRef<SourceFile> files);
 
-/// Returns the first assertion of the old files that the new ones lack, compared by tokens. Returns an empty string if none is missing, or if at least as many were added, in which case they count as rewritten (a SpecificationChange).
+/// Returns the first assertion of the old files that the new ones lack, compared by tokens. Returns an empty string if
+/// none is missing, or if at least as many were added, in which case they count as rewritten (a SpecificationChange).
 llvm::StringRef findLostAssertion(llvm::ArrayRef<SourceFile> old, llvm::ArrayRef<SourceFile> now);
 
 struct SpecificationChange {
-  std::string sentence;
+  std::string description;
   std::vector<Replacement> undoEdits = {}; ///< The edits of the new files that undo the change.
-  bool increasesConstant = false; ///< True if the change increases a constant, which a real fix may have to do for a buffer size.
+  bool increasesConstant =
+      false; ///< True if the change increases a constant, which a real fix may have to do for a buffer size.
   bool changesAssertion = false;
 };
 /// Finds the changed constants, the new assumptions and conditional directives, and the lines that a `// tenon: allow`

@@ -14,26 +14,31 @@ namespace tenon::seq::sync {
 /// The edits of each file of a program.
 using FileEdits = std::vector<std::vector<SourceEdit>>;
 
-/// Collects insertions and removals of statements, and turns them into text edits with the right indentation, braces and line endings. Multi-line code must be passed as if it began in the first column.
+/// Collects insertions and removals of statements, and turns them into text edits with the right indentation, braces
+/// and line endings. Multi-line code must be passed as if it began in the first column.
 class Rewriter {
 public:
   explicit Rewriter(const CodeOutline &outline) : outline(outline) {}
 
-  void before(const Node &node, std::string code) { plans[&node].before.push_back(std::move(code)); }
-  void after(const Node &node, std::string code) { plans[&node].after.push_back(std::move(code)); }
-  void remove(const Node &node) { plans[&node].isRemoved = true; }
-  void replace(const Node &node, std::string code);
+  void insertBefore(const StatementNode &node, std::string code) {
+    editsOfStatement[&node].codeBefore.push_back(std::move(code));
+  }
+  void insertAfter(const StatementNode &node, std::string code) {
+    editsOfStatement[&node].codeAfter.push_back(std::move(code));
+  }
+  void remove(const StatementNode &node) { editsOfStatement[&node].isRemoved = true; }
+  void replace(const StatementNode &node, std::string code);
   /// Replaces any part of a file.
   void replaceText(llvm::StringRef part, std::string text) { splices.push_back({part, std::move(text)}); }
   /// Inserts top-level code before a function, and after the last of `variables` that is declared before that function.
-  void declare(const ast::CFunction &function, llvm::ArrayRef<VarId> variables, const std::string &code);
+  void insertDeclaration(const ast::CFunction &function, llvm::ArrayRef<VarId> variables, const std::string &code);
   /// Includes a standard header before a function, unless its file already does.
-  void include(const ast::CFunction &function, llvm::StringRef header);
+  void insertInclude(const ast::CFunction &function, llvm::StringRef header);
 
   /// Returns the statement's text and trailing comment without their indentation, ready to be inserted elsewhere.
-  std::string codeOf(const Node &node) const;
+  std::string codeOf(const StatementNode &node) const;
   /// Indents code by one level, in the style of the function that contains `near`.
-  std::string indented(llvm::StringRef code, const Node &near) const;
+  std::string indented(llvm::StringRef code, const StatementNode &near) const;
   llvm::StringRef indentationAt(const char *place) const;
   /// Returns a variant of `wanted` that the program does not use.
   std::string freshName(const std::string &wanted) const;
@@ -43,24 +48,24 @@ public:
 
 private:
   struct StatementEdits {
-    std::vector<std::string> before, after;
+    std::vector<std::string> codeBefore, codeAfter;
     bool isRemoved = false;
   };
   struct Splice {
-    llvm::StringRef part;
-    std::string text;
-    int order = 0; ///< Insertions at the same position are applied in ascending order of this number.
+    llvm::StringRef oldText;
+    std::string newText;
+    int insertionOrder = 0; ///< Insertions at the same position are applied in ascending order of this number.
   };
 
   llvm::StringRef lineBefore(const char *place) const;
   llvm::StringRef lineAfter(const char *place) const;
-  bool beginsLine(const Node &node) const { return lineBefore(node.text.begin()).trim().empty(); }
-  bool endsLine(const Node &node) const;
-  void layOutInLine(const Node &node, const StatementEdits &plan, int depth, bool needsBraces);
-  void layOut(const Node &node, const StatementEdits &plan);
+  bool beginsLine(const StatementNode &node) const { return lineBefore(node.text.begin()).trim().empty(); }
+  bool endsLine(const StatementNode &node) const;
+  void layOutInLine(const StatementNode &node, const StatementEdits &plan, int depth, bool needsBraces);
+  void layOut(const StatementNode &node, const StatementEdits &plan);
 
   const CodeOutline &outline;
-  llvm::MapVector<const Node *, StatementEdits> plans;
+  llvm::MapVector<const StatementNode *, StatementEdits> editsOfStatement;
   std::vector<Splice> splices;
 };
 

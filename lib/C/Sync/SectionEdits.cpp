@@ -2,6 +2,8 @@
 
 #include "Proposals.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -12,294 +14,315 @@ namespace tenon::seq::sync {
 namespace {
 
 /// How the racing accesses of a function are grouped into critical sections.
-enum class Grain { Related, Function, Statement };
+enum class SectionGranularity { RelatedAccesses, PerFunction, PerStatement };
 
 /// A lock, and the statements that must run under it.
-struct Guarded {
+struct GuardedStatements {
   Lock lock;
-  std::set<const Node *> nodes = {};
+  std::set<const StatementNode *> nodes = {};
 };
 
-/// Proposes critical sections around racing accesses. They go into the function that is `callerLevel` frames up the call stack from each access, where 0 is the access's own function.
-class RaceGuard {
+/// Proposes critical sections around racing accesses. They go into the function that is `callerLevel` frames up the
+/// call stack from each access, where 0 is the access's own function.
+class RaceLockProposer {
 public:
-  RaceGuard(Proposer &proposer, ArrayRef<SymptomSite> sites, size_t level, Grain grain);
+  RaceLockProposer(Proposer &proposer, ArrayRef<SymptomSite> sites, size_t level, SectionGranularity grain);
 
-  void withKnownLock(const Lock &lock);
-  void withMemberLocks();
-  void withNewLock();
+  void proposeWithExistingLock(const Lock &lock);
+  void proposeWithMemberLocks();
+  void proposeWithNewLock();
 
 private:
-  const Node *nodeOf(const SymptomSite &site) const;
-  bool belongTogether(Region earlier, const Node &later, const Lock &lock) const;
-  std::vector<Region> regionsOf(const Guarded &guarded) const;
-  void addProposal(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total);
+  const StatementNode *statementToGuard(const SymptomSite &site) const;
+  bool belongInOneSection(StatementRange earlier, const StatementNode &later, const Lock &lock) const;
+  std::vector<StatementRange> regionsOf(const GuardedStatements &guarded) const;
+  void addProposal(ArrayRef<GuardedStatements> all, Rewriter &rewriter, unsigned total);
 
   Proposer &proposer;
   ArrayRef<SymptomSite> sites;
-  size_t level;
-  Grain grain;
-  std::vector<VarId> globals;
+  size_t callerLevel;
+  SectionGranularity granularity;
+  std::vector<VarId> racingGlobals;
 };
 
 } // namespace
 
-RaceGuard::RaceGuard(Proposer &proposer, ArrayRef<SymptomSite> sites, size_t level, Grain grain)
-    : proposer(proposer), sites(sites), level(level), grain(grain) {
+RaceLockProposer::RaceLockProposer(Proposer &proposer, ArrayRef<SymptomSite> sites, size_t level,
+                                   SectionGranularity grain)
+    : proposer(proposer), sites(sites), callerLevel(level), granularity(grain) {
   for (const SymptomSite &site : sites)
-    if (VarId id = site.symptom->variable; id != None && !proposer.outline.program.variables[id].declared.empty() &&
-                                           !proposer.outline.program.variables[id].isHidden)
-      globals.push_back(id);
+    if (VarId id = site.symptom->variable; id != None &&
+                                           !proposer.outline.program.variables[id].declarationRanges.empty() &&
+                                           !proposer.outline.program.variables[id].isGenerated)
+      racingGlobals.push_back(id);
 }
 
-const Node *RaceGuard::nodeOf(const SymptomSite &site) const {
-  size_t position = std::min(level, site.nodes.size() - 1);
-  while (position + 1 < site.nodes.size() && !proposer.mayEdit(*site.nodes[position]))
+const StatementNode *RaceLockProposer::statementToGuard(const SymptomSite &site) const {
+  size_t position = std::min(callerLevel, site.callStack.size() - 1);
+  while (position + 1 < site.callStack.size() && !proposer.mayEdit(*site.callStack[position]))
     ++position;
-  return site.nodes[position];
+  return site.callStack[position];
 }
 
-bool RaceGuard::belongTogether(Region earlier, const Node &later, const Lock &lock) const {
-  if (earlier.first->function != later.function || grain == Grain::Statement)
+bool RaceLockProposer::belongInOneSection(StatementRange earlier, const StatementNode &later, const Lock &lock) const {
+  if (earlier.first->function != later.function || granularity == SectionGranularity::PerStatement)
     return false;
-  Region both = enclosingRegion(*earlier.first, later);
-  for (const Node *node : both.all())
-    if (node->children.empty() && node->roles & (WaitsForOthers | Creates) && !node->is(AcquiresAny, lock.object) &&
-        !node->is(Waits))
+  StatementRange both = enclosingRange(*earlier.first, later);
+  for (const StatementNode *node : both.statementsAndDescendants())
+    if (node->children.empty() && node->syncRoles & (WaitsForOthers | CreatesThread) &&
+        !node->isSyncCall(AcquiresLockOrSemaphore, lock.objectKey) && !node->isSyncCall(WaitsOnCondition))
       return false;
-  if (grain == Grain::Function || (earlier.first->loop() == both.first->loop() && later.loop() == both.first->loop()))
+  if (granularity == SectionGranularity::PerFunction ||
+      (earlier.first->enclosingLoop() == both.first->enclosingLoop() &&
+       later.enclosingLoop() == both.first->enclosingLoop()))
     return true;
   // Extend the section across a loop only if a value flows from the earlier access to the later one.
-  return any_of(earlier.all(), [&](const Node *node) {
+  return any_of(earlier.statementsAndDescendants(), [&](const StatementNode *node) {
     return !(node->effects & WritesMemory) && haveCommonName(node->assignedNames, later.mentionedNames);
   });
 }
 
-std::vector<Region> RaceGuard::regionsOf(const Guarded &guarded) const {
-  std::vector<Region> regions;
-  for (const Node &node : proposer.outline.nodes) {
+std::vector<StatementRange> RaceLockProposer::regionsOf(const GuardedStatements &guarded) const {
+  std::vector<StatementRange> regions;
+  for (const StatementNode &node : proposer.outline.nodes) {
     if (!guarded.nodes.contains(&node) || (!regions.empty() && encloses(regions.back().text(), node.text)))
       continue;
-    bool joins = !regions.empty() && belongTogether(regions.back(), node, guarded.lock);
-    Region region = withWholeSections(enclosingRegion(joins ? *regions.back().first : node, node), guarded.lock);
+    bool joins = !regions.empty() && belongInOneSection(regions.back(), node, guarded.lock);
+    StatementRange region =
+        extendToWholeSections(enclosingRange(joins ? *regions.back().first : node, node), guarded.lock);
     while (!regions.empty() && encloses(region.text(), regions.back().last->text))
       regions.pop_back();
     regions.push_back(region);
   }
   // Drop the statement ranges whose racing accesses all hold the lock already.
-  erase_if(regions, [&](Region region) {
+  erase_if(regions, [&](StatementRange region) {
     return none_of(sites, [&](const SymptomSite &site) {
-      return encloses(region.text(), nodeOf(site)->text) && !site.holds(guarded.lock);
+      return encloses(region.text(), statementToGuard(site)->text) && !site.holdsLock(guarded.lock);
     });
   });
   return regions;
 }
 
-static bool hasSeparateRounds(Region region) {
-  const Node &loop = *region.first;
-  return &loop == region.last && loop.form == Form::While && !(loop.roles & Waits) && !loop.children.empty() &&
-         loop.children[0]->form == Form::Block && !loop.children[0]->children.empty();
+static bool canLockPerIteration(StatementRange region) {
+  const StatementNode &loop = *region.first;
+  return &loop == region.last && loop.kind == StmtSyntaxKind::While && !(loop.syncRoles & WaitsOnCondition) &&
+         !loop.children.empty() && loop.children[0]->kind == StmtSyntaxKind::Block &&
+         !loop.children[0]->children.empty();
 }
 
 /// Returns the caveats to append to the description of a new critical section.
-static std::string exceptionsOf(SectionResult made) {
-  return std::string(made.pausesLoop ? ", but not while a loop waits" : "") +
+static std::string describeCaveats(SectionResult made) {
+  return std::string(made.releasesLockInLoop ? ", but not while a loop waits" : "") +
          (made.movesSleep ? ", and sleep before the section instead of within it" : "");
 }
 
-/// Returns the extra cost of a critical section that releases its lock within a loop or moves a sleep, since both change the thread's timing.
-static unsigned priceOf(SectionResult made) {
-  return made.pausesLoop || made.movesSleep ? price::WiderSection : 0;
+/// Returns the extra cost of a critical section that releases its lock within a loop or moves a sleep, since both
+/// change the thread's timing.
+static unsigned priceOfTimingChange(SectionResult made) {
+  return made.releasesLockInLoop || made.movesSleep ? price::WiderCriticalSection : 0;
 }
 
-void RaceGuard::addProposal(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total) {
+void RaceLockProposer::addProposal(ArrayRef<GuardedStatements> all, Rewriter &rewriter, unsigned total) {
   SetVector<StringRef> functions, names;
   SectionResult together;
-  for (const Guarded &guarded : all)
-    for (Region region : regionsOf(guarded)) {
+  for (const GuardedStatements &guarded : all)
+    for (StatementRange region : regionsOf(guarded)) {
       functions.insert(region.first->function->name.name);
       names.insert(guarded.lock.name);
       SectionResult made;
-      if (grain != Grain::Function && hasSeparateRounds(region)) {
-        const Node *last = nullptr;
-        for (const Node *item : region.first->children[0]->children)
-          if (proposer.has(sites, *item) || item->is(ReleasesAny, guarded.lock.object))
+      if (granularity != SectionGranularity::PerFunction && canLockPerIteration(region)) {
+        const StatementNode *last = nullptr;
+        for (const StatementNode *item : region.first->children[0]->children)
+          if (proposer.containsAnySite(sites, *item) ||
+              item->isSyncCall(ReleasesLockOrSemaphore, guarded.lock.objectKey))
             last = item;
         made = lockEachIteration(*region.first, last, guarded.lock, rewriter);
       } else {
-        made =
-            makeCriticalSection(region, guarded.lock, /*widens=*/grain != Grain::Statement, proposer.outline, rewriter);
+        made = makeCriticalSection(region, guarded.lock, /*widens=*/granularity != SectionGranularity::PerStatement,
+                                   proposer.outline, rewriter);
       }
       if (!made.wasInserted)
         return;
       together.movesSleep |= made.movesSleep;
-      together.pausesLoop |= made.pausesLoop;
+      together.releasesLockInLoop |= made.releasesLockInLoop;
     }
-  total +=
-      price::WiderSection * (level + (grain == Grain::Function)) + (grain == Grain::Statement ? price::SplitGuards : 0);
-  proposer.addProposal(rewriter, total + priceOf(together),
+  total += price::WiderCriticalSection * (callerLevel + (granularity == SectionGranularity::PerFunction)) +
+           (granularity == SectionGranularity::PerStatement ? price::SeparatelyGuardedAccesses : 0);
+  proposer.addProposal(rewriter, total + priceOfTimingChange(together),
                        "in `" + join(functions, "`, `") + "`, hold " + join(names, " or ") +
-                           " around the accesses that race" + exceptionsOf(together));
+                           " around the accesses that race" + describeCaveats(together));
 }
 
-void RaceGuard::withKnownLock(const Lock &lock) {
-  Guarded guarded{lock};
-  bool isOwn = lock.object.empty(), isNested = false;
+void RaceLockProposer::proposeWithExistingLock(const Lock &lock) {
+  GuardedStatements guarded{lock};
+  bool isOwn = lock.objectKey.empty(), isNested = false;
   for (const SymptomSite &site : sites) {
-    const Node *node = nodeOf(site);
-    if (!site.holds(lock) || acquirerOf(*node, lock.object))
+    const StatementNode *node = statementToGuard(site);
+    if (!site.holdsLock(lock) || acquirerOf(*node, lock.objectKey))
       guarded.nodes.insert(node);
-    isOwn |= site.holds(lock) || acquirerOf(*node, lock.object);
-    isNested |= !site.holds(lock) && proposer.holdsAnyLock(site);
+    isOwn |= site.holdsLock(lock) || acquirerOf(*node, lock.objectKey);
+    isNested |= !site.holdsLock(lock) && proposer.holdsAnyLock(site);
   }
-  for (VarId id : globals)
-    for (const Node &node : proposer.outline.nodes)
+  for (VarId id : racingGlobals)
+    for (const StatementNode &node : proposer.outline.nodes)
       isOwn |=
-          node.mentionedNames.contains(proposer.outline.program.variables[id].name) && acquirerOf(node, lock.object);
+          node.mentionedNames.contains(proposer.outline.program.variables[id].name) && acquirerOf(node, lock.objectKey);
   Rewriter rewriter(proposer.outline);
   addProposal(guarded, rewriter,
-              (isOwn ? price::ExistingPurpose : price::NewPurpose) + (isNested ? price::SplitGuards : 0));
+              (isOwn ? price::ReuseForSamePurpose : price::ReuseForNewPurpose) +
+                  (isNested ? price::SeparatelyGuardedAccesses : 0));
 }
 
-void RaceGuard::withMemberLocks() {
-  std::map<std::string, Guarded> byName;
+void RaceLockProposer::proposeWithMemberLocks() {
+  std::map<std::string, GuardedStatements> byName;
   for (const SymptomSite &site : sites) {
-    std::optional<Lock> lock = proposer.locks.memberLock(*nodeOf(site), nodeOf(site)->text);
-    if (lock && (acquirerOf(*nodeOf(site), lock->object) || !proposer.holdsAnyLock(site)))
-      byName.try_emplace(lock->name, Guarded{*lock}).first->second.nodes.insert(nodeOf(site));
+    std::optional<Lock> lock = proposer.locks.lockInSameStruct(*statementToGuard(site), statementToGuard(site)->text);
+    if (lock && (acquirerOf(*statementToGuard(site), lock->objectKey) || !proposer.holdsAnyLock(site)))
+      byName.try_emplace(lock->name, GuardedStatements{*lock}).first->second.nodes.insert(statementToGuard(site));
   }
   Rewriter rewriter(proposer.outline);
-  addProposal(to_vector<2>(make_second_range(byName)), rewriter, price::ExistingPurpose);
+  addProposal(to_vector<2>(make_second_range(byName)), rewriter, price::ReuseForSamePurpose);
 }
 
-void RaceGuard::withNewLock() {
-  Guarded guarded{};
+void RaceLockProposer::proposeWithNewLock() {
+  GuardedStatements guarded{};
   for (const SymptomSite &site : sites)
-    guarded.nodes.insert(nodeOf(site));
+    guarded.nodes.insert(statementToGuard(site));
   Rewriter rewriter(proposer.outline);
-  guarded.lock = proposer.locks.newLock(regionsOf(guarded), globals, rewriter);
+  guarded.lock = proposer.locks.declareNewMutex(regionsOf(guarded), racingGlobals, rewriter);
   bool isNested = any_of(sites, [&](const SymptomSite &site) { return proposer.holdsAnyLock(site); });
-  addProposal(guarded, rewriter, price::NewLock + (isNested ? price::SplitGuards : 0));
+  addProposal(guarded, rewriter, price::NewLock + (isNested ? price::SeparatelyGuardedAccesses : 0));
 }
 
-static void guardRaces(Proposer &proposer, ArrayRef<SymptomSite> sites) {
-  constexpr size_t MostLevels = 3;
+static void proposeLocksForRaces(Proposer &proposer, ArrayRef<SymptomSite> sites) {
   size_t levels = 0;
   for (const SymptomSite &site : sites)
-    levels = std::max(levels, std::min(site.nodes.size(), MostLevels));
+    levels = std::max(levels, std::min(site.callStack.size(), tuning::MaxCallLevelsForRaceLock));
   for (size_t level = 0; level < levels; ++level)
-    for (Grain grain : {Grain::Related, Grain::Function, Grain::Statement}) {
-      RaceGuard guard(proposer, sites, level, grain);
-      for (const Lock &lock : proposer.locks.known)
-        guard.withKnownLock(lock);
-      guard.withMemberLocks();
-      guard.withNewLock();
+    for (SectionGranularity grain :
+         {SectionGranularity::RelatedAccesses, SectionGranularity::PerFunction, SectionGranularity::PerStatement}) {
+      RaceLockProposer guard(proposer, sites, level, grain);
+      for (const Lock &lock : proposer.locks.programLocks)
+        guard.proposeWithExistingLock(lock);
+      guard.proposeWithMemberLocks();
+      guard.proposeWithNewLock();
     }
 }
 
 /// Proposes another lock for a critical section that contains a race.
-static void exchangeLock(Proposer &proposer, const Node &taker) {
-  std::optional<Lock> wrong = proposer.locks.lockOf(taker);
-  const Node *giver = releaserOf(taker);
-  if (!wrong || !giver)
+static void proposeDifferentLock(Proposer &proposer, const StatementNode &acquirer) {
+  std::optional<Lock> wrong = proposer.locks.lockOf(acquirer);
+  const StatementNode *releaser = releaserOf(acquirer);
+  if (!wrong || !releaser)
     return;
-  std::vector<const Node *> section = Region{&taker, giver}.all();
-  if (none_of(section, [&](const Node *node) { return proposer.has(proposer.races, *node); }))
+  std::vector<const StatementNode *> section = StatementRange{&acquirer, releaser}.statementsAndDescendants();
+  if (none_of(section, [&](const StatementNode *node) { return proposer.containsAnySite(proposer.raceSites, *node); }))
     return;
-  for (const Lock &lock : proposer.locks.known) {
-    if (lock.object == wrong->object ||
-        none_of(proposer.races, [&](const SymptomSite &site) { return site.holds(lock); }))
+  for (const Lock &lock : proposer.locks.programLocks) {
+    if (lock.objectKey == wrong->objectKey ||
+        none_of(proposer.raceSites, [&](const SymptomSite &site) { return site.holdsLock(lock); }))
       continue;
     Rewriter rewriter(proposer.outline);
-    for (const Node *node : section)
-      if (node->is(AcquiresAny | ReleasesAny, wrong->object))
-        rewriter.replaceText(node->operation.call,
-                             StringRef(node->is(AcquiresAny) ? lock.acquireCode : lock.releaseCode).drop_back().str());
-    proposer.addProposal(rewriter, price::ExistingPurpose + 1, "take " + lock.name + " instead of " + wrong->name,
-                         taker);
+    for (const StatementNode *node : section)
+      if (node->isSyncCall(AcquiresLockOrSemaphore | ReleasesLockOrSemaphore, wrong->objectKey))
+        rewriter.replaceText(node->syncOperation.callText,
+                             StringRef(node->isSyncCall(AcquiresLockOrSemaphore) ? lock.acquireCode : lock.releaseCode)
+                                 .drop_back()
+                                 .str());
+    proposer.addProposal(rewriter, price::ReuseForSamePurpose + 1, "take " + lock.name + " instead of " + wrong->name,
+                         acquirer);
   }
 }
 
-/// Returns true if the statement range begins by acquiring the lock, acquires it only there, and does not extend past its release.
-static bool isOneSection(Region region, const Lock &lock) {
-  auto takes = [&](const Node *node) { return node->is(AcquiresAny, lock.object); };
-  if (!takes(region.first) || count_if(region.all(), takes) > 1)
+/// Returns true if the statement range begins by acquiring the lock, acquires it only there, and does not extend past
+/// its release.
+static bool isOneSection(StatementRange region, const Lock &lock) {
+  auto takes = [&](const StatementNode *node) { return node->isSyncCall(AcquiresLockOrSemaphore, lock.objectKey); };
+  if (!takes(region.first) || count_if(region.statementsAndDescendants(), takes) > 1)
     return false;
-  const Node *giver = releaserOf(*region.first);
-  return !giver || giver == region.last;
+  const StatementNode *releaser = releaserOf(*region.first);
+  return !releaser || releaser == region.last;
 }
 
-/// Proposes one critical section around a statement range that has no data race, but needs to be atomic as a whole, such as a locked check followed by a locked update.
-static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
-  if (region.roles() & (Creates | Joins | WaitsAtBarrier))
+/// Proposes one critical section around a statement range that has no data race, but needs to be atomic as a whole,
+/// such as a locked check followed by a locked update.
+static void proposeMergedSection(Proposer &proposer, StatementRange region, unsigned extra) {
+  if (region.syncRoles() & (CreatesThread | JoinsThread | WaitsAtBarrier))
     return;
-  bool joinsRounds = any_of(region.all(), [](const Node *node) { return node->isLoop() && node->roles & ~Waits; });
-  if (joinsRounds)
-    extra += price::WiderSection;
-  std::string ending = joinsRounds ? " on, so that others wait for all rounds of a loop" : " on";
+  bool spansIterations = any_of(region.statementsAndDescendants(), [](const StatementNode *node) {
+    return node->isLoop() && node->syncRoles & ~WaitsOnCondition;
+  });
+  if (spansIterations)
+    extra += price::WiderCriticalSection;
+  std::string ending = spansIterations ? " on, so that others wait for all rounds of a loop" : " on";
   // Penalize a lock around a thread's whole start routine, since that would hide any concurrency bug.
   if (any_of(proposer.outline.program.addressTakenFunctions,
              [&](FunctionId id) { return proposer.outline.bodyOf(id) == region.first->parent; }))
-    extra += price::WiderSection;
-  auto addProposal = [&](Region whole, const Lock &lock, Rewriter &rewriter, unsigned base) {
-    // Skip a range that is a single critical section already. If it lacks its release, proposeMissingUnlocks() adds that.
+    extra += price::WiderCriticalSection;
+  auto addProposal = [&](StatementRange whole, const Lock &lock, Rewriter &rewriter, unsigned base) {
+    // Skip a range that is a single critical section already. If it lacks its release, proposeMissingUnlocks() adds
+    // that.
     if (isOneSection(whole, lock))
       return;
-    const Node *start =
-        whole.first->is(AcquiresAny, lock.object) && whole.first->next ? whole.first->next : whole.first;
+    const StatementNode *start = whole.first->isSyncCall(AcquiresLockOrSemaphore, lock.objectKey) && whole.first->next
+                                     ? whole.first->next
+                                     : whole.first;
     if (SectionResult made = makeCriticalSection(whole, lock, /*widens=*/true, proposer.outline, rewriter);
         made.wasInserted)
-      proposer.addProposal(rewriter, base + extra + priceOf(made),
+      proposer.addProposal(rewriter, base + extra + priceOfTimingChange(made),
                            "hold " + lock.name + " without a break from " + quote(start->text) + ending +
-                               exceptionsOf(made),
+                               describeCaveats(made),
                            *whole.first);
   };
-  for (const Lock &lock : proposer.locks.known) {
+  for (const Lock &lock : proposer.locks.programLocks) {
     Rewriter rewriter(proposer.outline);
-    bool isOwn =
-        any_of(region.all(), [&](const Node *node) { return node->is(AcquiresAny, lock.object) || node->is(Waits); });
-    addProposal(withWholeSections(region, lock), lock, rewriter, isOwn ? price::ExistingPurpose : price::NewPurpose);
+    bool isOwn = any_of(region.statementsAndDescendants(), [&](const StatementNode *node) {
+      return node->isSyncCall(AcquiresLockOrSemaphore, lock.objectKey) || node->isSyncCall(WaitsOnCondition);
+    });
+    addProposal(extendToWholeSections(region, lock), lock, rewriter,
+                isOwn ? price::ReuseForSamePurpose : price::ReuseForNewPurpose);
   }
   Rewriter rewriter(proposer.outline);
-  addProposal(region, proposer.locks.newLock(region, {}, rewriter), rewriter, price::NewLock);
+  addProposal(region, proposer.locks.declareNewMutex(region, {}, rewriter), rewriter, price::NewLock);
 }
 
-static void joinStepsFrom(Proposer &proposer, const Node &first) {
-  constexpr unsigned MostSteps = 4;
+static void proposeMergedSectionsFrom(Proposer &proposer, const StatementNode &first) {
   unsigned steps = 0;
-  for (const Node *last = &first; last && steps < MostSteps && !last->is(Unlocks); last = last->next) {
-    if (!last->roles)
+  for (const StatementNode *last = &first;
+       last && steps < tuning::MaxMergedSyncStatements && !last->isSyncCall(Unlocks); last = last->next) {
+    if (!last->syncRoles)
       continue;
-    if (const Node *giver = last->is(AcquiresAny) ? releaserOf(*last) : nullptr)
-      last = giver;
-    // Merging two synchronizing statements is the most common fix, so it costs least. One statement costs more, since it only helps if it contains both operations.
+    if (const StatementNode *releaser = last->isSyncCall(AcquiresLockOrSemaphore) ? releaserOf(*last) : nullptr)
+      last = releaser;
+    // Merging two synchronizing statements is the most common fix, so it costs least. One statement costs more, since
+    // it only helps if it contains both operations.
     ++steps;
-    joinSteps(proposer, {&first, last}, steps == 1 ? 1 : steps - 2);
+    proposeMergedSection(proposer, {&first, last}, steps == 1 ? 1 : steps - 2);
   }
 }
 
 void proposeCriticalSections(Proposer &proposer) {
   // First try locking only the functions that have a racing write. Functions that only read the data may need no lock.
   std::vector<SymptomSite> ofWriters;
-  for (const SymptomSite &site : proposer.races)
-    if (any_of(proposer.races, [&](const SymptomSite &other) {
-          return other.symptom->isWrite && other.nodes.front()->function == site.nodes.front()->function;
+  for (const SymptomSite &site : proposer.raceSites)
+    if (any_of(proposer.raceSites, [&](const SymptomSite &other) {
+          return other.symptom->isWrite && other.callStack.front()->function == site.callStack.front()->function;
         }))
       ofWriters.push_back(site);
-  if (ofWriters.size() < proposer.races.size())
-    guardRaces(proposer, ofWriters);
-  guardRaces(proposer, proposer.races);
+  if (ofWriters.size() < proposer.raceSites.size())
+    proposeLocksForRaces(proposer, ofWriters);
+  proposeLocksForRaces(proposer, proposer.raceSites);
   std::map<std::pair<VarId, TypeId>, std::vector<SymptomSite>> byObject;
-  for (const SymptomSite &site : proposer.races)
-    byObject[{site.symptom->variable, site.symptom->block}].push_back(site);
+  for (const SymptomSite &site : proposer.raceSites)
+    byObject[{site.symptom->variable, site.symptom->heapBlockType}].push_back(site);
   if (byObject.size() > 1)
     for (ArrayRef<SymptomSite> sites : make_second_range(byObject))
-      guardRaces(proposer, sites);
-  for (const Node *node : proposer.nodes) {
-    if (node->is(AcquiresAny))
-      exchangeLock(proposer, *node);
-    if (proposer.races.empty() && node->roles && node->form != Form::Block)
-      joinStepsFrom(proposer, *node);
+      proposeLocksForRaces(proposer, sites);
+  for (const StatementNode *node : proposer.editableStatements) {
+    if (node->isSyncCall(AcquiresLockOrSemaphore))
+      proposeDifferentLock(proposer, *node);
+    if (proposer.raceSites.empty() && node->syncRoles && node->kind != StmtSyntaxKind::Block)
+      proposeMergedSectionsFrom(proposer, *node);
   }
 }
 

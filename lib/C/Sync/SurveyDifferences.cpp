@@ -10,126 +10,137 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-static std::string quotedAt(SMRange range) {
+static std::string quotedCodeAt(SMRange range) {
   return "`" + StringRef(textOf(range)).rtrim(';').str() + "`";
 }
 
 /// Returns the code at the innermost location of a call stack.
 static std::string innermostCodeOf(ArrayRef<SMRange> calls) {
-  return calls.empty() ? "" : codeAt(calls.front());
+  return calls.empty() ? "" : tokenTextOf(calls.front());
 }
 
 static bool isReached(const ProgramStatement &statement, const BitVector &reached) {
   return any_of(statement.ids, [&](StmtId id) { return reached[id]; });
 }
 
-static void addOnce(Difference::Kind kind, const std::string &sentence, Comparison &comparison) {
-  if (!is_contained(comparison.sentences(), sentence))
-    comparison.add(kind, sentence);
+static void addDifferenceOnce(Difference::Kind kind, const std::string &sentence, Comparison &comparison) {
+  if (!is_contained(comparison.descriptions(), sentence))
+    comparison.addDifference(kind, sentence);
 }
 
-/// Records that a thread can hang. If the fix certainly caused the hang, it counts as a LostThread. Otherwise it only keeps the fix from being verified.
+/// Records that a thread can hang. If the fix certainly caused the hang, it counts as a LostThread. Otherwise it only
+/// keeps the fix from being verified.
 static void addHang(bool isCertain, const std::string &sentence, Comparison &comparison) {
-  addOnce(isCertain ? Difference::Kind::LostThread : Difference::Kind::NewRun, sentence, comparison);
+  addDifferenceOnce(isCertain ? Difference::Kind::LostThread : Difference::Kind::NewRun, sentence, comparison);
 }
 
 static void addEndlessRuns(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
-  bool mayEnd = after.isComplete ? after.canEnd : !after.abstractReach || after.abstractReach->canEnd;
+  bool mayEnd = after.isComplete ? after.canEnd : !after.possiblyReachableCode || after.possiblyReachableCode->canEnd;
   if (before.canEnd && !mayEnd)
     addHang(true, "the program can no longer end", comparison);
-  else if (after.canSpin && after.canEnd)
-    addHang(!before.canSpin, "some runs cannot come to an end", comparison);
+  else if (after.hasEndlessRuns && after.canEnd)
+    addHang(!before.hasEndlessRuns, "some runs cannot come to an end", comparison);
   if (after.mayPoll)
-    addHang(before.canSpin && !before.mayPoll, "a thread never leaves its loop, and may only wait there", comparison);
-  for (const Symptom &stuck : after.stuck) {
-    auto isHere = [&](const Symptom &old) { return innermostCodeOf(old.calls) == innermostCodeOf(stuck.calls); };
-    addHang(none_of(before.stuck, isHere),
-            "a thread can get stuck" + (stuck.calls.empty() ? "" : " at " + quotedAt(stuck.calls.front())), comparison);
+    addHang(before.hasEndlessRuns && !before.mayPoll, "a thread never leaves its loop, and may only wait there",
+            comparison);
+  for (const Symptom &stuck : after.stuckLocations) {
+    auto isHere = [&](const Symptom &old) {
+      return innermostCodeOf(old.callStack) == innermostCodeOf(stuck.callStack);
+    };
+    addHang(none_of(before.stuckLocations, isHere),
+            "a thread can get stuck" + (stuck.callStack.empty() ? "" : " at " + quotedCodeAt(stuck.callStack.front())),
+            comparison);
   }
 }
 
 static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
   bool hadDeadlock = before.violates(CheckKind::Deadlock), knowsEnds = before.isComplete && before.canEnd;
-  for (const AbandonedThread &left : after.abandoned) {
+  for (const AbandonedThread &left : after.abandonedThreads) {
     auto isAlike = [&](const AbandonedThread &old) {
-      return old.routine == left.routine && old.obstacle == left.obstacle;
+      return old.routine == left.routine && old.waitReason == left.waitReason;
     };
-    // Skip a thread that may be meant to wait forever, like an idle server. If no run of the old version ended, only a deadlock or a join of the thread shows that it was meant to end.
+    // Skip a thread that may be meant to wait forever, like an idle server. If no run of the old version ended, only a
+    // deadlock or a join of the thread shows that it was meant to end.
     bool wasJoined = before.routinesHungInJoin.contains(left.routine);
-    if (any_of(before.abandoned, isAlike) || !(hadDeadlock || knowsEnds || wasJoined))
+    if (any_of(before.abandonedThreads, isAlike) || !(hadDeadlock || knowsEnds || wasJoined))
       continue;
-    bool isCertain = left.obstacle == WaitReason::Lock || wasJoined || (hadDeadlock && knowsEnds);
+    bool isCertain = left.waitReason == WaitReason::Lock || wasJoined || (hadDeadlock && knowsEnds);
     std::string sentence = "the program can now end while a thread still ";
     sentence += isCertain ? "hangs" : "waits";
-    if (!left.calls.empty())
-      sentence += " at " + quotedAt(left.calls.front());
+    if (!left.callStack.empty())
+      sentence += " at " + quotedCodeAt(left.callStack.front());
     addHang(isCertain, sentence, comparison);
   }
 }
 
-/// Returns the maximum number of locks that the old version held at the location of `exposure`, preferably with the same call stack. A location that only the new version has is matched with removed ones of the same kind. Returns nothing if it is unknown, as when the bug kept all old runs from getting there.
-static std::optional<unsigned> locksBefore(const LockRisk &exposure, const ThreadSurvey &before,
-                                           const ThreadSurvey &after) {
-  std::string code = innermostCodeOf(exposure.calls);
-  auto hasCode = [&](const ProgramStatement &statement) { return statement.code.contains(code); };
+/// Returns the maximum number of locks that the old version held at the location of `exposure`, preferably with the
+/// same call stack. A location that only the new version has is matched with removed ones of the same kind. Returns
+/// nothing if it is unknown, as when the bug kept all old runs from getting there.
+static std::optional<unsigned> lockCountInOldVersion(const LockRisk &exposure, const ThreadSurvey &before,
+                                                     const ThreadSurvey &after) {
+  std::string code = innermostCodeOf(exposure.callStack);
+  auto hasCode = [&](const ProgramStatement &statement) { return statement.tokenText.contains(code); };
   auto runs = [&](const ProgramStatement &statement) {
-    return hasCode(statement) && isReached(statement, before.reached);
+    return hasCode(statement) && isReached(statement, before.reachedStatementIds);
   };
   bool isNew = none_of(before.statements, hasCode);
   std::optional<unsigned> atChain, atPlace;
   if (isNew || (before.isComplete && any_of(before.statements, runs)))
     atPlace = 0;
   for (const LockRisk &old : before.lockRisks) {
-    std::string oldCode = innermostCodeOf(old.calls);
-    auto stays = [&](const LockRisk &other) { return innermostCodeOf(other.calls) == oldCode; };
+    std::string oldCode = innermostCodeOf(old.callStack);
+    auto stays = [&](const LockRisk &other) { return innermostCodeOf(other.callStack) == oldCode; };
     if (oldCode == code || (isNew && old.kind == exposure.kind && none_of(after.lockRisks, stays)))
-      atPlace = std::max(atPlace.value_or(0), old.locks);
-    if (std::ranges::equal(old.calls, exposure.calls, {}, codeAt, codeAt))
-      atChain = std::max(atChain.value_or(0), old.locks);
+      atPlace = std::max(atPlace.value_or(0), old.maxHeldLocks);
+    if (std::ranges::equal(old.callStack, exposure.callStack, {}, tokenTextOf, tokenTextOf))
+      atChain = std::max(atChain.value_or(0), old.maxHeldLocks);
   }
   return atChain ? atChain : atPlace;
 }
 
-static void addExposures(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
+static void addNewLockRisks(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
   for (const LockRisk &exposure : after.lockRisks) {
-    if (exposure.calls.empty() || exposure.locks == 0)
+    if (exposure.callStack.empty() || exposure.maxHeldLocks == 0)
       continue;
-    std::string place =
-        (exposure.kind == LockRisk::Kind::Callback ? "the callback " : "the wait at ") + quotedAt(exposure.calls[0]);
-    std::optional<unsigned> known = locksBefore(exposure, before, after);
+    std::string place = (exposure.kind == LockRisk::Kind::Callback ? "the callback " : "the wait at ") +
+                        quotedCodeAt(exposure.callStack[0]);
+    std::optional<unsigned> known = lockCountInOldVersion(exposure, before, after);
     if (!known)
-      addOnce(Difference::Kind::Undecided, place + " is under a lock, and it is not known whether it was before",
-              comparison);
-    else if (exposure.locks > *known)
-      addOnce(Difference::Kind::LostConcurrency, place + " comes under a lock", comparison);
+      addDifferenceOnce(Difference::Kind::Undecided,
+                        place + " is under a lock, and it is not known whether it was before", comparison);
+    else if (exposure.maxHeldLocks > *known)
+      addDifferenceOnce(Difference::Kind::LostConcurrency, place + " comes under a lock", comparison);
   }
 }
 
 void addRegressions(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
   addEndlessRuns(before, after, comparison);
   addAbandonedThreads(before, after, comparison);
-  addExposures(before, after, comparison);
+  addNewLockRisks(before, after, comparison);
 }
 
-/// A ThreadSurvey does not distinguish passing runs from failing ones. So a statement that no longer runs is a minor difference unless it stores or asserts a value, since it may only have reported the old failure.
+/// A ThreadSurvey does not distinguish passing runs from failing ones. So a statement that no longer runs is a minor
+/// difference unless it stores or asserts a value, since it may only have reported the old failure.
 void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison) {
   const ThreadSurvey &after = version.survey;
-  if (!after.isComplete && !after.abstractReach)
+  if (!after.isComplete && !after.possiblyReachableCode)
     return;
-  const BitVector &reached = after.isComplete ? after.reached : after.abstractReach->reached;
-  struct Copies {
-    int running = 0, idle = 0;
+  const BitVector &reached =
+      after.isComplete ? after.reachedStatementIds : after.possiblyReachableCode->reachedStatementIds;
+  struct StatementCounts {
+    int reachedCount = 0, unreachedCount = 0;
   };
-  StringMap<Copies> growth;
+  StringMap<StatementCounts> growth;
   for (const ProgramStatement &old : before.statements)
-    --(isReached(old, before.reached) ? growth[old.code].running : growth[old.code].idle);
+    --(isReached(old, before.reachedStatementIds) ? growth[old.tokenText].reachedCount
+                                                  : growth[old.tokenText].unreachedCount);
   for (const ProgramStatement &now : after.statements)
-    ++(isReached(now, reached) ? growth[now.code].running : growth[now.code].idle);
+    ++(isReached(now, reached) ? growth[now.tokenText].reachedCount : growth[now.tokenText].unreachedCount);
   for (const ProgramStatement &now : after.statements)
-    if (!isReached(now, reached) && growth[now.code].running < 0 && growth[now.code].idle > 0)
-      comparison.add(now.stores || (now.asserts && now.reads) ? Difference::Kind::DeadCode
-                                                              : Difference::Kind::LostOutcome,
-                     "this can no longer run: " + quotedAt(now.range) + " at " + placeOf(version.sources, now.range));
+    if (!isReached(now, reached) && growth[now.tokenText].reachedCount < 0 && growth[now.tokenText].unreachedCount > 0)
+      comparison.addDifference(
+          now.stores || (now.asserts && now.reads) ? Difference::Kind::DeadCode : Difference::Kind::LostOutcome,
+          "this can no longer run: " + quotedCodeAt(now.range) + " at " + placeOf(version.sources, now.range));
 }
 
 void addVaryingResults(const SurveyedProgram &faulty, const SurveyedProgram &version, Comparison &comparison) {
@@ -139,9 +150,9 @@ void addVaryingResults(const SurveyedProgram &faulty, const SurveyedProgram &ver
       return symptom.variable != None && faulty.program.variables[symptom.variable].name == variable.name;
     };
     // Count an array as a minor difference, since the order of its elements often legitimately depends on the schedule.
-    if (!variable.isHidden && any_of(faulty.survey.symptoms, isRaceForIt))
-      comparison.add(variable.isArray ? Difference::Kind::LostOutcome : Difference::Kind::NewRun,
-                     "`" + variable.name + "` can still end with different values");
+    if (!variable.isGenerated && any_of(faulty.survey.symptoms, isRaceForIt))
+      comparison.addDifference(variable.isArray ? Difference::Kind::LostOutcome : Difference::Kind::NewRun,
+                               "`" + variable.name + "` can still end with different values");
   }
 }
 

@@ -13,15 +13,15 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options,
-                          const Budget &budget, MutationReport &report) {
+static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &survey,
+                          const SyncRepairOptions &options, const Budget &budget, MutationReport &report) {
   sync::PatchSearch search(outline, survey, options, budget);
   std::vector<sync::PatchSearch::FoundPatch> patches = search.run();
   report.statistics = search.statistics;
   for (const sync::PatchSearch::FoundPatch &patch : patches)
-    report.repairs.push_back(describePatch(patch.draft, patch.judgement, outline.files));
+    report.repairs.push_back(describePatch(patch.patch, patch.judgement, outline.files));
   bool isLate = budget.exceeded() != Budget::Limit::None;
-  std::string tried = countOf(search.statistics.candidates, "candidate");
+  std::string tried = countWithNoun(search.statistics.candidates, "candidate");
   if (!search.rejectionReason.empty())
     tried += "; one meets the goals, but " + search.rejectionReason + optionAdvice(" (--allow-trivial takes it)");
   if (patches.empty()) {
@@ -29,7 +29,7 @@ static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &
     report.summary = "no repair of the synchronization found among " + tried;
     if (search.hasGivenUp && !isLate)
       report.summary += optionAdvice("; with --timeout the search goes on");
-  } else if (patches.front().judgement.patchStatus == sync::Judgement::PatchStatus::Partial) {
+  } else if (patches.front().judgement.patchStatus == sync::Judgement::PatchStatus::PartlyRepaired) {
     report.verdict = Verdict::Violated;
     report.summary = ", only in part; no patch for the rest was found among " + tried;
   } else if (patches.front().judgement.patchStatus == sync::Judgement::PatchStatus::Unproved) {
@@ -40,27 +40,27 @@ static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &
   }
 }
 
-static void describeSoundProgram(const ThreadSurvey &survey, MutationReport &report) {
-  report.isComplete = survey.provesAll();
-  report.verdict = survey.provesAll() ? Verdict::Holds : Verdict::Unknown;
-  report.summary = survey.provesAll() ? "all three goals hold: nothing to repair"
-                                      : "no violation was found, but not all runs could be followed";
-  if (!survey.stuck.empty())
+static void reportNoFaultFound(const ThreadSurvey &survey, MutationReport &report) {
+  report.isComplete = survey.provesAllGoals();
+  report.verdict = survey.provesAllGoals() ? Verdict::Holds : Verdict::Unknown;
+  report.summary = survey.provesAllGoals() ? "all three goals hold: nothing to repair"
+                                           : "no violation was found, but not all runs could be followed";
+  if (!survey.stuckLocations.empty())
     report.notes.push_back("a thread can get stuck, for which no patch is searched" +
                            std::string(optionAdvice("; `tenon check` shows the run")));
 }
 
 MutationReport repairSynchronization(const Program &program, const SourceMgr &sources, const CFrontend *trees,
-                                     const SyncOptions &options, const Budget &budget) {
+                                     const SyncRepairOptions &options, const Budget &budget) {
   Stopwatch watch;
   MutationReport report;
-  report.isSynchronization = true;
+  report.isSynchronizationRepair = true;
   report.files = trees ? sourceFilesOf(*trees) : sourceFilesIn(sources);
   report.system = program.functions[program.entry].name;
-  ThreadSurvey survey = sync::surveyVersion(program, sources, options.check, budget);
+  ThreadSurvey survey = sync::surveyVersion(program, sources, options.checkOptions, budget);
   report.notes = sync::describeSymptoms(survey, sources);
   if (survey.symptoms.empty()) {
-    describeSoundProgram(survey, report);
+    reportNoFaultFound(survey, report);
   } else if (trees) {
     searchPatches(sync::CodeOutline(*trees), survey, options, budget, report);
   } else {
@@ -75,7 +75,8 @@ MutationReport repairSynchronization(const Program &program, const SourceMgr &so
   return report;
 }
 
-MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget) {
+MutationReport repairSynchronization(const CFrontend &frontend, const SyncRepairOptions &options,
+                                     const Budget &budget) {
   return repairSynchronization(frontend.program(), frontend.sourceManager(), &frontend, options, budget);
 }
 

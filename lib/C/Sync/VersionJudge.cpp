@@ -2,6 +2,8 @@
 
 #include "VersionJudge.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -14,68 +16,74 @@ ThreadSurvey surveyVersion(const Program &program, const SourceMgr &sources, Thr
   return surveyThreads(program, sources, std::move(options), budget);
 }
 
-std::optional<ProgramGraph> VersionJudge::explore(const SurveyedProgram &version, const Budget &budget) {
+std::optional<ProgramGraph> VersionJudge::buildEventGraph(const SurveyedProgram &version, const Budget &budget) {
   Budget share;
   share.inherit(budget);
-  share.limitWork(workOfGraph);
+  share.limitWork(maxWorkPerGraph);
   return exploreProgram(version.program, version.sources, options, events, share);
 }
 
-bool VersionJudge::isFaultyExplored() {
-  std::optional<ProgramGraph> graph = events.isFaultyVersion ? explore(faulty, budgetOfFaulty) : std::nullopt;
+bool VersionJudge::ensureFaultyGraphIsBuilt() {
+  std::optional<ProgramGraph> graph =
+      events.isFaultyVersion ? buildEventGraph(faultyVersion, budgetForFaultyGraph) : std::nullopt;
   if (!graph)
     return judge.has_value();
-  std::ranges::set_difference(graph->asserted, graph->used, std::inserter(ghostVariables, ghostVariables.end()));
+  std::ranges::set_difference(graph->namesReadByAssertions, graph->namesReadByStatements,
+                              std::inserter(ghostVariables, ghostVariables.end()));
   std::vector<EventGraph> graphs;
   graphs.push_back(std::move(graph->runs));
-  judge.emplace(std::move(graphs), EndOfPassingProgram, events.table);
+  judge.emplace(std::move(graphs), ProgramPassingCriteria, events.table);
   return true;
 }
 
 void VersionJudge::addGhostVariableReads(const ProgramGraph &version, Comparison &comparison) const {
   std::vector<std::string> read;
-  std::ranges::set_intersection(ghostVariables, version.used, std::back_inserter(read));
+  std::ranges::set_intersection(ghostVariables, version.namesReadByStatements, std::back_inserter(read));
   if (!read.empty())
-    comparison.add(Difference::Kind::GhostRead,
-                   "the program now reads `" + join(read, "`, `") + "`, which only assertions read");
+    comparison.addDifference(Difference::Kind::GhostRead,
+                             "the program now reads `" + join(read, "`, `") + "`, which only assertions read");
 }
 
-/// Reports each condition that the fix adds and that has the same value in all runs. Its other branch is unchecked, so the fix may be correct only for the test's few threads.
+/// Reports each condition that the fix adds and that has the same value in all runs. Its other branch is unchecked, so
+/// the fix may be correct only for the test's few threads.
 void VersionJudge::addUntestedConditions(const ProgramGraph &version, Comparison &comparison) const {
   for (uint32_t position : version.constantConditions)
-    if (const EventGraph::Statement &test = version.runs.statements[position];
-        !is_contained(map_range(faulty.survey.statements, std::mem_fn(&ProgramStatement::code)), test.code))
-      comparison.add(Difference::Kind::Undecided,
-                     "the new condition " + test.text + " always has the same value, so its other case is not checked");
+    if (const EventGraph::Statement &test = version.runs.statements[position]; !is_contained(
+            map_range(faultyVersion.survey.statements, std::mem_fn(&ProgramStatement::tokenText)), test.codeKey))
+      comparison.addDifference(Difference::Kind::Undecided,
+                               "the new condition " + test.displayText +
+                                   " always has the same value, so its other case is not checked");
 }
 
 Comparison VersionJudge::compareSurveys(const SurveyedProgram &version) const {
   Comparison comparison;
-  addRegressions(faulty.survey, version.survey, comparison);
-  addLostStatements(faulty.survey, version, comparison);
-  addVaryingResults(faulty, version, comparison);
+  addRegressions(faultyVersion.survey, version.survey, comparison);
+  addLostStatements(faultyVersion.survey, version, comparison);
+  addVaryingResults(faultyVersion, version, comparison);
   return comparison;
 }
 
 Comparison VersionJudge::compare(const SurveyedProgram &version, const Budget &budget) {
-  constexpr Work WorkOfJudgeStep = 200;
-  // Do not build the event graph, which has no reductions, if even the reduced search for the ThreadSurvey was incomplete.
+  // Do not build the event graph, which has no reductions, if even the reduced search for the ThreadSurvey was
+  // incomplete.
   std::optional<ProgramGraph> graph =
-      version.survey.isComplete && isFaultyExplored() ? explore(version, budget) : std::nullopt;
+      version.survey.isComplete && ensureFaultyGraphIsBuilt() ? buildEventGraph(version, budget) : std::nullopt;
   if (!graph) {
     Comparison comparison = compareSurveys(version);
-    comparison.add(Difference::Kind::Undecided, "there are too many states or values to compare the runs");
+    comparison.addDifference(Difference::Kind::Undecided, "there are too many states or values to compare the runs");
     return comparison;
   }
   uint64_t work = 0;
-  Comparison comparison = judge->compare(graph->runs, {.maxWork = workOfGraph / WorkOfJudgeStep}, work);
+  Comparison comparison =
+      judge->compare(graph->runs, {.maxWork = maxWorkPerGraph / tuning::WorkPerEventGraphCompareStep}, work);
   addGhostVariableReads(*graph, comparison);
   if (comparison.isVerified())
     addUntestedConditions(*graph, comparison);
-  addRegressions(faulty.survey, version.survey, comparison);
-  // If the faulty program has no passing run, the FixJudge cannot tell which statements must still run, so compare the statements that the two ThreadSurveys reached.
+  addRegressions(faultyVersion.survey, version.survey, comparison);
+  // If the faulty program has no passing run, the FixJudge cannot tell which statements must still run, so compare the
+  // statements that the two ThreadSurveys reached.
   if (!judge->hasPassingRuns())
-    addLostStatements(faulty.survey, version, comparison);
+    addLostStatements(faultyVersion.survey, version, comparison);
   return comparison;
 }
 

@@ -17,9 +17,11 @@ namespace tenon::seq::threads {
 
 /// The loops that are not known to terminate. Both sets are indexed by address.
 struct UnboundedLoops {
-  /// The back jumps of the unbounded loops. A call that never returns takes one of these jumps infinitely often, or its callee does.
-  llvm::BitVector jumps;
-  llvm::BitVector loopBodies; ///< The instructions within the unbounded loops. A call runs each other instruction finitely often.
+  /// The back jumps of the unbounded loops. A call that never returns takes one of these jumps infinitely often, or its
+  /// callee does.
+  llvm::BitVector backJumps;
+  llvm::BitVector
+      loopBodies; ///< The instructions within the unbounded loops. A call runs each other instruction finitely often.
 };
 
 /// Finds the loops that may not terminate. With `checksOverflow`, a signed overflow ends a run. The time is linear in

@@ -19,10 +19,10 @@ SmallVector<Address, 2> successorsOf(const Bytecode &code, Address at) {
   return next;
 }
 
-const Instruction &sourceOf(const Bytecode &code, const Instruction &user, size_t position) {
+const Instruction &definitionOfOperand(const Bytecode &code, const Instruction &user, size_t position) {
   static const Instruction Unknown;
   for (const Instruction &source : reverse(ArrayRef(&code.instructions[code.routines[user.function].entry], &user)))
-    if (source.to == user.from[position])
+    if (source.destination == user.operands[position])
       return source;
   return Unknown;
 }

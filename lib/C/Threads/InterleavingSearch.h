@@ -16,6 +16,7 @@
 #include "ThreadSorter.h"
 #include "Traps.h"
 
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include <random>
@@ -31,7 +32,7 @@ public:
   /// Called for a trap: a set of states that no run leaves or ends in. Each blocked thread has a step in `nextSteps`.
   virtual void onTrapFound(Word state, const NextSteps &nextSteps, const Trap &trap) = 0;
   /// Called when the program can exit in `state`, but would never leave the states of `trap` if it did not exit.
-  virtual void abandoned(Word state, const NextSteps &nextSteps, const Trap &trap) = 0;
+  virtual void onThreadsAbandoned(Word state, const NextSteps &nextSteps, const Trap &trap) = 0;
 };
 
 class InterleavingSearch {
@@ -40,36 +41,42 @@ public:
 
   /// Continues the search for about this much work, or until it is over.
   void advance(Work work);
-  /// Returns true if the search has ended, or has found violations of all wanted goals. An abstract search also ends once it has to skip some runs (a Gap).
+  /// Returns true if the search has ended, or has found violations of all wanted goals. An abstract search also ends
+  /// once it has to skip some runs (a Gap).
   bool isOver() const;
 
   /// Restarts a complete search, after its machine was told to keep more numbers concrete.
-  void reopen();
+  void restartAfterRefinement();
   /// Returns true if the search is complete, and would have found any stuck thread.
-  bool decidesStuck() const { return isComplete && hasExactGraph() && !machine.gap; }
-  /// Returns true if the search is complete and proves that no thread gets stuck, even though its graph over-approximates the program.
-  bool excludesTraps() const;
+  bool decidesStuckGoal() const { return isComplete && hasExactGraph() && !machine.gap; }
+  /// Returns true if the search is complete and proves that no thread gets stuck, even though its graph
+  /// over-approximates the program.
+  bool provesNoStuckThread() const;
   /// Returns the number of states examined since the machine was last refined.
-  uint64_t examinedStateCount() const { return examinedStates; }
+  uint64_t examinedStateCount() const { return statesExamined; }
   /// Returns the fraction of the examined states that had identical live threads.
-  double twinStateFraction() const { return double(statesWithTwins) / double(std::max<uint64_t>(examinedStates, 1)); }
+  double identicalThreadFraction() const {
+    return double(statesWithIdenticalThreads) / double(std::max<uint64_t>(statesExamined, 1));
+  }
 
-  bool wantsFault = true, wantsRace = true, wantsDeadlock = true, wantsStuck = false;
+  bool checksFaults = true, checksRaces = true, checksDeadlocks = true, checksStuckThreads = false;
   /// True if unreduced random walks train the stubborn sets before the search restarts.
-  bool learnsByWalks;
+  bool learnsFromRandomWalks;
   /// The violations found. They include counterexample runs only if the machine has Precision::Exact.
   std::optional<Finding> fault, race, deadlock;
   /// A stuck thread. The search looks for one periodically and at completion, unless there is a deadlock.
-  std::optional<Finding> stuck;
-  /// The back jump of a loop that a thread never leaves, and that may be either a hang or an intended server loop. Set only by a complete search.
-  std::optional<Address> busyLoop;
-  bool hasNoRun = false; ///< True if a complete search found that all runs end at a false assumption.
+  std::optional<Finding> stuckThread;
+  /// The back jump of a loop that a thread never leaves, and that may be either a hang or an intended server loop. Set
+  /// only by a complete search.
+  std::optional<Address> possiblyHangingLoop;
+  bool allRunsFailAssumption = false; ///< True if a complete search found that all runs end at a false assumption.
   RaceList races;
-  bool isCutOff = false;       ///< True if some run stops at a fault.
-  bool mayEnd = false;         ///< True if some run ends the program.
+  bool hasRunCutByFault = false; ///< True if some run stops at a fault.
+  bool programMayEnd = false;    ///< True if some run ends the program.
   bool hasEndlessRuns = false; ///< True if all runs from some state are infinite. Computed together with `stuckThread`.
-  bool isComplete = false; ///< True if all runs have been explored, except for any that the machine had to skip (StepMachine::gap).
-  Budget::Limit limit = Budget::Limit::None; ///< The budget limit that ended the search.
+  bool isComplete =
+      false; ///< True if all runs have been explored, except for any that the machine had to skip (StepMachine::gap).
+  Budget::Limit exceededLimit = Budget::Limit::None; ///< The budget limit that ended the search.
   SearchStatistics statistics;
   SearchWatcher *watcher = nullptr;
 
@@ -77,41 +84,42 @@ private:
   struct Node {
     Word state;
     uint32_t parent, depth;
-    /// For the cycle proviso: a node that is reachable from this one by steps of stubborn sets. An unexpanded or fully expanded node points to itself.
+    /// For the cycle proviso: a node that is reachable from this one by steps of stubborn sets. An unexpanded or fully
+    /// expanded node points to itself.
     uint32_t provisoTarget;
-    ScheduledStep turn;
+    ScheduledStep stepFromParent;
   };
 
   /// A summary of the consecutive steps that the search merges into one transition.
   struct MergedSteps {
-    bool hasEffect = false;
-    Step::Repeats repeats = 0;
+    bool hasVisibleEffect = false;
+    Step::LoopFlags loopFlags = 0;
   };
 
   void restart();
   bool canContinue();
   void chargeStepWork();
-  bool examine(Word state, ThreadId first, llvm::function_ref<std::vector<ScheduledStep>()> path);
+  bool examineState(Word state, ThreadId first, llvm::function_ref<std::vector<ScheduledStep>()> path);
   std::vector<ScheduledStep> pathTo(uint32_t node) const;
-  void noteRaces(llvm::ArrayRef<NextSteps::Race> found, llvm::function_ref<std::vector<ScheduledStep>()> path);
-  Word canonical(Word state);
-  bool hasExactGraph() const { return !machine.isSymmetric && !machine.mayHaveUnrealSteps; }
-  std::optional<Finding> describeStuck(const Trap &trap, llvm::function_ref<std::vector<ScheduledStep>()> path);
-  void findStuckAfter(Word start, std::vector<ScheduledStep> path, size_t most);
-  void findStuckEarly();
-  void findStuck();
-  void findAbandoned();
+  void recordRaces(llvm::ArrayRef<NextSteps::Race> found, llvm::function_ref<std::vector<ScheduledStep>()> path);
+  Word canonicalState(Word state);
+  bool hasExactGraph() const { return !machine.isSymmetric && !machine.mayHaveInfeasibleSteps; }
+  std::optional<Finding> describeStuckThreads(const Trap &trap, llvm::function_ref<std::vector<ScheduledStep>()> path);
+  void findStuckThreadsFrom(Word start, std::vector<ScheduledStep> path, size_t most);
+  void findStuckThreadsEarly();
+  void findStuckThreads();
+  void findAbandonedThreads();
   llvm::ArrayRef<Step> faultFreeSteps(Word state, ThreadId thread, std::vector<Step> &pool);
-  void follow(const Step &step, size_t position, bool mayWait, size_t length, MergedSteps trail,
-              llvm::function_ref<void(Word, MergedSteps)> visit);
-  uint32_t add(uint32_t parent, const Step &step, Step::Repeats repeats, Word state, size_t delays);
-  bool findsAllNodes() const;
+  void forEachMergedSuccessor(const Step &step, size_t position, bool mayWait, size_t length, MergedSteps trail,
+                              llvm::function_ref<void(Word, MergedSteps)> visit);
+  uint32_t addTransition(uint32_t parent, const Step &step, Step::LoopFlags repeats, Word state, size_t delays);
+  bool isNodeIndexConsistent() const;
   uint32_t provisoTargetOf(uint32_t node);
   bool isSubsumedBySleepers(uint32_t node);
-  size_t takeSteps(uint32_t node, const StubbornSets::StubbornSet &stubborn, size_t passedOver);
+  size_t addStubbornSuccessors(uint32_t node, const StubbornSets::StubbornSet &stubborn, size_t passedOver);
   void expand(uint32_t node);
-  void walk(bool seeksEnd);
-  void learnByWalks();
+  void runRandomWalk(bool seeksEnd);
+  void learnFromRandomWalks();
 
   StepMachine &machine;
   const llvm::SourceMgr &sources;
@@ -121,23 +129,23 @@ private:
   ThreadSorter sorter;
   SleeperSubsumption subsumption;
   /// The hash of each thread (ThreadSorter::threadHashesIn) in the state of `nextSteps`.
-  std::vector<uint64_t> kinds;
+  std::vector<uint64_t> threadHashes;
   /// For each thread in the state of `nextSteps`, the number of identical threads directly before it.
-  std::vector<uint32_t> twins;
-  std::vector<uint32_t> twinsAhead; ///< A copy of `identicalThreadsBefore`, with 0 for the threads that the merged steps since have made different.
+  std::vector<uint32_t> identicalThreadsBefore;
+  std::vector<uint32_t> stillIdenticalBefore; ///< A copy of `identicalThreadsBefore`, with 0 for the threads that the
+                                              ///< merged steps since have made different.
   /// Step buffers, one for each further step of a thread that may be merged into a transition.
-  std::array<std::vector<Step>, 8> stepsAhead;
-  uint64_t examinedStates = 0, statesWithTwins = 0;
+  std::array<std::vector<Step>, 8> mergedStepBuffers;
+  uint64_t statesExamined = 0, statesWithIdenticalThreads = 0;
   TransitionGraph graph;
   std::deque<Node> nodes;
-  llvm::DenseMap<Word, uint32_t, RowKey> nodeOfState;
-  std::deque<std::vector<uint32_t>> frontier;    ///< The unexpanded nodes, by number of delays, from the lowest.
-  bool hasLearned = false, needsRestart = false;
+  llvm::DenseMap<Word, uint32_t, RowHashInfo> nodeOfState;
+  std::deque<std::vector<uint32_t>> frontier; ///< The unexpanded nodes, by number of delays, from the lowest.
+  bool hasLearnedNewAccess = false, needsRestart = false;
   bool isInFirstRun = true;
-  static constexpr size_t FirstRestart = 1024;
-  size_t restartAt = FirstRestart, mostStates = 0;
-  Work workOfWalks = 0, pauseAt = 0;
-  Work nextTrapCheckAt = 20 * WorkPerMillisecond;
+  size_t restartAtStateCount = tuning::StatesAtFirstSearchRestart, peakStateCount = 0;
+  Work randomWalkWork = 0, pauseAtWork = 0;
+  Work nextStuckCheckAtWork = 20 * WorkPerMillisecond;
   std::mt19937_64 random;
 };
 

@@ -21,16 +21,16 @@ static bool isUnbounded(const Interval &values) {
   return values.low <= All.low || values.high >= All.high;
 }
 
-static Interval between(int64_t low, int64_t high) {
+static Interval intervalBetween(int64_t low, int64_t high) {
   return {DynamicAPInt(low), DynamicAPInt(high)};
 }
 
 Interval Interval::ofType(ScalarType type, bool isMath) {
   if (type.width <= 1)
-    return between(0, 1);
+    return intervalBetween(0, 1);
   if (type.isFloat || isMath)
     return allNumbers();
-  return type.isSigned ? between(minIntN(type.width), maxIntN(type.width))
+  return type.isSigned ? intervalBetween(minIntN(type.width), maxIntN(type.width))
                        : Interval{DynamicAPInt(0), powerOfTwo(type.width) - 1};
 }
 
@@ -39,13 +39,13 @@ Interval Interval::ofNumber(int64_t bits, ScalarType type, bool isMath) {
     DynamicAPInt number = isMath ? DynamicAPInt(bits) : WordArithmetic::toNumber(type, bits);
     return {number, number};
   }
-  double real = realOf(bits);
+  double real = doubleFromBits(bits);
   return std::abs(real) < 0x1p62
-             ? between(static_cast<int64_t>(std::floor(real)), static_cast<int64_t>(std::ceil(real)))
+             ? intervalBetween(static_cast<int64_t>(std::floor(real)), static_cast<int64_t>(std::ceil(real)))
              : allNumbers();
 }
 
-std::optional<bool> Interval::truth() const {
+std::optional<bool> Interval::truthValue() const {
   return !hasZero() ? std::optional(true) : low == high ? std::optional(false) : std::nullopt;
 }
 
@@ -56,9 +56,10 @@ bool Interval::include(const Interval &other) {
   return true;
 }
 
-/// Returns the range of an operator's results for the four pairs of bounds of two intervals. The operator must be monotonic in each operand.
-static Interval atCorners(const Interval &a, const Interval &b,
-                          function_ref<DynamicAPInt(const DynamicAPInt &, const DynamicAPInt &)> apply) {
+/// Returns the range of an operator's results for the four pairs of bounds of two intervals. The operator must be
+/// monotonic in each operand.
+static Interval evaluateAtBounds(const Interval &a, const Interval &b,
+                                 function_ref<DynamicAPInt(const DynamicAPInt &, const DynamicAPInt &)> apply) {
   Interval result;
   for (const DynamicAPInt &x : {a.low, a.high})
     for (const DynamicAPInt &y : {b.low, b.high}) {
@@ -70,13 +71,13 @@ static Interval atCorners(const Interval &a, const Interval &b,
 
 static Interval compareIntervals(Op op, const Interval &a, const Interval &b) {
   if (op != Op::Equal && op != Op::NotEqual)
-    return atCorners(a, b, [&](const auto &x, const auto &y) { return DynamicAPInt(compareValues(op, x, y)); });
+    return evaluateAtBounds(a, b, [&](const auto &x, const auto &y) { return DynamicAPInt(compareValues(op, x, y)); });
   bool areApart = a.high < b.low || b.high < a.low, areSame = a.low == b.high && a.high == b.low;
   int64_t result = areSame == (op == Op::Equal);
-  return areApart || areSame ? between(result, result) : between(0, 1);
+  return areApart || areSame ? intervalBetween(result, result) : intervalBetween(0, 1);
 }
 
-static std::optional<Interval> ring(Op op, const Interval &a, const Interval &b) {
+static std::optional<Interval> computeRingOperator(Op op, const Interval &a, const Interval &b) {
   switch (op) {
   case Op::Convert:
     return a;
@@ -87,7 +88,7 @@ static std::optional<Interval> ring(Op op, const Interval &a, const Interval &b)
   case Op::Subtract:
     return Interval{a.low - b.high, a.high - b.low};
   case Op::Multiply:
-    return atCorners(a, b, std::multiplies<>());
+    return evaluateAtBounds(a, b, std::multiplies<>());
   default:
     return std::nullopt;
   }
@@ -99,9 +100,9 @@ static IntervalResult computeOnReals(const bytecode::Instruction &now, const Int
   bool truncates = now.op == Op::Convert && !now.type.isFloat && now.type.width > 1;
   if (truncates)
     return all.contains(a) ? IntervalResult{a} : IntervalResult{all, true};
-  std::optional<Interval> result = ring(now.op, a, b);
+  std::optional<Interval> result = computeRingOperator(now.op, a, b);
   if (now.op == Op::Divide && !b.hasZero())
-    result = atCorners(a, b, truncatingQuotient);
+    result = evaluateAtBounds(a, b, truncatingQuotient);
   if (!now.type.isFloat || !result || isUnbounded(a) || isUnbounded(b))
     return {all};
   DynamicAPInt slack = std::max(abs(result->low), abs(result->high)) / 1000 + 1;
@@ -111,15 +112,15 @@ static IntervalResult computeOnReals(const bytecode::Instruction &now, const Int
 
 /// Returns the possible results of division, shifts and bitwise operators. If no tighter bound is known, the result is
 /// the whole type.
-static IntervalResult divideOrMask(const bytecode::Instruction &now, const Interval &a, const Interval &b,
-                                   const Interval &all) {
+static IntervalResult computeDivisionOrBitwise(const bytecode::Instruction &now, const Interval &a, const Interval &b,
+                                               const Interval &all) {
   switch (now.op) {
   case Op::Divide:
   case Op::Remainder: {
-    if (b.hasZero() || (a.low <= all.low && now.type.isSigned && b.contains(between(-1, -1))))
+    if (b.hasZero() || (a.low <= all.low && now.type.isSigned && b.contains(intervalBetween(-1, -1))))
       return {all, true};
     if (now.op == Op::Divide)
-      return {atCorners(a, b, truncatingQuotient)};
+      return {evaluateAtBounds(a, b, truncatingQuotient)};
     DynamicAPInt most = std::max(abs(b.low), abs(b.high)) - 1, zero(0);
     return {{std::max(std::min(a.low, zero), -most), std::min(std::max(a.high, zero), most)}};
   }
@@ -129,7 +130,7 @@ static IntervalResult divideOrMask(const bytecode::Instruction &now, const Inter
     return {{DynamicAPInt(0), a.low < 0 ? b.high : b.low < 0 ? a.high : std::min(a.high, b.high)}};
   case Op::ShiftLeft:
   case Op::ShiftRight:
-    if (!between(0, shiftedWidth(now) - 1).contains(b))
+    if (!intervalBetween(0, shiftedWidth(now) - 1).contains(b))
       return {all, true};
     if (now.op == Op::ShiftRight)
       return {a.low < 0 ? all : Interval{DynamicAPInt(0), a.high / powerOfTwo(static_cast<int64_t>(b.low))}};
@@ -155,13 +156,13 @@ IntervalResult computeOnIntervals(const bytecode::Instruction &now, Interval a, 
   if (now.op >= Op::Less && now.op <= Op::NotEqual)
     return {compareIntervals(now.op, a, b)};
   if (now.op == Op::Not || (now.op == Op::Convert && now.type.width <= 1))
-    return {compareIntervals(now.op == Op::Not ? Op::Equal : Op::NotEqual, a, between(0, 0))};
-  std::optional<Interval> exact = ring(now.op, a, b);
+    return {compareIntervals(now.op == Op::Not ? Op::Equal : Op::NotEqual, a, intervalBetween(0, 0))};
+  std::optional<Interval> exact = computeRingOperator(now.op, a, b);
   if (!exact)
-    return divideOrMask(now, a, b, all);
+    return computeDivisionOrBitwise(now, a, b, all);
   if (all.contains(*exact))
     return {*exact};
-  return {all, now.op != Op::Convert && now.type.isSigned && !now.wraps && !isMath};
+  return {all, now.op != Op::Convert && now.type.isSigned && !now.overflowWraps && !isMath};
 }
 
 } // namespace tenon::seq::threads

@@ -20,7 +20,7 @@ struct Interval {
   bool contains(const Interval &other) const { return other.isEmpty() || (low <= other.low && other.high <= high); }
   bool hasZero() const { return low <= 0 && high >= 0; }
   /// Returns false if the interval contains only 0, true if it excludes 0, and otherwise nothing.
-  std::optional<bool> truth() const;
+  std::optional<bool> truthValue() const;
   /// Extends the interval to contain another, and returns true if it changed.
   bool include(const Interval &other);
 };

@@ -10,9 +10,9 @@ namespace tenon::seq::threads {
 /// A register variable that is assigned only constants, except by one instruction that increments or decrements it.
 struct LoopCounter {
   bytecode::Register variable;
-  bytecode::Address test; ///< The comparison of the variable that decides whether the loop continues.
-  bytecode::Address step; ///< The instruction in the loop that increments or decrements the variable.
-  int64_t stride;         ///< Either 1 or -1.
+  bytecode::Address testAddress;      ///< The comparison of the variable that decides whether the loop continues.
+  bytecode::Address incrementAddress; ///< The instruction in the loop that increments or decrements the variable.
+  int64_t stride;                     ///< Either 1 or -1.
 };
 
 /// Returns the counters of the user's loops in which a thread may synchronize. The time is linear in the instructions,

@@ -13,29 +13,31 @@ namespace tenon::seq::threads {
 
 class LoopExits {
 public:
-  /// Finds the functions that can end a thread or the program. The time is linear in the instructions, times the depth of calls.
+  /// Finds the functions that can end a thread or the program. The time is linear in the instructions, times the depth
+  /// of calls.
   LoopExits(const bytecode::Bytecode &code, const Program &program);
 
   enum class Exit : uint8_t {
     None,
-    InCallee, ///< The loop may throw, or call a function of the program that ends the thread or the program.
-    Own,      ///< The loop itself jumps out, returns, or calls the library to end the thread or the program.
+    InCallee,     ///< The loop may throw, or call a function of the program that ends the thread or the program.
+    InLoopItself, ///< The loop itself jumps out, returns, or calls the library to end the thread or the program.
   };
   /// Returns the kind of exit of the loop that has a back jump at this address.
   Exit exitOf(bytecode::Address backJump) const;
 
 private:
-  bool endsWithFailure(const bytecode::Instruction &now) const;
+  bool exitsWithErrorStatus(const bytecode::Instruction &now) const;
   bool throwsToHandler(const bytecode::Instruction &now) const;
   bool mayExitInCallee(const bytecode::Instruction &now) const;
-  bytecode::Address cleanupWriteAfter(bytecode::Address at, bytecode::Address note) const;
-  llvm::SmallVector<bytecode::Address, 2> successorsGivenWrite(bytecode::Address at, bytecode::Address note) const;
+  bytecode::Address cleanupWriteAfter(bytecode::Address at, bytecode::Address lastWrite) const;
+  llvm::SmallVector<bytecode::Address, 2> successorsGivenWrite(bytecode::Address at, bytecode::Address lastWrite) const;
 
   const bytecode::Bytecode &code;
   const Program &program;
-  std::vector<bool> leaves; ///< For each function, true if a call may end the thread or the program, or throw, without a failure.
+  std::vector<bool> functionMayExit; ///< For each function, true if a call may end the thread or the program, or throw,
+                                     ///< without a failure.
   bool someCallbackExits = false;
-  bool hasHandler = false; ///< True if the program catches some exception.
+  bool hasExceptionHandler = false; ///< True if the program catches some exception.
 };
 
 } // namespace tenon::seq::threads

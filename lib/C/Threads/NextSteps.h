@@ -17,20 +17,23 @@ public:
 
   explicit NextSteps(StepMachine &machine) : machine(machine), cache(machine) {}
 
-  /// Computes the steps of all threads, starting with the thread `first`. `twins` has the number of identical threads directly before each thread. Only the first two of such a group are run, since the rest behave like the second.
-  void look(Word state, ThreadId first, llvm::ArrayRef<uint32_t> twins = {});
+  /// Computes the steps of all threads, starting with the thread `first`. `twins` has the number of identical threads
+  /// directly before each thread. Only the first two of such a group are run, since the rest behave like the second.
+  void compute(Word state, ThreadId first, llvm::ArrayRef<uint32_t> twins = {});
   /// Clears the cached steps. Call it whenever the machine would run some step differently.
-  void forget() { cache.clear(); }
-  auto steps() const { return llvm::make_pointee_range(all); }
+  void clearCache() { cache.clear(); }
+  auto steps() const { return llvm::make_pointee_range(allSteps); }
   Word state() const { return cache.state(); }
   bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(cache.state()); }
-  size_t executedSteps() const { return executedStepCount; }
-  size_t threadCount() const { return byThread.size(); }
-  /// Returns the steps, at least one, of a thread. `position` counts the threads in the order in which compute() ran them.
-  llvm::ArrayRef<Step> stepsOf(size_t position) const { return byThread[position]; }
+  size_t uncachedStepCount() const { return executedStepCount; }
+  size_t threadCount() const { return stepsByThread.size(); }
+  /// Returns the steps, at least one, of a thread. `position` counts the threads in the order in which compute() ran
+  /// them.
+  llvm::ArrayRef<Step> stepsOf(size_t position) const { return stepsByThread[position]; }
 
-  /// Sets Place::isRacy for each memory location on which two steps race, and returns true if one was not racy before. Without races, the time is linear in the accesses.
-  bool markRaces();
+  /// Sets Place::isRacy for each memory location on which two steps race, and returns true if one was not racy before.
+  /// Without races, the time is linear in the accesses.
+  bool markRacyPlaces();
   /// Returns the data races among the steps. Requires that markRacyPlaces() has found no new racy location.
   llvm::SmallVector<Race> races() const;
   /// Returns a cycle of threads that each wait for the next, or an empty list.
@@ -41,8 +44,8 @@ public:
 private:
   StepMachine &machine;
   StepCache cache;
-  std::vector<llvm::ArrayRef<Step>> byThread;
-  std::vector<const Step *> all;
+  std::vector<llvm::ArrayRef<Step>> stepsByThread;
+  std::vector<const Step *> allSteps;
   size_t executedStepCount = 0;
   bool hasRaces = false;
   std::vector<uint8_t> modesByPlace; ///< Scratch space, indexed by place, which is all zeros between calls.

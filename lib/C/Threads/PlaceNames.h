@@ -17,12 +17,14 @@
 namespace tenon::seq::threads {
 
 struct PlaceName {
-  std::string topic; ///< The variable or the heap block's type, with members but without indices, as in `queue.items`.
-  std::string shown; ///< The name that reports show, with members and indices, as in `queue.items[2]`.
-  std::string key;   ///< A name that also distinguishes blocks of one type, and locals of different threads.
-  ScalarType type = ScalarType::wide();
+  std::string nameWithoutIndices; ///< The variable or the heap block's type, with members but without indices, as in
+                                  ///< `queue.items`.
+  std::string displayName;        ///< The name that reports show, with members and indices, as in `queue.items[2]`.
+  std::string uniqueKey; ///< A name that also distinguishes blocks of one type, and locals of different threads.
+  ScalarType type = ScalarType::int64();
   Object::Kind storage = Object::Kind::Global;
-  bool isDeclared = false; ///< True if the user's code declares the location, and the original (unrepaired) program has its variable and members too.
+  bool isDeclaredInOriginal = false; ///< True if the user's code declares the location, and the original (unrepaired)
+                                     ///< program has its variable and members too.
 };
 
 /// Returns the names of the variables, types and members of a program.
@@ -30,20 +32,20 @@ llvm::StringSet<> declaredNamesOf(const Program &program);
 
 class PlaceNames {
 public:
-  PlaceNames(StepMachine &machine, const llvm::StringSet<> &declared) : machine(machine), declared(declared) {}
+  PlaceNames(StepMachine &machine, const llvm::StringSet<> &declared) : machine(machine), originalNames(declared) {}
 
   /// Returns the name of the scalar or lock at a pointer. The result lives as long as this object.
-  const PlaceName &at(Value pointer);
+  const PlaceName &nameAt(Value pointer);
   /// Formats a memory value of `size` bytes in C syntax. Returns nothing if it depends on an input.
   std::optional<std::string> textOf(Value value, ScalarType type, unsigned size);
 
 private:
   std::string keyOfBlock(ObjectId id) const;
-  void addMembers(PlaceName &name, TypeId layout, int64_t byte) const;
+  void appendMemberPath(PlaceName &name, TypeId layout, int64_t byte) const;
 
   StepMachine &machine;
-  const llvm::StringSet<> &declared;
-  std::unordered_map<int64_t, PlaceName> known; ///< The results of nameAt(), keyed by the bits of the pointer.
+  const llvm::StringSet<> &originalNames;
+  std::unordered_map<int64_t, PlaceName> nameCache; ///< The results of nameAt(), keyed by the bits of the pointer.
 };
 
 } // namespace tenon::seq::threads

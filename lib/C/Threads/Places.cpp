@@ -13,73 +13,76 @@ namespace tenon::seq::threads {
 Places::Places(const Program &program, const Bytecode &code, PieceTable &pieces)
     : program(program), code(code), pieces(pieces), objects(1) {
   for (VarId id = 0; id < program.variables.size(); ++id) {
-    families.push_back({program.variables[id].layout});
-    objects.push_back({.variable = id, .family = id, .layout = program.variables[id].layout});
+    families.push_back({program.variables[id].aggregateType});
+    objects.push_back({.variable = id, .family = id, .layout = program.variables[id].aggregateType});
   }
 }
 
-/// Adds a memory location and assigns its Place::symmetryClass. For a location that a thread owns, two consecutive class numbers are reserved, so that StubbornSets can distinguish the owner's accesses from those of other threads.
-PlaceId Places::add(Place place, uint32_t depth, int64_t offsetInRole) {
-  auto id = static_cast<PlaceId>(all.size());
+/// Adds a memory location and assigns its Place::symmetryClass. For a location that a thread owns, two consecutive
+/// class numbers are reserved, so that StubbornSets can distinguish the owner's accesses from those of other threads.
+PlaceId Places::addPlace(Place place, uint32_t depth, int64_t offsetInRole) {
+  auto id = static_cast<PlaceId>(allPlaces.size());
   if (!place.owner) {
-    place.role = roleCount++;
+    place.symmetryClass = symmetryClassCount++;
   } else {
     uint32_t family = place.object ? objects[place.object].family : None - 2;
-    auto [entry, isNew] = roles.try_emplace({family, depth, offsetInRole}, roleCount);
-    roleCount += isNew ? 2 : 0;
-    place.role = entry->second;
+    auto [entry, isNew] = symmetryClassIds.try_emplace({family, depth, offsetInRole}, symmetryClassCount);
+    symmetryClassCount += isNew ? 2 : 0;
+    place.symmetryClass = entry->second;
     threads.resize(std::max<size_t>(threads.size(), place.owner + 1));
-    threads[place.owner].owned.push_back(id);
+    threads[place.owner].ownedPlaces.push_back(id);
   }
-  all.push_back(place);
+  allPlaces.push_back(place);
   return id;
 }
 
-/// Returns the Place::owner for a thread's memory: the thread itself, or 0 for `main`, which symmetry reduction never permutes.
-static ThreadId ownerAmong(ThreadId thread) {
-  return thread > 1 && thread <= MostThreads ? thread : 0;
+/// Returns the Place::owner for a thread's memory: the thread itself, or 0 for `main`, which symmetry reduction never
+/// permutes.
+static ThreadId ownerForThread(ThreadId thread) {
+  return thread > 1 && thread <= MaxLibraryThreads ? thread : 0;
 }
 
 PlaceId Places::addThreadPlace(ThreadId thread, ThreadPlace which) {
   threads.resize(std::max<size_t>(threads.size(), thread + 1));
   auto position = static_cast<int64_t>(which);
-  PlaceId id = add({.offset = position, .owner = ownerAmong(thread)}, 0, position);
-  return threads[thread].kept[position] = id;
+  PlaceId id = addPlace({.offset = position, .owner = ownerForThread(thread)}, 0, position);
+  return threads[thread].bookkeepingPlaces[position] = id;
 }
 
-PlaceId Places::shared(Shared which, uint32_t number) {
-  auto [entry, isNew] = sharedIds.try_emplace({static_cast<unsigned>(which), number});
-  return isNew ? entry->second = add({}, 0, 0) : entry->second;
+PlaceId Places::sharedPlace(SharedPlace which, uint32_t number) {
+  auto [entry, isNew] = sharedPlaceIds.try_emplace({static_cast<unsigned>(which), number});
+  return isNew ? entry->second = addPlace({}, 0, 0) : entry->second;
 }
 
-PlaceId Places::firstFree(ObjectId firstBlock) {
-  auto [entry, isNew] = placeIds.try_emplace(Value::pointer(firstBlock, -Value::MostOffset).bits);
-  return isNew ? entry->second = add({firstBlock, Place::FirstFree}, 0, 0) : entry->second;
+PlaceId Places::freeBlockNumberPlace(ObjectId firstBlock) {
+  auto [entry, isNew] = placeIds.try_emplace(Value::pointer(firstBlock, -Value::MaxPointerOffset).bits);
+  return isNew ? entry->second = addPlace({firstBlock, Place::FreeBlockOffset}, 0, 0) : entry->second;
 }
 
-ObjectId Places::find(Object wanted) {
-  auto [entry, isNew] = objectIds.try_emplace({wanted.thread, wanted.family, wanted.number}, objects.size());
+ObjectId Places::findOrAddObject(Object wanted) {
+  auto [entry, isNew] = objectIds.try_emplace({wanted.thread, wanted.family, wanted.depthOrBlockIndex}, objects.size());
   if (!isNew)
     return entry->second;
   Object &made = objects.emplace_back(std::move(wanted));
   made.layout = families[made.family].layout;
   made.alignment = families[made.family].alignment;
   bool isLocal = made.kind != Object::Kind::Heap;
-  made.life = add({.object = entry->second, .offset = Place::Life, .owner = isLocal ? ownerAmong(made.thread) : 0},
-                  made.number, Place::Life);
+  made.lifetimePlace = addPlace(
+      {.object = entry->second, .offset = Place::LifetimeOffset, .owner = isLocal ? ownerForThread(made.thread) : 0},
+      made.depthOrBlockIndex, Place::LifetimeOffset);
   if (isLocal)
     threads[made.thread].locals.push_back(entry->second);
   return entry->second;
 }
 
-ObjectId Places::variable(VarId id, ThreadId thread, size_t depth) {
+ObjectId Places::objectOfVariable(VarId id, ThreadId thread, size_t depth) {
   if (program.variables[id].isThreadLocal)
-    return find({Object::Kind::ThreadLocal, thread, id, id});
-  return find({Object::Kind::Stack, thread, id, id, static_cast<uint32_t>(depth)});
+    return findOrAddObject({Object::Kind::ThreadLocal, thread, id, id});
+  return findOrAddObject({Object::Kind::Stack, thread, id, id, static_cast<uint32_t>(depth)});
 }
 
 uint32_t Places::familyOfBlocks(TypeId element, int64_t bytes, int64_t alignment, Address site) {
-  bool hasType = program.types[element].bytes != 1;
+  bool hasType = program.types[element].sizeInBytes != 1;
   auto [entry, isNew] =
       familyIds.try_emplace({element, hasType ? 0 : bytes, alignment, hasType ? 0 : site}, families.size());
   if (isNew)
@@ -87,8 +90,8 @@ uint32_t Places::familyOfBlocks(TypeId element, int64_t bytes, int64_t alignment
   return entry->second;
 }
 
-ObjectId Places::block(ThreadId thread, uint32_t family, uint32_t number) {
-  return find({Object::Kind::Heap, thread, None, family, number});
+ObjectId Places::objectOfHeapBlock(ThreadId thread, uint32_t family, uint32_t number) {
+  return findOrAddObject({Object::Kind::Heap, thread, None, family, number});
 }
 
 Value Places::initialValue(VarId variable, int64_t offset, unsigned size) {
@@ -107,57 +110,57 @@ Value Places::initialValue(VarId variable, int64_t offset, unsigned size) {
   return pieces.join(bytes);
 }
 
-PlaceId Places::addBytes(Value pointer, unsigned size) {
+PlaceId Places::addMemoryPlace(Value pointer, unsigned size) {
   Object &object = objects[pointer.object()];
   Place place{pointer.object(), pointer.offset(), size};
   int64_t offsetInRole = place.offset;
   if (object.layout != None)
-    place.isHidden = program.isOpaqueCell(object.layout, program.cellAtByte(object.layout, place.offset));
+    place.isLibraryInternal = program.isOpaqueCell(object.layout, program.cellAtByte(object.layout, place.offset));
   if (object.kind != Object::Kind::Heap) {
     const Variable &variable = program.variables[object.variable];
-    place.isHidden |= variable.isHidden;
-    place.owner = ownerAmong(object.thread);
+    place.isLibraryInternal |= variable.isGenerated;
+    place.owner = ownerForThread(object.thread);
     if (object.kind != Object::Kind::Stack)
-      place.initial = initialValue(object.variable, place.offset, size);
+      place.initialValue = initialValue(object.variable, place.offset, size);
     if (variable.isIndexedByThread) {
-      place.owner = ownerAmong(static_cast<ThreadId>(place.offset / variable.type.bytes()));
+      place.owner = ownerForThread(static_cast<ThreadId>(place.offset / variable.type.bytes()));
       offsetInRole = 0;
     }
   }
-  PlaceId id = add(place, object.number, offsetInRole);
+  PlaceId id = addPlace(place, object.depthOrBlockIndex, offsetInRole);
   object.places.push_back(id);
   return placeIds[pointer.bits] = id;
 }
 
-PlaceId Places::existing(Value pointer) const {
+PlaceId Places::existingPlaceAt(Value pointer) const {
   for (int64_t back = 0; back < MaxValueBytes && back <= pointer.offset(); ++back)
     if (auto found = placeIds.find(pointer.bits - back); found != placeIds.end())
-      return all[found->second].size > back ? found->second : None;
+      return allPlaces[found->second].size > back ? found->second : None;
   return None;
 }
 
-PlaceId Places::findOrAdd(Value pointer, int64_t most) {
-  if (PlaceId found = existing(pointer); found != None)
+PlaceId Places::findOrAddPlace(Value pointer, int64_t most) {
+  if (PlaceId found = existingPlaceAt(pointer); found != None)
     return found;
   int64_t splitGranularity = families[objects[pointer.object()].family].splitGranularity;
   unsigned size = 1;
   while (size < most && (pointer.offset() + size) % splitGranularity != 0 && !placeIds.contains(pointer.bits + size))
     ++size;
-  return addBytes(pointer, size);
+  return addMemoryPlace(pointer, size);
 }
 
 std::optional<std::pair<int64_t, int64_t>> Places::placeExtentAt(Value pointer) const {
-  if (PlaceId found = existing(pointer); found != None)
-    return std::pair(all[found].offset, all[found].offset + all[found].size);
+  if (PlaceId found = existingPlaceAt(pointer); found != None)
+    return std::pair(allPlaces[found].offset, allPlaces[found].offset + allPlaces[found].size);
   const Object &object = objects[pointer.object()];
   if (object.layout == None)
     return std::nullopt;
   int64_t cell = program.cellAtByte(object.layout, pointer.offset()), begin = program.byteOfCell(object.layout, cell),
           size = std::min(program.cellType(object.layout, cell).bytes(), MaxValueBytes);
-  if (object.kind == Object::Kind::Heap && program.types[object.layout].bytes == 1)
+  if (object.kind == Object::Kind::Heap && program.types[object.layout].sizeInBytes == 1)
     return std::nullopt;
   // Clang's temporaries have no type and are described as plain bytes, so their layout gives no extent.
-  if (program.clangBytecode && size == 1 && object.variable != None && program.variables[object.variable].isHidden &&
+  if (program.clangBytecode && size == 1 && object.variable != None && program.variables[object.variable].isGenerated &&
       !program.variables[object.variable].isLiteral)
     return std::nullopt;
   if (pointer.offset() < begin + size)
@@ -177,28 +180,28 @@ void Places::splitPlacesAt(ObjectId id, int64_t offset) {
     if (member == 0 || object.family != family)
       continue;
     for (PlaceId place : std::exchange(object.places, {})) {
-      placeIds.erase(Value::pointer(static_cast<ObjectId>(member), all[place].offset).bits);
-      if (all[place].owner)
-        erase(threads[all[place].owner].owned, place);
+      placeIds.erase(Value::pointer(static_cast<ObjectId>(member), allPlaces[place].offset).bits);
+      if (allPlaces[place].owner)
+        erase(threads[allPlaces[place].owner].ownedPlaces, place);
     }
   }
 }
 
-ObjectId Places::counterpartOfObject(ObjectId id, ThreadId thread) {
-  return variable(objects[id].variable, thread, objects[id].number);
+ObjectId Places::correspondingObject(ObjectId id, ThreadId thread) {
+  return objectOfVariable(objects[id].variable, thread, objects[id].depthOrBlockIndex);
 }
 
-PlaceId Places::counterpart(PlaceId id, ThreadId thread) {
-  Place place = all[id];
+PlaceId Places::correspondingPlace(PlaceId id, ThreadId thread) {
+  Place place = allPlaces[id];
   if (!place.object)
-    return own(thread, static_cast<ThreadPlace>(place.offset));
+    return threadPlace(thread, static_cast<ThreadPlace>(place.offset));
   bool isTable = objects[place.object].kind == Object::Kind::Global;
-  ObjectId object = isTable ? place.object : counterpartOfObject(place.object, thread);
-  if (place.offset == Place::Life)
-    return objects[object].life;
+  ObjectId object = isTable ? place.object : correspondingObject(place.object, thread);
+  if (place.offset == Place::LifetimeOffset)
+    return objects[object].lifetimePlace;
   int64_t offset = isTable ? int64_t(thread) * place.size : place.offset;
   PlaceId other = placeCovering(Value::pointer(object, offset), place.size);
-  return all[other].offset == offset && all[other].size == place.size ? other : None;
+  return allPlaces[other].offset == offset && allPlaces[other].size == place.size ? other : None;
 }
 
 } // namespace tenon::seq::threads

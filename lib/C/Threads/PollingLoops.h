@@ -14,36 +14,41 @@
 
 namespace tenon::seq::threads {
 
-struct Poll {
+struct PollingLoop {
   Word state = 0;
   Step step; ///< A step from `state` that takes the back jump of the outermost loop in which the thread polls.
-  unsigned locks = 0; ///< The number of locks that the thread holds while it polls. Only a machine with `onLockRisk` counts them.
+  unsigned heldLockCount =
+      0; ///< The number of locks that the thread holds while it polls. Only a machine with `onLockRisk` counts them.
 };
 
-class PollFinder {
+class PollingLoopFinder {
 public:
-  explicit PollFinder(StepMachine &machine) : machine(machine) {}
+  explicit PollingLoopFinder(StepMachine &machine) : machine(machine) {}
 
   /// If the step takes a loop's back jump, records its successor state as a starting point for findAll().
-  void note(const Step &step);
-  /// Runs each thread alone from the recorded states, and finds the sets of states that the thread cannot leave. This takes a step for each state and thread, so the program must be finite-state. Returns nothing if the budget runs out.
-  std::optional<std::vector<Poll>> findAll(const Budget &budget);
+  void recordLoopStep(const Step &step);
+  /// Runs each thread alone from the recorded states, and finds the sets of states that the thread cannot leave. This
+  /// takes a step for each state and thread, so the program must be finite-state. Returns nothing if the budget runs
+  /// out.
+  std::optional<std::vector<PollingLoop>> findAll(const Budget &budget);
 
 private:
   /// A state that the thread reaches when it runs alone.
   struct Node {
-    Poll poll;
-    llvm::SmallVector<uint32_t, 1> targets = {};
-    bool canLeave = false; ///< True if some step from here ends or blocks the thread, or reaches a state that an earlier runAlone() has explored.
+    PollingLoop poll;
+    llvm::SmallVector<uint32_t, 1> successors = {};
+    bool canLeave = false; ///< True if some step from here ends or blocks the thread, or reaches a state that an
+                           ///< earlier runAlone() has explored.
   };
 
   std::vector<Node> runAlone(Word start, ThreadId thread, const Budget &budget);
-  static std::vector<Poll> findPollsIn(const std::vector<Node> &nodes);
+  static std::vector<PollingLoop> findPollingLoopsIn(const std::vector<Node> &nodes);
 
   StepMachine &machine;
-  std::vector<std::pair<Word, ThreadId>> starts;
-  llvm::DenseSet<std::pair<Word, ThreadId>> seen;
-  size_t refinements = 0; ///< The value of StepMachine::refinementCount when `startStates` was recorded. A later refinement invalidates those states.
+  std::vector<std::pair<Word, ThreadId>> startStates;
+  llvm::DenseSet<std::pair<Word, ThreadId>> visitedStates;
+  size_t refinementCount = 0; ///< The value of StepMachine::refinementCount when `startStates` was recorded. A later
+                              ///< refinement invalidates those states.
 };
 
 } // namespace tenon::seq::threads

@@ -11,7 +11,7 @@ using namespace tenon::seq::bytecode;
 
 namespace tenon::seq {
 
-std::string codeAt(SMRange range) {
+std::string tokenTextOf(SMRange range) {
   const char *start = range.Start.getPointer(), *end = range.End.getPointer();
   std::vector<StringRef> tokens = roughTokensOf(start < end ? StringRef(start, end - start) : "");
   return StringRef(join(tokens, " ")).rtrim("; ").str();
@@ -39,25 +39,25 @@ bool isOutputFunction(StringRef name) {
 
 /// Returns the range of a statement, or of its condition for an `if` or a loop. The range is invalid for a block or a
 /// declaration.
-static SMRange ownTextOf(const Stmt &statement, const Program &program) {
+static SMRange rangeWithoutBody(const Stmt &statement, const Program &program) {
   if (statement.kind == StmtKind::If || statement.kind == StmtKind::Loop)
     return statement.expr == None ? SMRange() : program.expr(statement.expr).source.range;
   return statement.kind == StmtKind::Block || statement.kind == StmtKind::Declare ? SMRange() : statement.range;
 }
 
 ProgramStatements::ProgramStatements(const Program &program, const Bytecode &code)
-    : positions(program.stmts.size(), None) {
+    : indexOfStatementId(program.stmts.size(), None) {
   DenseMap<const char *, uint32_t> byStart;
-  for (auto [id, start] : enumerate(code.statements)) {
-    if (start == None || !program.functions[code.instructions[start].function].isOwn())
+  for (auto [id, start] : enumerate(code.addressOfStatement)) {
+    if (start == None || !program.functions[code.instructions[start].function].isUserCode())
       continue;
-    SMRange range = ownTextOf(program.stmts[id], program);
+    SMRange range = rangeWithoutBody(program.stmts[id], program);
     if (!range.isValid())
       continue;
     auto [entry, isNew] = byStart.try_emplace(range.Start.getPointer(), all.size());
     if (isNew)
-      all.push_back({range, codeAt(range)});
-    all[positions[id] = entry->second].ids.push_back(static_cast<StmtId>(id));
+      all.push_back({range, tokenTextOf(range)});
+    all[indexOfStatementId[id] = entry->second].ids.push_back(static_cast<StmtId>(id));
   }
   for (const Instruction &instruction : code.instructions) {
     if (indexContaining(instruction) == None)
@@ -67,7 +67,7 @@ ProgramStatements::ProgramStatements(const Program &program, const Bytecode &cod
     statement.asserts |= instruction.code == Code::Assert || callee == "__assert_fail";
     statement.prints |= isOutputFunction(callee);
     statement.stores |= instruction.code == Code::Store;
-    statement.reads |= is_contained({Code::Load, Code::Read, Code::CallThrough}, instruction.code) ||
+    statement.reads |= is_contained({Code::Load, Code::ReadVariable, Code::CallIndirect}, instruction.code) ||
                        (instruction.code == Code::Call && callee.empty());
   }
 }

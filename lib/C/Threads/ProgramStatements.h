@@ -8,20 +8,21 @@
 
 namespace tenon::seq::threads {
 
-/// Lists the user's statements that have bytecode, whether Clang or the built-in front end has read the program. The time is linear in the program.
+/// Lists the user's statements that have bytecode, whether Clang or the built-in front end has read the program. The
+/// time is linear in the program.
 class ProgramStatements {
 public:
   ProgramStatements(const Program &program, const bytecode::Bytecode &code);
 
   /// Returns the index in `all` of the statement that contains an instruction, or None.
   uint32_t indexContaining(const bytecode::Instruction &instruction) const {
-    return instruction.within == None ? None : positions[instruction.within];
+    return instruction.enclosingStatement == None ? None : indexOfStatementId[instruction.enclosingStatement];
   }
 
   std::vector<ProgramStatement> all;
 
 private:
-  std::vector<uint32_t> positions; ///< For each statement ID, the statement's index in `all`, or None.
+  std::vector<uint32_t> indexOfStatementId; ///< For each statement ID, the statement's index in `all`, or None.
 };
 
 /// Returns the name of the library function that a non-library instruction calls, or an empty string.

@@ -16,20 +16,22 @@ namespace tenon::seq::threads {
 struct Proof {
   SearchStatistics statistics;
   bool isSymmetric = false;
-  llvm::SMRange weakOrder = {}; ///< The first executed atomic access with a weak memory order.
-  /// The IDs of the statements that the abstract search has reached. They include all that the program reaches, unless runs were cut off at a fault.
-  llvm::BitVector reached = {};
-  bool mayEnd = true;
-  bool hasFailedAttempt = false;
+  llvm::SMRange firstWeakOrderAccess = {}; ///< The first executed atomic access with a weak memory order.
+  /// The IDs of the statements that the abstract search has reached. They include all that the program reaches, unless
+  /// runs were cut off at a fault.
+  llvm::BitVector reachedStatementIds = {};
+  bool programMayEnd = true;
+  bool hasFailedTryLock = false;
 };
 /// Returns the statements that a machine has run.
 llvm::BitVector reachedStatements(const StepMachine &machine);
 /// The goals that an abstract search has proved.
 using Proofs = std::map<CheckKind, Proof>;
 
-/// Alternates between the exact search and abstract searches of the same program, until all goals are decided or a limit is reached. Returns the goals that the abstract searches have proved.
-Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const llvm::SourceMgr &sources,
-                     const Budget &budget);
+/// Alternates between the exact search and abstract searches of the same program, until all goals are decided or a
+/// limit is reached. Returns the goals that the abstract searches have proved.
+Proofs alternateSearches(InterleavingSearch &exact, const StepMachine &machine, const llvm::SourceMgr &sources,
+                         const Budget &budget);
 
 } // namespace tenon::seq::threads
 

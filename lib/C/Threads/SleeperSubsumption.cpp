@@ -2,30 +2,31 @@
 
 #include "SleeperSubsumption.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::seq::threads {
 
 void SleeperSubsumption::clear() {
-  members.clear();
-  replacements.clear();
+  maximalStatesByKey.clear();
+  subsumerOfNode.clear();
 }
 
-uint32_t SleeperSubsumption::add(uint32_t node, Word state, uint64_t key) {
-  constexpr size_t MostMembers = 16;
+uint32_t SleeperSubsumption::addOrFindSubsumer(uint32_t node, Word state, uint64_t key) {
   // Drop one bit, because DenseMap reserves the two largest keys.
-  SmallVector<Member, 2> &alike = members[key >> 1];
-  for (Member member : alike)
+  SmallVector<MaximalState, 2> &alike = maximalStatesByKey[key >> 1];
+  for (MaximalState member : alike)
     if (machine.hasMoreSleepers(member.state, state))
       return member.node;
-  replacements.resize(node + 1, None);
-  erase_if(alike, [&](Member member) {
+  subsumerOfNode.resize(node + 1, None);
+  erase_if(alike, [&](MaximalState member) {
     bool isReplaced = machine.hasMoreSleepers(state, member.state);
     if (isReplaced)
-      replacements[member.node] = node;
+      subsumerOfNode[member.node] = node;
     return isReplaced;
   });
-  if (alike.size() == MostMembers)
+  if (alike.size() == tuning::MaxSleeperStatesPerKey)
     alike.erase(alike.begin());
   alike.push_back({node, state});
   return node;

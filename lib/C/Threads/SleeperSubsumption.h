@@ -17,20 +17,22 @@ public:
   explicit SleeperSubsumption(StepMachine &machine) : machine(machine) {}
 
   void clear();
-  /// Adds the state of `node`. Returns an earlier node whose state differs only in that more threads sleep, or else `node`. States that differ only in which threads sleep must have the same `key`.
-  uint32_t add(uint32_t node, Word state, uint64_t key);
+  /// Adds the state of `node`. Returns an earlier node whose state differs only in that more threads sleep, or else
+  /// `node`. States that differ only in which threads sleep must have the same `key`.
+  uint32_t addOrFindSubsumer(uint32_t node, Word state, uint64_t key);
   /// Returns a node that was added after `node` and subsumes it, or None.
-  uint32_t subsumerOf(uint32_t node) const { return node < replacements.size() ? replacements[node] : None; }
+  uint32_t subsumerOf(uint32_t node) const { return node < subsumerOfNode.size() ? subsumerOfNode[node] : None; }
 
 private:
-  struct Member {
+  struct MaximalState {
     uint32_t node;
     Word state;
   };
 
   StepMachine &machine;
-  llvm::DenseMap<uint64_t, llvm::SmallVector<Member, 2>> members; ///< For each key, the recent states that no other state subsumes.
-  std::vector<uint32_t> replacements;
+  llvm::DenseMap<uint64_t, llvm::SmallVector<MaximalState, 2>>
+      maximalStatesByKey; ///< For each key, the recent states that no other state subsumes.
+  std::vector<uint32_t> subsumerOfNode;
 };
 
 } // namespace tenon::seq::threads

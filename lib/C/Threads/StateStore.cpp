@@ -15,55 +15,56 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-StateStore::TraitMask StateStore::traitsOf(Value value) const {
+StateStore::ContentMask StateStore::contentMaskOf(Value value) const {
   switch (value.kind) {
   case Value::Kind::Pointer:
-    return traitOfObject(value.object()) | (belongsToThread(value.object()) ? ThreadTrait : 0);
+    return maskOfPointersTo(value.object()) | (belongsToThread(value.object()) ? ContainsThreadReference : 0);
   case Value::Kind::Dangling:
-    return DanglingTrait;
+    return ContainsDanglingPointer;
   case Value::Kind::Thread:
-  case Value::Kind::Handle:
-    return ThreadTrait;
-  case Value::Kind::Arbitrary:
-    return InputTrait;
+  case Value::Kind::SymmetricThreadId:
+    return ContainsThreadReference;
+  case Value::Kind::InputInterval:
+    return ContainsInput;
   case Value::Kind::Pieces:
-    return ~TraitMask(0);
+    return ~ContentMask(0);
   default:
     return 0;
   }
 }
 
-StateStore::TraitMask StateStore::traitsOf(Word word) const {
+StateStore::ContentMask StateStore::contentMaskOf(Word word) const {
   if (word & NumberTag)
     return 0;
-  return word & BoxTag ? traitsOfBoxes[word >> 2] : cells[(word >> 2) + RowTraits];
+  return word & BoxTag ? boxContentMasks[word >> 2] : rowStorage[(word >> 2) + RowContentMask];
 }
 
 Word StateStore::box(Value value) {
-  auto [entry, isNew] = boxed.try_emplace({value.bits, value.tag()}, boxes.size() << 2 | BoxTag);
+  auto [entry, isNew] =
+      wordOfBoxedValue.try_emplace({value.bits, value.packedKindAndBounds()}, boxedValues.size() << 2 | BoxTag);
   if (isNew) {
-    boxes.push_back(value);
-    traitsOfBoxes.push_back(traitsOf(value));
+    boxedValues.push_back(value);
+    boxContentMasks.push_back(contentMaskOf(value));
   }
   return entry->second;
 }
 
-void StateStore::growSlots() {
-  for (Slot slot : std::exchange(slots, LargeTable<Slot>(2 * slots.size()))) {
+void StateStore::growHashTable() {
+  for (HashSlot slot : std::exchange(hashSlots, LargeTable<HashSlot>(2 * hashSlots.size()))) {
     if (!slot.word)
       continue;
-    size_t position = slot.hash & (slots.size() - 1);
-    while (slots[position].word)
-      position = (position + 1) & (slots.size() - 1);
-    slots[position] = slot;
+    size_t position = slot.hash & (hashSlots.size() - 1);
+    while (hashSlots[position].word)
+      position = (position + 1) & (hashSlots.size() - 1);
+    hashSlots[position] = slot;
   }
-  assert((!hasExpensiveChecks() || findsAllRows()) && "equal rows have the same word");
+  assert((!hasExpensiveChecks() || isInterningConsistent()) && "equal rows have the same word");
 }
 
 /// Checks the hash-consing: returns true if internRow() maps the items of each stored row back to that row.
-bool StateStore::findsAllRows() {
-  for (size_t cell = HeaderSize; cell < cells.size(); cell += HeaderSize + cells[cell + Length])
-    if (auto word = static_cast<Word>(cell << 2); row(SmallVector<Word, Fan>(itemsOf(word))) != word)
+bool StateStore::isInterningConsistent() {
+  for (size_t cell = HeaderSize; cell < rowStorage.size(); cell += HeaderSize + rowStorage[cell + Length])
+    if (auto word = static_cast<Word>(cell << 2); internRow(SmallVector<Word, FanOut>(itemsOf(word))) != word)
       return false;
   return true;
 }
@@ -78,15 +79,15 @@ bool StateStore::hasItems(Word word, ArrayRef<Word> items) const {
   return !differences;
 }
 
-Word StateStore::append(ArrayRef<Word> items) {
-  auto word = static_cast<Word>(cells.size() << 2);
-  TraitMask traits = 0;
+Word StateStore::appendRow(ArrayRef<Word> items) {
+  auto word = static_cast<Word>(rowStorage.size() << 2);
+  ContentMask traits = 0;
   for (Word item : items)
-    traits |= traitsOf(item);
+    traits |= contentMaskOf(item);
   for (Word cell : {static_cast<Word>(items.size()), traits, Word(0)})
-    cells.push_back(cell);
+    rowStorage.push_back(cell);
   for (Word item : items)
-    cells.push_back(item);
+    rowStorage.push_back(item);
   return word;
 }
 
@@ -97,20 +98,21 @@ static uint32_t hashOf(ArrayRef<Word> items) {
   return static_cast<uint32_t>(mixed >> 32);
 }
 
-Word StateStore::rowByHash(ArrayRef<Word> items, uint32_t hash) {
-  size_t position = hash & (slots.size() - 1);
-  for (; slots[position].word; position = (position + 1) & (slots.size() - 1))
-    if (slots[position].hash == hash && hasItems(slots[position].word, items))
-      return slots[position].word;
-  Word word = append(items);
-  slots[position] = {hash, word};
-  if (++usedSlots > slots.size() / 4 * 3)
-    growSlots();
+Word StateStore::internRowByHash(ArrayRef<Word> items, uint32_t hash) {
+  size_t position = hash & (hashSlots.size() - 1);
+  for (; hashSlots[position].word; position = (position + 1) & (hashSlots.size() - 1))
+    if (hashSlots[position].hash == hash && hasItems(hashSlots[position].word, items))
+      return hashSlots[position].word;
+  Word word = appendRow(items);
+  hashSlots[position] = {hash, word};
+  if (++usedSlotCount > hashSlots.size() / 4 * 3)
+    growHashTable();
   return word;
 }
 
-/// Most of the cost of interning a row (a tree node) is a CPU cache miss in the hash table. But every ancestor of a new row is new too. So a row is first looked up through the FirstParent link of its newest child, which is still cached.
-Word StateStore::row(ArrayRef<Word> items) {
+/// Most of the cost of interning a row (a tree node) is a CPU cache miss in the hash table. But every ancestor of a new
+/// row is new too. So a row is first looked up through the FirstParent link of its newest child, which is still cached.
+Word StateStore::internRow(ArrayRef<Word> items) {
   while (!items.empty() && items.back() == 0)
     items = items.drop_back();
   if (items.empty())
@@ -119,19 +121,19 @@ Word StateStore::row(ArrayRef<Word> items) {
   for (Word item : items)
     youngest = std::max(youngest, item & (NumberTag | BoxTag) ? 0 : item);
   if (!youngest)
-    return rowByHash(items, hashOf(items));
+    return internRowByHash(items, hashOf(items));
   size_t link = (youngest >> 2) + FirstParent;
-  if (!cells[link]) {
-    Word word = append(items);
-    return cells[link] = word;
+  if (!rowStorage[link]) {
+    Word word = appendRow(items);
+    return rowStorage[link] = word;
   }
   uint32_t hash = hashOf(items);
-  __builtin_prefetch(&slots[hash & (slots.size() - 1)]);
-  return hasItems(cells[link], items) ? cells[link] : rowByHash(items, hash);
+  __builtin_prefetch(&hashSlots[hash & (hashSlots.size() - 1)]);
+  return hasItems(rowStorage[link], items) ? rowStorage[link] : internRowByHash(items, hash);
 }
 
 void StateStore::cacheValuesOf(Word state) {
-  compare(std::exchange(cachedState, state), state, [&](PlaceId place, Word, Word now) {
+  forEachDifference(std::exchange(cachedState, state), state, [&](PlaceId place, Word, Word now) {
     if (place >= cachedValues.size())
       cachedValues.resize(place + 1);
     cachedValues[place] = now;
@@ -139,19 +141,19 @@ void StateStore::cacheValuesOf(Word state) {
 }
 
 Word StateStore::lookUp(Word state, PlaceId place) const {
-  unsigned bits = FanBits;
-  for (; place >> bits; bits += FanBits)
+  unsigned bits = FanOutBits;
+  for (; place >> bits; bits += FanOutBits)
     place -= 1U << bits;
-  Word word = itemOf(state, bits / FanBits - 1);
+  Word word = itemOf(state, bits / FanOutBits - 1);
   while (bits && word) {
-    bits -= FanBits;
-    word = itemOf(word, place >> bits & (Fan - 1));
+    bits -= FanOutBits;
+    word = itemOf(word, place >> bits & (FanOut - 1));
   }
   return word;
 }
 
-std::array<Word, StateStore::Fan> StateStore::branchesOf(Word tree) const {
-  std::array<Word, Fan> branches = {};
+std::array<Word, StateStore::FanOut> StateStore::childrenOf(Word tree) const {
+  std::array<Word, FanOut> branches = {};
   for (auto [i, item] : enumerate(itemsOf(tree)))
     branches[i] = item;
   return branches;
@@ -162,48 +164,49 @@ Word StateStore::updateSubtree(Word tree, unsigned bits, PlaceId first, ArrayRef
   auto isNextBelow = [&] { return !changes.empty() && (changes.front().first - first) >> bits == 0; };
   if (!isNextBelow())
     return tree;
-  std::array<Word, Fan> items = branchesOf(tree);
+  std::array<Word, FanOut> items = childrenOf(tree);
   bool hasChanged = false;
-  for (unsigned inner = bits - FanBits; isNextBelow();) {
+  for (unsigned inner = bits - FanOutBits; isNextBelow();) {
     PlaceId position = (changes.front().first - first) >> inner;
     Word old = items[position];
     items[position] = inner ? updateSubtree(items[position], inner, first + (position << inner), changes)
                             : std::exchange(changes, changes.drop_front()).front().second;
     hasChanged |= items[position] != old;
   }
-  return hasChanged ? row(items) : tree;
+  return hasChanged ? internRow(items) : tree;
 }
 
-/// Returns true if the state `after` equals `before` with exactly these changes applied. The last change of a place counts.
-bool StateStore::differsBy(Word before, Word after, ArrayRef<Change> changes) const {
+/// Returns true if the state `after` equals `before` with exactly these changes applied. The last change of a place
+/// counts.
+bool StateStore::differsExactlyBy(Word before, Word after, ArrayRef<Change> changes) const {
   for (auto [i, change] : enumerate(changes))
     if (bool isLast = i + 1 == changes.size() || changes[i + 1].first != change.first;
         isLast && lookUp(after, change.first) != change.second)
       return false;
   bool keepsOthers = true;
-  compare(before, after, [&](PlaceId place, Word, Word) {
+  forEachDifference(before, after, [&](PlaceId place, Word, Word) {
     keepsOthers &= std::ranges::binary_search(changes, place, {}, &Change::first);
   });
   return keepsOthers;
 }
 
-Word StateStore::with(Word state, ArrayRef<Change> changes) {
-  Word trees[32 / FanBits] = {};
+Word StateStore::withChanges(Word state, ArrayRef<Change> changes) {
+  Word trees[32 / FanOutBits] = {};
   copy(itemsOf(state), trees);
   ArrayRef<Change> rest = changes;
-  for (unsigned bits = FanBits, first = 0; !rest.empty(); first += 1U << bits, bits += FanBits) {
-    Word &tree = trees[bits / FanBits - 1];
+  for (unsigned bits = FanOutBits, first = 0; !rest.empty(); first += 1U << bits, bits += FanOutBits) {
+    Word &tree = trees[bits / FanOutBits - 1];
     tree = updateSubtree(tree, bits, first, rest);
   }
-  Word result = row(trees);
-  assert((!hasExpensiveChecks() || differsBy(state, result, changes)) && "exactly the given places change");
+  Word result = internRow(trees);
+  assert((!hasExpensiveChecks() || differsExactlyBy(state, result, changes)) && "exactly the given places change");
   return result;
 }
 
-void StateStore::compareSubtrees(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const {
-  std::array<Word, Fan> left = branchesOf(a), right = branchesOf(b);
-  unsigned inner = bits - FanBits, different = 0;
-  for (unsigned i = 0; i < Fan; ++i)
+void StateStore::compareSubtrees(Word a, Word b, unsigned bits, PlaceId first, DifferenceVisitor visit) const {
+  std::array<Word, FanOut> left = childrenOf(a), right = childrenOf(b);
+  unsigned inner = bits - FanOutBits, different = 0;
+  for (unsigned i = 0; i < FanOut; ++i)
     different |= unsigned(left[i] != right[i]) << i;
   for (; different; different &= different - 1) {
     unsigned i = std::countr_zero(different);
@@ -214,30 +217,31 @@ void StateStore::compareSubtrees(Word a, Word b, unsigned bits, PlaceId first, D
   }
 }
 
-void StateStore::compare(Word a, Word b, Difference visit) const {
-  for (unsigned i = 0, first = 0; i < std::max(itemsOf(a).size(), itemsOf(b).size()); first += 1U << ++i * FanBits)
+void StateStore::forEachDifference(Word a, Word b, DifferenceVisitor visit) const {
+  for (unsigned i = 0, first = 0; i < std::max(itemsOf(a).size(), itemsOf(b).size()); first += 1U << ++i * FanOutBits)
     if (itemOf(a, i) != itemOf(b, i))
-      compareSubtrees(itemOf(a, i), itemOf(b, i), (i + 1) * FanBits, first, visit);
+      compareSubtrees(itemOf(a, i), itemOf(b, i), (i + 1) * FanOutBits, first, visit);
 }
 
-Word StateStore::rewrite(Word word, TraitMask traits, function_ref<Value(Value)> replacement) {
-  return traitsOf(word) & traits ? rewriteExceptPath(word, {}, traits, replacement) : word;
+Word StateStore::rewrite(Word word, ContentMask traits, function_ref<Value(Value)> replacement) {
+  return contentMaskOf(word) & traits ? rewriteExceptPath(word, {}, traits, replacement) : word;
 }
 
-Word StateStore::rewriteExcept(Word state, PlaceId kept, TraitMask traits, function_ref<Value(Value)> replacement) {
-  if (!(traitsOf(state) & traits))
+Word StateStore::rewriteExcept(Word state, PlaceId kept, ContentMask traits, function_ref<Value(Value)> replacement) {
+  if (!(contentMaskOf(state) & traits))
     return state;
-  unsigned bits = FanBits;
-  for (; kept >> bits; bits += FanBits)
+  unsigned bits = FanOutBits;
+  for (; kept >> bits; bits += FanOutBits)
     kept -= 1U << bits;
-  SmallVector<unsigned, 12> path{bits / FanBits - 1};
-  for (; bits; bits -= FanBits)
-    path.push_back(kept >> (bits - FanBits) & (Fan - 1));
+  SmallVector<unsigned, 12> path{bits / FanOutBits - 1};
+  for (; bits; bits -= FanOutBits)
+    path.push_back(kept >> (bits - FanOutBits) & (FanOut - 1));
   return rewriteExceptPath(state, path, traits, replacement);
 }
 
-/// Implements rewrite() for a word whose ContentMask intersects `traits`. A nonempty `path` lists the child positions that lead to an item to leave unchanged.
-Word StateStore::rewriteExceptPath(Word word, ArrayRef<unsigned> path, TraitMask traits,
+/// Implements rewrite() for a word whose ContentMask intersects `traits`. A nonempty `path` lists the child positions
+/// that lead to an item to leave unchanged.
+Word StateStore::rewriteExceptPath(Word word, ArrayRef<unsigned> path, ContentMask traits,
                                    function_ref<Value(Value)> replacement) {
   if (word & BoxTag) {
     Value now = replacement(decode(word));
@@ -247,12 +251,12 @@ Word StateStore::rewriteExceptPath(Word word, ArrayRef<unsigned> path, TraitMask
   bool hasChanged = false;
   for (size_t i = 0; i < items.size(); ++i) {
     bool isOnPath = !path.empty() && path.front() == i;
-    if (!(traitsOf(items[i]) & traits) || (isOnPath && path.size() == 1))
+    if (!(contentMaskOf(items[i]) & traits) || (isOnPath && path.size() == 1))
       continue;
     Word now = rewriteExceptPath(items[i], isOnPath ? path.drop_front() : ArrayRef<unsigned>(), traits, replacement);
     hasChanged |= std::exchange(items[i], now) != now;
   }
-  return hasChanged ? row(items) : word;
+  return hasChanged ? internRow(items) : word;
 }
 
 } // namespace tenon::seq::threads

@@ -10,12 +10,12 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 static void collectUnvisited(const StepMachine &machine, StmtId id, std::vector<SMRange> &ranges) {
-  if (id == None || machine.code.statements[id] == None)
+  if (id == None || machine.code.addressOfStatement[id] == None)
     return;
   const Stmt &statement = machine.program.stmt(id);
   if (statement.kind == StmtKind::Declare)
     return;
-  if (statement.kind != StmtKind::Block && !machine.visited[machine.code.statements[id]]) {
+  if (statement.kind != StmtKind::Block && !machine.wasInstructionExecuted[machine.code.addressOfStatement[id]]) {
     bool hasHead = statement.kind == StmtKind::Loop && statement.expr != None;
     SMRange range = hasHead ? machine.program.expr(statement.expr).source.range : statement.range;
     if (range.isValid() && (ranges.empty() || ranges.back().Start != range.Start))
@@ -31,10 +31,10 @@ static void collectUnvisited(const StepMachine &machine, StmtId id, std::vector<
 std::vector<Coverage::Gap> findUnreachedCode(const StepMachine &machine, const SourceMgr &sources) {
   std::vector<Coverage::Gap> gaps;
   for (auto [function, routine] : zip(machine.program.functions, machine.code.routines)) {
-    if (!function.isOwn())
+    if (!function.isUserCode())
       continue;
     std::vector<SMRange> ranges;
-    if (machine.visited[routine.entry])
+    if (machine.wasInstructionExecuted[routine.entry])
       collectUnvisited(machine, function.body, ranges);
     else
       gaps.push_back(

@@ -2,22 +2,28 @@
 
 #include "StepCache.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::seq::threads {
 
-void StepCache::moveTo(Word next) {
-  ++moves;
+void StepCache::setState(Word next) {
+  ++stateChangeCount;
   machine.store.cacheValuesOf(next);
-  current = next;
-  threads.resize(machine.places.lastThread() + 1);
+  currentState = next;
+  threads.resize(machine.places.maxThreadId() + 1);
 }
 
 /// Returns true if a cached entry is valid in the current state.
 ///
-/// A step that scans all known locations may change when a new one is discovered. But the first run discovers some in nearly every state, so an entry survives a discovery if it was valid in every state since. For example, a step may have found that no thread sleeps with some mutex. A new thread must lock that mutex before it can sleep, which invalidates the entry. Symmetry reduction may skip such states, so there any discovery invalidates the entry.
-bool StepCache::fits(Entry &entry) const {
-  if (entry.discoveryCount != machine.discoveryCount() && (machine.isSymmetric || entry.lastUsedAt + 1 != moves))
+/// A step that scans all known locations may change when a new one is discovered. But the first run discovers some in
+/// nearly every state, so an entry survives a discovery if it was valid in every state since. For example, a step may
+/// have found that no thread sleeps with some mutex. A new thread must lock that mutex before it can sleep, which
+/// invalidates the entry. Symmetry reduction may skip such states, so there any discovery invalidates the entry.
+bool StepCache::isStillValid(Entry &entry) const {
+  if (entry.discoveryCount != machine.knownLocationCount() &&
+      (machine.isSymmetric || entry.lastUsedAt + 1 != stateChangeCount))
     return false;
   for (const Step &step : entry.steps())
     for (auto [place, given] : step.readValues)
@@ -26,37 +32,38 @@ bool StepCache::fits(Entry &entry) const {
   return true;
 }
 
-void StepCache::run(ThreadId thread, Entry &entry) {
-  constexpr size_t FewGivens = 256;
-  Entry *&large = threads[thread].large;
+void StepCache::fillEntry(ThreadId thread, Entry &entry) {
+  Entry *&large = threads[thread].largeEntry;
   if (large && large != &entry)
     *large = {};
-  entry.count = 0;
-  entry.discoveryCount = machine.discoveryCount();
-  entry.frames = valueAt(machine.places.frames(thread));
+  entry.stepCount = 0;
+  entry.discoveryCount = machine.knownLocationCount();
+  entry.frames = valueAt(machine.places.callStackPlace(thread));
   size_t readValues = 0;
   do {
-    Step &step = entry.count < entry.pool.size() ? entry.pool[entry.count] : entry.pool.emplace_back();
-    entry.count++ ? machine.runNext(step) : machine.runFirst(current, thread, step);
+    Step &step = entry.stepCount < entry.pool.size() ? entry.pool[entry.stepCount] : entry.pool.emplace_back();
+    entry.stepCount++ ? machine.runNextStep(step) : machine.runFirstStep(currentState, thread, step);
     readValues += step.readValues.size();
     if (step.readsWholeState)
       entry.frames = 0;
-  } while (machine.hasNext());
-  large = readValues > FewGivens ? &entry : nullptr;
+  } while (machine.hasNextStep());
+  large = readValues > tuning::MaxReadsOfSmallCachedStep ? &entry : nullptr;
 }
 
 ArrayRef<Step> StepCache::stepsOf(ThreadId thread) {
-  Word frames = valueAt(machine.places.frames(thread));
-  if (machine.store.decode(frames).kind != Value::Kind::Row)
+  Word frames = valueAt(machine.places.callStackPlace(thread));
+  if (machine.store.decode(frames).kind != Value::Kind::StateStoreRow)
     return {};
   auto set =
-      MutableArrayRef(threads[thread].entries).slice(size_t(frames * 0x9e3779b1U >> (32 - SetBits)) * Ways, Ways);
+      MutableArrayRef(threads[thread].entries)
+          .slice(size_t(frames * 0x9e3779b1U >> (32 - tuning::StepCacheSetBits)) * tuning::StepCacheAssociativity,
+                 tuning::StepCacheAssociativity);
   Entry *oldest = set.begin();
   for (Entry &entry : set) {
-    if (entry.frames == frames && fits(entry)) {
-      entry.lastUsedAt = moves;
+    if (entry.frames == frames && isStillValid(entry)) {
+      entry.lastUsedAt = stateChangeCount;
       for (Step &step : entry.steps()) {
-        step.base = current;
+        step.sourceState = currentState;
         step.isFromCache = true;
       }
       return entry.steps();
@@ -64,11 +71,12 @@ ArrayRef<Step> StepCache::stepsOf(ThreadId thread) {
     if (entry.lastUsedAt < oldest->lastUsedAt)
       oldest = &entry;
   }
-  run(thread, *oldest);
-  // The stubborn sets learn nothing from steps that `main` takes while it is the only thread. Do not reuse such a step, since they assume that they have already learned from every cached step.
-  if (thread == 1 && machine.isMainAlone(current))
+  fillEntry(thread, *oldest);
+  // The stubborn sets learn nothing from steps that `main` takes while it is the only thread. Do not reuse such a step,
+  // since they assume that they have already learned from every cached step.
+  if (thread == 1 && machine.isMainAlone(currentState))
     oldest->frames = 0;
-  oldest->lastUsedAt = oldest->frames ? moves : 0;
+  oldest->lastUsedAt = oldest->frames ? stateChangeCount : 0;
   return oldest->steps();
 }
 

@@ -27,35 +27,37 @@ FunctionId StepMachine::findDeferredLockFunction() const {
   return deferral == code.instructions.end() ? None : static_cast<FunctionId>(deferral->size);
 }
 
-bool StepMachine::defer(const Instruction &now) {
+bool StepMachine::deferLock(const Instruction &now) {
   if (now.size != deferredLockFunction || atomicDepth)
     return false;
   deferredLock = operand(0);
-  callsWatchHook = true;
+  isInstructionHookOn = true;
   return true;
 }
 
-/// Returns true if an instruction commutes with taking a lock: it accesses no memory, makes no choice, and cannot end the run.
+/// Returns true if an instruction commutes with taking a lock: it accesses no memory, makes no choice, and cannot end
+/// the run.
 bool StepMachine::commutesWithLock(const Instruction &next) const {
   auto isNumber = [&](size_t position) { return operand(position).kind == Kind::Number; };
   switch (next.code) {
   case Code::Constant:
   case Code::Move:
-  case Code::Write:
-  case Code::Forget:
+  case Code::WriteVariable:
+  case Code::MakeUninitialized:
   case Code::Jump:
   case Code::BackJump:
   case Code::Call:
   case Code::Catch:
   case Code::Return:
     return true;
-  case Code::Read:
+  case Code::ReadVariable:
   case Code::Branch:
     return isNumber(0);
   case Code::Assert:
     return isNumber(0) && operand(0).bits != 0;
   case Code::Compute:
-    return next.op != Op::Index && !next.operandType.isFloat && isNumber(0) && isNumber(next.from.size() - 1);
+    return next.op != Op::CheckedIndex && !next.operandType.isFloat && isNumber(0) &&
+           isNumber(next.operands.size() - 1);
   default:
     return false;
   }
@@ -63,7 +65,7 @@ bool StepMachine::commutesWithLock(const Instruction &next) const {
 
 void StepMachine::pushDeferredLockCall() {
   Frame frame = newFrame(deferredLockFunction);
-  registers[frame.base] = *std::exchange(deferredLock, std::nullopt);
+  registers[frame.firstRegister] = *std::exchange(deferredLock, std::nullopt);
   frames.push_back(frame);
 }
 

@@ -2,103 +2,108 @@
 
 #include "StepMachine.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::seq::threads {
 
-static constexpr unsigned MaxIterationsPerStep = 1 << 10, MaxIterationsPerSection = 1 << 17;
-static constexpr size_t MostCalls = 10'000, MostVariants = 1 << 14;
+static constexpr size_t MaxCallDepth = 10'000;
 
 StepMachine::StepMachine(const Program &program, const ThreadOptions &options, Precision precision, bool isSymmetric)
-    : Machine(program, Purpose::Search), options(options), precision(precision), isSymmetric(isSymmetric),
+    : Machine(program, CompilationPurpose::Search), options(options), precision(precision), isSymmetric(isSymmetric),
       store([this](ObjectId id) { return places.object(id).thread > 1 && places.object(id).variable != None; }),
-      places(program, code, pieces), live(analyzeRegisters(code, program)),
-      ignored(code, program.isMath, options.checkUndefined), deferredLockFunction(findDeferredLockFunction()) {
+      places(program, code, pieces), liveRegisters(analyzeRegisters(code, program)),
+      ignoredNumbers(code, program.usesUnboundedIntegers, options.checkUndefined),
+      deferredLockFunction(findDeferredLockFunction()) {
   checksUndefined = options.checkUndefined;
   checksBounds = options.checkUndefined || options.checkBounds;
-  allowsSpurious = isSymmetric && options.hasSpurious;
-  mayPreferSleepers = allowsSpurious && deferredLockFunction != None && checksUndefined;
-  computesLazily = precision != Precision::Exact;
+  allowsSpuriousSteps = isSymmetric && options.allowsSpuriousSteps;
+  isSleeperSubsumptionOn = allowsSpuriousSteps && deferredLockFunction != None && checksUndefined;
+  abstractsConcreteNumbers = precision != Precision::Exact;
   if (precision == Precision::Exact)
-    ignored.refinePossibleFaults();
-  ignored.takeRefinement();
-  if (isSymmetric && precision == Precision::Tested)
+    ignoredNumbers.refinePossibleFaults();
+  ignoredNumbers.takeRefinedFlag();
+  if (isSymmetric && precision == Precision::BranchConditions)
     findSharedLoops();
   if (precision != Precision::Exact)
-    unbounded = findUnboundedLoops(code, program, checksUndefined);
+    unboundedLoops = findUnboundedLoops(code, program, checksUndefined);
   frameBytes.resize(code.routines.size());
   for (const Instruction &now : code.instructions)
-    if (now.code == Code::Declare && now.from.empty() && !program.functions[now.function].isLibrary)
+    if (now.code == Code::Declare && now.operands.empty() && !program.functions[now.function].isLibrary)
       frameBytes[now.function] += now.size;
 }
 
 void StepMachine::refinePossibleFaults() {
-  ignored.refinePossibleFaults();
-  hasRefined |= ignored.takeRefinement();
+  ignoredNumbers.refinePossibleFaults();
+  hasRefined |= ignoredNumbers.takeRefinedFlag();
 }
 
 void StepMachine::restart() {
-  refinements += hasRefined;
+  refinementCount += hasRefined;
   if (hasRefined) {
-    ignored.clearPossibleFaults();
+    ignoredNumbers.clearPossibleFaults();
     hasIgnoredNumbers = false;
   }
-  hasRefined = mayHaveUnrealSteps = hasUncheckedInput = mayHideDeadlock = false;
+  hasRefined = mayHaveInfeasibleSteps = mayFailOnWidenedInput = mayHideDeadlock = false;
 }
 
 size_t StepMachine::maxThreadsPerRoutine() const {
   size_t most = 0;
-  for (const Routine &routine : make_second_range(routines))
+  for (const StartRoutineInfo &routine : make_second_range(startRoutines))
     most = std::max(most, routine.threads.size());
   return most;
 }
 
 //===-- Between steps -----------------------------------------------------===//
 
-/// Returns true if a frame is in the middle of a call instruction. That is false for the frame below the call that takes a deferred lock, since the machine has pushed that call before the frame's instruction has run.
+/// Returns true if a frame is in the middle of a call instruction. That is false for the frame below the call that
+/// takes a deferred lock, since the machine has pushed that call before the frame's instruction has run.
 bool StepMachine::isCaller(ArrayRef<Frame> stack, const Frame &frame) const {
-  return &frame != &stack.back() && code.instructions[std::next(&frame)->at].function != deferredLockFunction;
+  return &frame != &stack.back() &&
+         code.instructions[std::next(&frame)->instructionAddress].function != deferredLockFunction;
 }
 
-void StepMachine::forEachLive(ArrayRef<Frame> stack, function_ref<void(Value &)> visit) {
+void StepMachine::forEachLiveRegister(ArrayRef<Frame> stack, function_ref<void(Value &)> visit) {
   for (const Frame &frame : stack) {
     bool calls = isCaller(stack, frame);
-    for (Register needed : live[frame.at + calls].needed)
-      if (!calls || needed != code.instructions[frame.at].to)
-        visit(registers[frame.base + needed]);
+    for (Register needed : liveRegisters[frame.instructionAddress + calls].needed)
+      if (!calls || needed != code.instructions[frame.instructionAddress].destination)
+        visit(registers[frame.firstRegister + needed]);
   }
 }
 
-Point StepMachine::pointOf(ThreadId thread, Word addresses) const {
-  return Point(isSymmetric && thread > 1 ? 0 : thread) << 32 | addresses;
+ProgramPoint StepMachine::pointOf(ThreadId thread, Word addresses) const {
+  return ProgramPoint(isSymmetric && thread > 1 ? 0 : thread) << 32 | addresses;
 }
 
-/// Stores a thread in the state, as an array: the addresses on its call stack, and then its live registers. This write needs no dependence on the thread's start and join, since the library's thread tables already order them.
-void StepMachine::suspend(ThreadId thread, ArrayRef<Frame> stack) {
+/// Stores a thread in the state, as an array: the addresses on its call stack, and then its live registers. This write
+/// needs no dependence on the thread's start and join, since the library's thread tables already order them.
+void StepMachine::saveThread(ThreadId thread, ArrayRef<Frame> stack) {
   SmallVector<Word, 32> words;
   for (Frame frame : stack)
-    words.push_back(store.encode({frame.at}));
-  words = {store.row(words)};
+    words.push_back(store.encode({frame.instructionAddress}));
+  words = {store.internRow(words)};
   step->nextPoints.push_back(pointOf(thread, words.front()));
-  forEachLive(stack, [&](Value &value) {
-    hasIgnoredNumbers |= value.kind == Kind::Ignored;
+  forEachLiveRegister(stack, [&](Value &value) {
+    hasIgnoredNumbers |= value.kind == Kind::AbstractedNumber;
     words.push_back(store.encode(value));
   });
-  use(places.frames(thread), Commutes) = store.decode(store.row(words));
+  accessValue(places.callStackPlace(thread), CommutingWrite) = store.decode(store.internRow(words));
 }
 
-void StepMachine::resume(Word row) {
+void StepMachine::restoreThread(Word row) {
   const Word *next = store.itemsOf(row).begin();
-  step->point = pointOf(self, *next);
+  step->startPoint = pointOf(currentThread, *next);
   frames.clear();
   for (Word word : store.itemsOf(*next)) {
     auto address = static_cast<Address>(store.decode(word).bits);
-    frames.push_back({address, newFrame(code.instructions[address].function).base});
+    frames.push_back({address, newFrame(code.instructions[address].function).firstRegister});
   }
   for (const Frame &frame : frames)
-    for (Register outputOnly : live[frame.at + isCaller(frames, frame)].outputOnly)
-      registers[frame.base + outputOnly] = {0, Kind::Forgotten};
-  forEachLive(frames, [&](Value &value) { value = store.decode(*++next); });
+    for (Register outputOnly : liveRegisters[frame.instructionAddress + isCaller(frames, frame)].outputOnly)
+      registers[frame.firstRegister + outputOnly] = {0, Kind::DroppedOutputValue};
+  forEachLiveRegister(frames, [&](Value &value) { value = store.decode(*++next); });
 }
 
 Word StepMachine::initialState() {
@@ -106,42 +111,43 @@ Word StepMachine::initialState() {
   step = &first;
   frames.clear();
   registers.clear();
-  suspend(1, Frame{code.start, newFrame(program.entry).base});
+  saveThread(1, Frame{code.start, newFrame(program.entry).firstRegister});
   step = nullptr;
   return successor(first);
 }
 
-/// The result is always false if the program detaches threads: what `main` does after such a thread ends may precede that end in another run.
+/// The result is always false if the program detaches threads: what `main` does after such a thread ends may precede
+/// that end in another run.
 bool StepMachine::isMainAlone(Word state) {
-  for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
-    if (store.at(state, places.frames(thread)))
+  for (ThreadId thread = 2; thread <= places.maxThreadId(); ++thread)
+    if (store.valueAt(state, places.callStackPlace(thread)))
       return false;
-  return !detaches;
+  return !detachesThreads;
 }
 
 Word StepMachine::successor(const Step &taken) {
   SmallVector<StateStore::Change, 16> changes;
-  for (const Use &used : taken.uses)
-    if (used.modes & (Writes | Commutes))
-      changes.emplace_back(used.place, store.encode(used.value));
+  for (const PlaceAccess &used : taken.accesses)
+    if (used.modes & (ConflictingWrites | CommutingWrite))
+      changes.emplace_back(used.place, store.encode(used.valueAfterStep));
   sort(changes, less_first());
-  return store.with(taken.base, changes);
+  return store.withChanges(taken.sourceState, changes);
 }
 
-void StepMachine::runFirst(Word state, ThreadId thread, Step &result) {
-  before = state;
-  self = thread;
-  variants = 0;
+void StepMachine::runFirstStep(Word state, ThreadId thread, Step &result) {
+  sourceState = state;
+  currentThread = thread;
+  nextVariant = 0;
   choices.clear();
-  runNext(result);
+  runNextStep(result);
 }
 
-bool StepMachine::hasNext() {
-  while (!choices.empty() && ++choices.back().taken == choices.back().count)
+bool StepMachine::hasNextStep() {
+  while (!choices.empty() && ++choices.back().chosenIndex == choices.back().optionCount)
     choices.pop_back();
-  if (variants < MostVariants)
+  if (nextVariant < tuning::MaxAlternativeThreadSteps)
     return !choices.empty() && !hasRefined;
-  noteGap(Gap::Kind::Section);
+  recordGap(Gap::Kind::AtomicSectionTooLong);
   return false;
 }
 
@@ -149,102 +155,109 @@ void StepMachine::replay(Word state, ThreadId thread, uint32_t variant, StepObse
   for (uint32_t next = 0; next <= variant; ++next) {
     observer = next == variant ? &watching : nullptr;
     if (next == 0)
-      runFirst(state, thread, result);
-    else if (hasNext())
-      runNext(result);
+      runFirstStep(state, thread, result);
+    else if (hasNextStep())
+      runNextStep(result);
   }
   observer = nullptr;
 }
 
-void StepMachine::observeAll(StepObserver &watching) {
+void StepMachine::observeAllSteps(StepObserver &watching) {
   observer = &watching;
-  for (auto [instruction, alive] : zip(code.instructions, live)) {
+  for (auto [instruction, alive] : zip(code.instructions, liveRegisters)) {
     instruction.isOutputOnly = false;
     append_range(alive.needed, std::exchange(alive.outputOnly, {}));
   }
 }
 
-void StepMachine::runNext(Step &result) {
+void StepMachine::runNextStep(Step &result) {
   step = &result;
-  result.end = Step::End::Moves;
-  result.thread = self;
-  result.variant = variants++;
-  result.isSpurious = result.readsWholeState = result.isFromCache = result.joinsAnySymmetric = result.hasEffect = false;
-  result.holder = newestObject = atomicDepth = quietDepth = iterations = result.repeats = 0;
-  result.backJump = result.awaitedLock = result.counter = None;
-  result.base = before;
-  result.uses.clear();
+  result.end = Step::End::Completed;
+  result.thread = currentThread;
+  result.variant = nextVariant++;
+  result.isSpurious = result.readsWholeState = result.isFromCache = result.joinsAnySymmetricThread =
+      result.hasVisibleEffect = false;
+  result.blockingThread = newestObject = atomicDepth = bookkeepingSectionDepth = iterationsInStep = result.loopFlags =
+      0;
+  result.backJump = result.awaitedLock = result.counterPlace = None;
+  result.sourceState = sourceState;
+  result.accesses.clear();
   result.readValues.clear();
   result.racyAccesses.clear();
   result.fault.reset();
   result.nextPoints.clear();
   choicesMade = 0;
-  isOver = isForgotten = isPausedAtLoopHead = false;
-  resume(readSourceState(places.frames(self)));
-  isAtLoopHead = frames.size() == 1 && here() == code.routines[instruction().function].entry;
-  callsWatchHook = observer || hasHiddenPointers || (isSymmetric && isAtLoopHead);
-  bool hasUnjoined = isSymmetric && peek(places.own(self, ThreadPlace::Unjoined)).bits;
+  isRunOver = isThreadNumberReleased = isPausedAtLoopHead = false;
+  restoreThread(readSourceState(places.callStackPlace(currentThread)));
+  isAtLoopHead = frames.size() == 1 && currentAddress() == code.routines[instruction().function].entry;
+  isInstructionHookOn = observer || hasAbstractArguments || (isSymmetric && isAtLoopHead);
+  bool hasUnjoined = isSymmetric && peek(places.threadPlace(currentThread, ThreadPlace::PartlyJoinedRoutines)).bits;
   bool acquires = instruction().function == deferredLockFunction;
-  bool hadGuessed = std::exchange(mayHaveUnrealSteps, false);
+  bool hadGuessed = std::exchange(mayHaveInfeasibleSteps, false);
   instructionsRun += run(UINT64_MAX);
-  result.mayBeUnreal = std::exchange(mayHaveUnrealSteps, mayHaveUnrealSteps || hadGuessed);
+  result.mayBeInfeasible = std::exchange(mayHaveInfeasibleSteps, mayHaveInfeasibleSteps || hadGuessed);
   if (acquires)
     frames.pop_back();
   if (deferredLock)
     pushDeferredLockCall();
-  if (ignored.takeRefinement())
-    refine();
-  mayHideDeadlock |= hasUnjoined && !result.joinsAnySymmetric && !isPausedAtLoopHead;
-  if (result.end == Step::End::Moves && !frames.empty())
-    suspend(self, frames);
+  if (ignoredNumbers.takeRefinedFlag())
+    restartAfterRefinement();
+  mayHideDeadlock |= hasUnjoined && !result.joinsAnySymmetricThread && !isPausedAtLoopHead;
+  if (result.end == Step::End::Completed && !frames.empty())
+    saveThread(currentThread, frames);
   if (observer)
-    observer->ended(result);
+    observer->onStepEnd(result);
 }
 
 //===-- Ends of a step ----------------------------------------------------===//
 
-/// Returns true if a step that has made a nondeterministic choice must end before this instruction: before the next choice, and before anything that may block or that other threads could observe. So states contain the values that a race or deadlock depends on, and consecutive choices do not multiply.
+/// Returns true if a step that has made a nondeterministic choice must end before this instruction: before the next
+/// choice, and before anything that may block or that other threads could observe. So states contain the values that a
+/// race or deadlock depends on, and consecutive choices do not multiply.
 bool StepMachine::mustPauseBefore(const Instruction &next) const {
-  if (is_contained({Code::Load, Code::Store, Code::Fill, Code::Copy, Code::Arbitrary, Code::AnyString, Code::Release,
-                    Code::Allocate, Code::Thread, Code::Primitive, Code::BackJump},
+  if (is_contained({Code::Load, Code::Store, Code::Fill, Code::Copy, Code::FillWithInputs,
+                    Code::FillWithArbitraryString, Code::Release, Code::Allocate, Code::Thread, Code::Primitive,
+                    Code::BackJump},
                    next.code))
     return true;
-  for (size_t i = 0; i < next.from.size() && !next.isOutputOnly; ++i)
-    if (operand(i).kind == Kind::Arbitrary || (operand(i).kind == Kind::Ignored && next.code == Code::Branch))
+  for (size_t i = 0; i < next.operands.size() && !next.isOutputOnly; ++i)
+    if (operand(i).kind == Kind::InputInterval ||
+        (operand(i).kind == Kind::AbstractedNumber && next.code == Code::Branch))
       return true;
   return false;
 }
 
-/// Returns true if the instruction should run, and may end the step instead. Symmetric threads also pause before the first atomic section of a loop iteration, so that their states are equal regardless of the path there.
-bool StepMachine::watch(const Instruction &now) {
+/// Returns true if the instruction should run, and may end the step instead. Symmetric threads also pause before the
+/// first atomic section of a loop iteration, so that their states are equal regardless of the path there.
+bool StepMachine::beforeInstruction(const Instruction &now) {
   if (!atomicDepth) {
     bool beginsSection =
-        now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Begin;
+        now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::BeginAtomic;
     isPausedAtLoopHead = isSymmetric && isAtLoopHead && beginsSection;
-    isOver = (observer && observer->pausesBefore(now)) || isPausedAtLoopHead || (choicesMade && mustPauseBefore(now)) ||
-             (deferredLock && !commutesWithLock(now));
-    if (isOver)
+    isRunOver = (observer && observer->pausesBefore(now)) || isPausedAtLoopHead ||
+                (choicesMade && mustPauseBefore(now)) || (deferredLock && !commutesWithLock(now));
+    if (isRunOver)
       return false;
   }
   if (observer)
-    observer->runs(now);
-  return !hasHiddenPointers || !runOnArgument(now);
+    observer->onInstruction(now);
+  return !hasAbstractArguments || !runOnAbstractArgument(now);
 }
 
-void StepMachine::end(Step::End how) {
+void StepMachine::endStep(Step::End how) {
   step->end = std::max(step->end, how);
-  isOver = true;
+  isRunOver = true;
 }
 
-void StepMachine::stop(Stop why) {
-  if (step->end != Step::End::Stops)
-    step->stop = why;
-  end(Step::End::Stops);
+void StepMachine::stop(StopReason why) {
+  if (step->end != Step::End::Stopped)
+    step->stopReason = why;
+  endStep(Step::End::Stopped);
 }
 
-void StepMachine::refine() {
+void StepMachine::restartAfterRefinement() {
   hasRefined = true;
-  stop(Stop::Gap);
+  stop(StopReason::Gap);
 }
 
 uint32_t StepMachine::choose(uint32_t count) {
@@ -252,21 +265,24 @@ uint32_t StepMachine::choose(uint32_t count) {
     return 0;
   if (choicesMade == choices.size())
     choices.push_back({0, count});
-  callsWatchHook = true;
-  return choices[choicesMade++].taken;
+  isInstructionHookOn = true;
+  return choices[choicesMade++].chosenIndex;
 }
 
-/// Records the first reason why some runs are not explored. A reason that arises after a refinement is ignored, since the step is then invalid.
-void StepMachine::noteGap(Gap::Kind kind) {
+/// Records the first reason why some runs are not explored. A reason that arises after a refinement is ignored, since
+/// the step is then invalid.
+void StepMachine::recordGap(Gap::Kind kind) {
   if (gap || hasRefined)
     return;
-  gap = {kind, where(), kind == Gap::Kind::Unmodeled ? code.unsupportedFeature[running->constant - 1] : ""};
-  if (kind != Gap::Kind::Library || !program.clangBytecode)
+  gap = {kind, currentSourceRange(),
+         kind == Gap::Kind::Unmodeled ? code.unsupportedFeatures[runningInstruction->constant - 1] : ""};
+  if (kind != Gap::Kind::UnsupportedLibraryUse || !program.clangBytecode)
     return;
   // Name the library function that the program called, unless it is a compiler-internal one.
   StringRef called;
-  for (size_t i = frames.size(); i-- > 0 && program.functions[code.instructions[frames[i].at].function].isLibrary;)
-    called = program.functions[code.instructions[frames[i].at].function].name;
+  for (size_t i = frames.size();
+       i-- > 0 && program.functions[code.instructions[frames[i].instructionAddress].function].isLibrary;)
+    called = program.functions[code.instructions[frames[i].instructionAddress].function].name;
   gap->kind = Gap::Kind::Unmodeled;
   gap->unsupportedFeature = called.empty() || called.starts_with("__")
                                 ? "what the library does"
@@ -276,38 +292,38 @@ void StepMachine::noteGap(Gap::Kind kind) {
 /// Records the step's first failure. After undefined behavior, the thread continues as with `--undefined=ignore`, so
 /// that the failure hides no race or deadlock.
 void StepMachine::report(Fault, const char *what, const Twine &detail) {
-  if (step->fault || step->end == Step::End::Stops)
+  if (step->fault || step->end == Step::End::Stopped)
     return;
-  step->fault = {what, detail.str(), where()};
+  step->fault = {what, detail.str(), currentSourceRange()};
   if (observer)
-    observer->failed();
+    observer->onFault();
 }
 
 void StepMachine::countIteration() {
-  if (++iterations >= MaxIterationsPerSection)
-    cut(Gap::Kind::Section);
-  else if (iterations >= MaxIterationsPerStep)
-    endUnlessAtomic();
+  if (++iterationsInStep >= tuning::MaxIterationsPerAtomicSection)
+    cutOffRun(Gap::Kind::AtomicSectionTooLong);
+  else if (iterationsInStep >= tuning::MaxIterationsPerThreadStep)
+    endStepUnlessAtomic();
 }
 
 bool StepMachine::isInUnboundedLoop() const {
-  return any_of(frames, [&](Frame frame) { return unbounded.loopBodies[frame.at]; });
+  return any_of(frames, [&](Frame frame) { return unboundedLoops.loopBodies[frame.instructionAddress]; });
 }
 
-void StepMachine::repeat() {
+void StepMachine::onBackJump() {
   countIteration();
-  if (precision != Precision::Exact && unbounded.jumps[here()])
-    step->repeats |= Step::WithoutBound;
-  else if (precision != Precision::Exact && !(step->repeats & Step::Finitely) && !isInUnboundedLoop())
-    step->repeats |= Step::Finitely;
-  if (!program.functions[running->function].isOwn())
+  if (precision != Precision::Exact && unboundedLoops.backJumps[currentAddress()])
+    step->loopFlags |= Step::MayRepeatForever;
+  else if (precision != Precision::Exact && !(step->loopFlags & Step::RepeatsBoundedLoop) && !isInUnboundedLoop())
+    step->loopFlags |= Step::RepeatsBoundedLoop;
+  if (!program.functions[runningInstruction->function].isUserCode())
     return;
   isAtLoopHead = !atomicDepth;
-  callsWatchHook |= isSymmetric;
+  isInstructionHookOn |= isSymmetric;
   // Record the outermost loop that the step repeats. An outer loop's back jump comes after those of its inner loops.
   if (step->backJump == None || frames.size() < step->loopCallDepth ||
-      (frames.size() == step->loopCallDepth && here() > step->backJump)) {
-    step->backJump = here();
+      (frames.size() == step->loopCallDepth && currentAddress() > step->backJump)) {
+    step->backJump = currentAddress();
     step->loopCallDepth = static_cast<uint32_t>(frames.size());
   }
 }
@@ -315,16 +331,17 @@ void StepMachine::repeat() {
 /// Returns true if this call is a callback: an indirect call by the user's code, or by a system header on its behalf,
 /// as in `std::function`. Indirect calls that only copy or destroy objects do not count.
 bool StepMachine::callsThroughPointer(FunctionId callee) const {
-  if (program.functions[running->function].isOwn())
-    return running->code == Code::CallThrough;
-  if (const Function &function = program.functions[callee]; !function.isOwn() || function.managesLifetime)
+  if (program.functions[runningInstruction->function].isUserCode())
+    return runningInstruction->code == Code::CallIndirect;
+  if (const Function &function = program.functions[callee];
+      !function.isUserCode() || function.isConstructorOrDestructor)
     return false;
   bool isThroughPointer = false;
   for (const Frame &frame : reverse(frames)) {
-    const Instruction &call = code.instructions[frame.at];
-    if (program.functions[call.function].isOwn())
+    const Instruction &call = code.instructions[frame.instructionAddress];
+    if (program.functions[call.function].isUserCode())
       return isThroughPointer;
-    isThroughPointer |= call.code == Code::CallThrough && !program.functions[call.function].isLibrary;
+    isThroughPointer |= call.code == Code::CallIndirect && !program.functions[call.function].isLibrary;
   }
   return false;
 }
@@ -334,29 +351,32 @@ bool StepMachine::callsThroughPointer(FunctionId callee) const {
 int64_t StepMachine::bytesOnStack() const {
   int64_t bytes = 0;
   for (Frame frame : frames)
-    bytes += frameBytes[code.instructions[frame.at].function];
+    bytes += frameBytes[code.instructions[frame.instructionAddress].function];
   return bytes;
 }
 
-bool StepMachine::enter(FunctionId callee, const Frame &) {
-  if (frames.size() == MostCalls) {
-    cut(Gap::Kind::Calls);
+bool StepMachine::tryEnterCall(FunctionId callee, const Frame &) {
+  if (frames.size() == MaxCallDepth) {
+    cutOffRun(Gap::Kind::CallsTooDeep);
     return false;
   }
   if (onLockRisk && callsThroughPointer(callee))
-    onLockRisk(/*isPause=*/false, static_cast<unsigned>(peek(places.own(self, ThreadPlace::Locks)).bits));
+    onLockRisk(/*isPause=*/false,
+               static_cast<unsigned>(peek(places.threadPlace(currentThread, ThreadPlace::HeldLockCount)).bits));
   // Calls within system headers do not count toward the step's length, since one C++ operator can make dozens.
-  if (!quietDepth && (!program.functions[running->function].isSystem || program.functions[callee].isOwn()))
+  if (!bookkeepingSectionDepth &&
+      (!program.functions[runningInstruction->function].isFromSystemHeader || program.functions[callee].isUserCode()))
     countIteration();
   return true;
 }
 
-Value StepMachine::perform(const Instruction &now) {
-  if (now.code == Code::Forget)
-    return {0, Kind::Unset};
+Value StepMachine::executeInSubclass(const Instruction &now) {
+  if (now.code == Code::MakeUninitialized)
+    return {0, Kind::Uninitialized};
   if (now.code == Code::Thread)
-    return performThread(now);
-  return {now.code == Code::Primitive && static_cast<Primitive>(now.constant) == Primitive::MayReuse && comparesFreed};
+    return executeThreadPrimitive(now);
+  return {now.code == Code::Primitive && static_cast<Primitive>(now.constant) == Primitive::MayReuseFreedBlocks &&
+          comparesFreedPointers};
 }
 
 } // namespace tenon::seq::threads

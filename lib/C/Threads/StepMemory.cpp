@@ -7,42 +7,43 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 Value StepMachine::peek(PlaceId place) {
-  const Use *used = findUse(place);
-  return used ? used->value : store.decode(readSourceState(place));
+  const PlaceAccess *used = findAccess(place);
+  return used ? used->valueAfterStep : store.decode(readSourceState(place));
 }
 
-Use &StepMachine::addUse(PlaceId place) {
-  if (place >= useOfPlace.size())
-    useOfPlace.resize(places.size());
-  useOfPlace[place] = static_cast<uint32_t>(step->uses.size());
-  return step->uses.emplace_back(Use{place, 0, true, store.decode(readSourceState(place))});
+PlaceAccess &StepMachine::addAccess(PlaceId place) {
+  if (place >= accessIndexOfPlace.size())
+    accessIndexOfPlace.resize(places.size());
+  accessIndexOfPlace[place] = static_cast<uint32_t>(step->accesses.size());
+  return step->accesses.emplace_back(PlaceAccess{place, 0, true, store.decode(readSourceState(place))});
 }
 
-Value &StepMachine::access(PlaceId place, bool isWrite) {
-  if (quietDepth)
-    return use(place, isWrite ? QuietWrite : QuietRead);
-  auto mode = static_cast<Mode>((atomicDepth ? AtomicRead : PlainRead) << isWrite);
+Value &StepMachine::accessProgramMemory(PlaceId place, bool isWrite) {
+  if (bookkeepingSectionDepth)
+    return accessValue(place, isWrite ? BookkeepingWrite : BookkeepingRead);
+  auto mode = static_cast<AccessMode>((atomicDepth ? AtomicRead : PlainRead) << isWrite);
   if (observer)
-    observer->accessed(place, mode);
-  Use &used = useOf(place, mode);
+    observer->onAccess(place, mode);
+  PlaceAccess &used = recordAccess(place, mode);
   if (places[place].isRacy) {
-    if (RacyAccess made{place, mode, site()}; !is_contained(step->racyAccesses, made))
+    if (RacyAccess made{place, mode, innermostUserInstruction()}; !is_contained(step->racyAccesses, made))
       step->racyAccesses.push_back(made);
-    endUnlessAtomic();
+    endStepUnlessAtomic();
   }
-  return used.value;
+  return used.valueAfterStep;
 }
 
-ObjectFacts StepMachine::factsOf(Value pointer, bool isAccess) {
+ObjectInfo StepMachine::objectInfoOf(Value pointer, bool isAccess) {
   const Object &object = places.object(pointer.object());
-  ObjectFacts facts{-1, object.variable, object.layout, object.alignment};
+  ObjectInfo facts{-1, object.variable, object.layout, object.alignment};
   Value life;
-  if (object.life != None)
-    life = isAccess && pointer.kind == Kind::Pointer ? access(object.life, /*isWrite=*/false)
-                                                     : use(object.life, QuietRead);
+  if (object.lifetimePlace != None)
+    life = isAccess && pointer.kind == Kind::Pointer ? accessProgramMemory(object.lifetimePlace, /*isWrite=*/false)
+                                                     : accessValue(object.lifetimePlace, BookkeepingRead);
   if (pointer.kind == Kind::Pointer)
-    facts.bytes = object.kind < Object::Kind::Stack ? code.storage[object.variable].bytes : Shape::of(life).bytes;
-  facts.allocationForm = Shape::of(life).allocationForm;
+    facts.bytes = object.kind < Object::Kind::Stack ? code.storage[object.variable].bytes
+                                                    : ObjectHeader::decode(life).sizeInBytes;
+  facts.allocationForm = ObjectHeader::decode(life).allocationForm;
   return facts;
 }
 
@@ -52,36 +53,39 @@ int64_t StepMachine::alignmentOf(Value pointer) {
 }
 
 static Value repeatedByte(int64_t byte, unsigned size) {
-  if (byte == NoByte)
-    return {0, Value::Kind::Unset};
+  if (byte == UninitializedByte)
+    return {0, Value::Kind::Uninitialized};
   return {lowBytes(static_cast<int64_t>(static_cast<uint64_t>(byte) * 0x0101010101010101U), size)};
 }
 
-/// Returns the value of a location that has not been written. Reading the ObjectHeader for this creates no dependence on other steps, since the header cannot change while a pointer to the object exists.
+/// Returns the value of a location that has not been written. Reading the ObjectHeader for this creates no dependence
+/// on other steps, since the header cannot change while a pointer to the object exists.
 Value StepMachine::unwrittenValueOf(PlaceId id) {
   const Place &place = places[id];
   const Object &object = places.object(place.object);
   if (object.kind < Object::Kind::Stack)
-    return place.initial;
-  return repeatedByte(Shape::of(peek(object.life)).byte, place.size);
+    return place.initialValue;
+  return repeatedByte(ObjectHeader::decode(peek(object.lifetimePlace)).fillByte, place.size);
 }
 
-/// Cuts off the run if one instruction accesses a second racy location. Other threads must be able to run between the two accesses, but a step cannot end within an instruction.
-void StepMachine::refuseSecondRacyValue() {
-  if (isOver && !atomicDepth &&
-      any_of(step->racyAccesses, [&](const RacyAccess &made) { return places[made.place].offset != Place::Life; }))
-    cut(Gap::Kind::Races);
+/// Cuts off the run if one instruction accesses a second racy location. Other threads must be able to run between the
+/// two accesses, but a step cannot end within an instruction.
+void StepMachine::cutRunAtSecondRacyAccess() {
+  if (isRunOver && !atomicDepth && any_of(step->racyAccesses, [&](const RacyAccess &made) {
+        return places[made.place].offset != Place::LifetimeOffset;
+      }))
+    cutOffRun(Gap::Kind::SeveralRacesInOneAccess);
 }
 
 Value StepMachine::read(Value pointer, unsigned size) {
-  refuseSecondRacyValue();
+  cutRunAtSecondRacyAccess();
   Value result;
   Pieces all;
   for (unsigned done = 0; done < size;) {
     PlaceId id = places.placeCovering(pointer.movedBy(done), size - done);
-    Value held = access(id, /*isWrite=*/false);
+    Value held = accessProgramMemory(id, /*isWrite=*/false);
     Place &place = places[id];
-    place.isUsedByOthers |= places.object(place.object).thread != self;
+    place.isUsedByOtherThreads |= places.object(place.object).thread != currentThread;
     if (held.kind == Kind::Initial)
       held = unwrittenValueOf(id);
     auto skipped = static_cast<unsigned>(pointer.offset() + done - place.offset),
@@ -91,14 +95,15 @@ Value StepMachine::read(Value pointer, unsigned size) {
       break;
     }
     pieces.split(pieces.slice(held, place.size, skipped, count), count, all);
-    // All abstracted numbers from one instruction look the same, so halves of two different ones could be mistaken for one whole number. Keep that instruction's results concrete.
-    if (const Piece &first = all[done]; done && first.position && first.whole.kind == Kind::Ignored)
-      keepConcrete(static_cast<Origin>(first.whole.bits));
+    // All abstracted numbers from one instruction look the same, so halves of two different ones could be mistaken for
+    // one whole number. Keep that instruction's results concrete.
+    if (const Piece &first = all[done]; done && first.position && first.sourceValue.kind == Kind::AbstractedNumber)
+      keepConcrete(static_cast<NumberOrigin>(first.sourceValue.bits));
     if ((done += count) == size)
       result = pieces.join(all);
   }
-  if (observer && !quietDepth)
-    observer->transferredValue(pointer, size, result, /*isWrite=*/false);
+  if (observer && !bookkeepingSectionDepth)
+    observer->onLoadOrStore(pointer, size, result, /*isWrite=*/false);
   return result;
 }
 
@@ -107,46 +112,48 @@ void StepMachine::checkLockOverwrite(PlaceId place, Value old, const char *what)
   if (old.kind != Kind::Thread || old.isKernelThreadId() || places[place].size != sizeof(int32_t))
     return;
   const Object &object = places.object(places[place].object);
-  undefined(what, "a thread still holds a lock in " + nameOf({.variable = object.variable}));
+  reportUndefinedBehavior(what, "a thread still holds a lock in " + nameOf({.variable = object.variable}));
 }
 
 void StepMachine::write(Value pointer, unsigned size, Value value) {
-  refuseSecondRacyValue();
+  cutRunAtSecondRacyAccess();
   // Only the program's own stores are checked. Those of the library maintain sleeper counts and lock owners.
-  bool isByProgram =
-      running->code == Code::Fill || running->code == Code::Copy || !program.functions[running->function].isLibrary;
+  bool isByProgram = runningInstruction->code == Code::Fill || runningInstruction->code == Code::Copy ||
+                     !program.functions[runningInstruction->function].isLibrary;
   if (isByProgram && !sleptOnObjects.empty())
-    checkWaiters(pointer, size);
+    checkNoWaitersIn(pointer, size);
   newestObject = 0;
-  hasIgnoredNumbers |= value.kind == Kind::Ignored;
+  hasIgnoredNumbers |= value.kind == Kind::AbstractedNumber;
   if (isSymmetric)
-    noteEscape(value);
+    recordPointerEscape(value);
   for (unsigned done = 0; done < size && !hasRefined;) {
     Value at = pointer.movedBy(done);
     PlaceId id = places.placeCovering(at, size - done);
     Place &place = places[id];
     if (place.offset != at.offset() || place.size > size - done) {
       places.splitPlacesAt(at.object(), place.offset != at.offset() ? at.offset() : pointer.offset() + size);
-      return refine();
+      return restartAfterRefinement();
     }
     Value part = pieces.slice(value, size, done, place.size);
     if (part == unwrittenValueOf(id))
       part = {0, Kind::Initial};
-    Value old = std::exchange(access(id, /*isWrite=*/true), part);
-    place.isUsedByOthers |= places.object(place.object).thread != self;
-    step->hasEffect |= old != part && !place.isHidden && place.isUsedByOthers && !quietDepth;
+    Value old = std::exchange(accessProgramMemory(id, /*isWrite=*/true), part);
+    place.isUsedByOtherThreads |= places.object(place.object).thread != currentThread;
+    step->hasVisibleEffect |=
+        old != part && !place.isLibraryInternal && place.isUsedByOtherThreads && !bookkeepingSectionDepth;
     if (isByProgram)
       checkLockOverwrite(id, old, "write to a lock");
-    if (isByProgram && old == LiveLockBytes && value.kind != Kind::Unset)
-      undefined("write to a lock",
-                "a lock, condition variable, barrier or semaphore is there, which has not been destroyed");
+    if (isByProgram && old == LiveLockBytes && value.kind != Kind::Uninitialized)
+      reportUndefinedBehavior(
+          "write to a lock", "a lock, condition variable, barrier or semaphore is there, which has not been destroyed");
     done += place.size;
   }
-  if (observer && !quietDepth)
-    observer->transferredValue(pointer, size, value, /*isWrite=*/true);
+  if (observer && !bookkeepingSectionDepth)
+    observer->onLoadOrStore(pointer, size, value, /*isWrite=*/true);
 }
 
-/// Returns the next chunk to fill or copy, as start and end offsets from `to`. A chunk is the bytes that probably form one scalar, at the front of the remaining range [first, end), or at its back with `isBackward`.
+/// Returns the next chunk to fill or copy, as start and end offsets from `to`. A chunk is the bytes that probably form
+/// one scalar, at the front of the remaining range [first, end), or at its back with `isBackward`.
 std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward) {
   int64_t position = isBackward ? end - 1 : first, base = to.offset();
   auto extent = places.placeExtentAt(to.movedBy(position));
@@ -162,15 +169,15 @@ std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t
 
 bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
   if (to.bits == Value::pointer(newestObject).bits &&
-      Shape::of(peek(places.object(newestObject).life)).bytes == count) {
-    Value &life = use(places.object(newestObject).life, QuietWrite);
-    life = Shape{count, byte, Shape::of(life).allocationForm}.value();
+      ObjectHeader::decode(peek(places.object(newestObject).lifetimePlace)).sizeInBytes == count) {
+    Value &life = accessValue(places.object(newestObject).lifetimePlace, BookkeepingWrite);
+    life = ObjectHeader{count, byte, ObjectHeader::decode(life).allocationForm}.encode();
     return true;
   }
   // Write at least one chunk to ensure progress, even if the lifetime check has already ended the step.
-  int64_t &done = own[running->from[3]].bits;
+  int64_t &done = frameRegisters[runningInstruction->operands[3]].bits;
   for (int64_t first = done; done < count; countIteration()) {
-    if (isOver && (done > first || hasRefined))
+    if (isRunOver && (done > first || hasRefined))
       return false;
     auto size = static_cast<unsigned>(nextChunk(to, to, done, count, /*isBackward=*/false).second - done);
     write(to.movedBy(done), size, repeatedByte(byte, size));
@@ -182,15 +189,16 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
 /// Returns true for the last byte of a lock, condition variable, barrier or semaphore. Attribute objects do not count,
 /// since they may be copied.
 static bool isEndOfLock(const Program &program, TypeId layout, int64_t byte) {
-  const ObjectType &type = program.types[program.innermost(layout)];
+  const ObjectType &type = program.types[program.innermostElementType(layout)];
   if (type.members.empty())
     return false;
-  byte %= type.bytes;
+  byte %= type.sizeInBytes;
   if (type.isOpaque)
-    return byte == type.bytes - 1 && type.bytes > MaxValueBytes && type.tag != "pthread_attr_t";
-  const auto &member = *std::prev(partition_point(type.members, [&](const auto &one) { return one.byte <= byte; }));
-  return !member.sharesBytes && byte - member.byte < program.types[member.type].bytes &&
-         isEndOfLock(program, member.type, byte - member.byte);
+    return byte == type.sizeInBytes - 1 && type.sizeInBytes > MaxValueBytes && type.tag != "pthread_attr_t";
+  const auto &member =
+      *std::prev(partition_point(type.members, [&](const auto &one) { return one.byteOffset <= byte; }));
+  return !member.overlapsOtherMembers && byte - member.byteOffset < program.types[member.type].sizeInBytes &&
+         isEndOfLock(program, member.type, byte - member.byteOffset);
 }
 
 /// Reads a chunk for a copy, and marks a copied lock as unusable. Copying a constant or a temporary only initializes
@@ -198,10 +206,10 @@ static bool isEndOfLock(const Program &program, TypeId layout, int64_t byte) {
 Value StepMachine::readForCopy(Value from, unsigned size) {
   Value value = read(from, size);
   const Object &object = places.object(from.object());
-  if (object.layout == None || value.kind == Kind::Unset)
+  if (object.layout == None || value.kind == Kind::Uninitialized)
     return value;
-  bool isDeclaredSo = object.variable == None ? from.offset() < program.types[object.layout].bytes
-                                              : !program.variables[object.variable].isHidden &&
+  bool isDeclaredSo = object.variable == None ? from.offset() < program.types[object.layout].sizeInBytes
+                                              : !program.variables[object.variable].isGenerated &&
                                                     !program.variables[object.variable].isLiteral;
   return value == LiveLockBytes || (isDeclaredSo && isEndOfLock(program, object.layout, from.offset() + size - 1))
              ? CopiedLockBytes
@@ -210,11 +218,12 @@ Value StepMachine::readForCopy(Value from, unsigned size) {
 
 /// Copies each value with a separate read and write, so that another thread can observe a partly copied struct.
 bool StepMachine::copy(Value to, Value from, int64_t count) {
-  int64_t &done = own[running->from[3]].bits, &size = own[running->from[4]].bits;
-  Value &held = own[running->from[5]];
+  int64_t &done = frameRegisters[runningInstruction->operands[3]].bits,
+          &size = frameRegisters[runningInstruction->operands[4]].bits;
+  Value &held = frameRegisters[runningInstruction->operands[5]];
   bool isBackward = to.object() == from.object() && to.bits > from.bits;
   for (bool isFirst = true; done < count; isFirst = false) {
-    if (isOver && (!isFirst || hasRefined))
+    if (isRunOver && (!isFirst || hasRefined))
       return false;
     bool reads = size == 0;
     if (reads) {
@@ -234,69 +243,73 @@ bool StepMachine::copy(Value to, Value from, int64_t count) {
 }
 
 Value StepMachine::declare(const Instruction &now, int64_t bytes) {
-  if (bytesOnStack() + (now.from.empty() ? 0 : bytes) > (self == 1 ? DefaultStackSize : minThreadStackBytes))
-    cut(Gap::Kind::Stack);
-  newestObject = places.variable(static_cast<VarId>(now.constant), self, frames.size());
-  use(places.object(newestObject).life, QuietWrite) = Shape{bytes}.value();
+  if (bytesOnStack() + (now.operands.empty() ? 0 : bytes) >
+      (currentThread == 1 ? DefaultStackSize : minThreadStackBytes))
+    cutOffRun(Gap::Kind::StackExhausted);
+  newestObject = places.objectOfVariable(static_cast<VarId>(now.constant), currentThread, frames.size());
+  accessValue(places.object(newestObject).lifetimePlace, BookkeepingWrite) = ObjectHeader{bytes}.encode();
   return Value::pointer(newestObject);
 }
 
-void StepMachine::replaceEverywhere(StateStore::TraitMask traits, function_ref<Value(Value)> replacement) {
+void StepMachine::replaceEverywhere(StateStore::ContentMask traits, function_ref<Value(Value)> replacement) {
   auto replace = [&](Value value) { return value.kind <= Kind::Number ? value : pieces.rewrite(value, replacement); };
   step->readsWholeState = true;
   // Skip this thread's stored frames, which are stale and will be replaced when the step ends.
-  Word old = std::exchange(step->base, store.rewriteExcept(step->base, places.frames(self), traits, replace));
-  if (mayPreferSleepers)
-    store.compare(old, step->base, [&](PlaceId place, Word, Word) {
-      if (places[place].owner && places[place].owner != self)
-        noteForeignWrite();
+  Word old = std::exchange(
+      step->sourceState, store.rewriteExcept(step->sourceState, places.callStackPlace(currentThread), traits, replace));
+  if (isSleeperSubsumptionOn)
+    store.forEachDifference(old, step->sourceState, [&](PlaceId place, Word, Word) {
+      if (places[place].owner && places[place].owner != currentThread)
+        recordWriteToOtherThread();
     });
-  for (Use &used : step->uses)
-    used.value = used.value.kind == Kind::Row ? store.decode(store.rewrite(store.encode(used.value), traits, replace))
-                                              : replace(used.value);
+  for (PlaceAccess &used : step->accesses)
+    used.valueAfterStep = used.valueAfterStep.kind == Kind::StateStoreRow
+                              ? store.decode(store.rewrite(store.encode(used.valueAfterStep), traits, replace))
+                              : replace(used.valueAfterStep);
   for (const Frame &frame : frames)
-    for (Register outputOnly : live[frame.at + isCaller(frames, frame)].outputOnly)
-      registers[frame.base + outputOnly] = replace(registers[frame.base + outputOnly]);
-  forEachLive(frames, [&](Value &value) { value = replace(value); });
-  instructionsRun += step->uses.size();
+    for (Register outputOnly : liveRegisters[frame.instructionAddress + isCaller(frames, frame)].outputOnly)
+      registers[frame.firstRegister + outputOnly] = replace(registers[frame.firstRegister + outputOnly]);
+  forEachLiveRegister(frames, [&](Value &value) { value = replace(value); });
+  instructionsRun += step->accesses.size();
 }
 
 /// Visits every value in the current state whose ContentMask intersects `traits`, and perhaps other values.
-void StepMachine::forEachValue(StateStore::TraitMask traits, function_ref<void(Value)> visit) {
+void StepMachine::forEachValue(StateStore::ContentMask traits, function_ref<void(Value)> visit) {
   auto look = [&](Value value) {
     if (value.kind != Kind::Pieces)
       visit(value);
     else
-      for (const Piece &piece : pieces.of(value))
-        visit(piece.whole);
+      for (const Piece &piece : pieces.piecesOf(value))
+        visit(piece.sourceValue);
     return value;
   };
   step->readsWholeState = true;
-  Value stored = std::exchange(use(places.frames(self), Commutes), {0, Kind::Initial});
+  Value stored = std::exchange(accessValue(places.callStackPlace(currentThread), CommutingWrite), {0, Kind::Initial});
   store.rewrite(successor(*step), traits, look);
-  use(places.frames(self), Commutes) = stored;
-  forEachLive(frames, [&](Value value) { look(value); });
-  instructionsRun += step->uses.size();
+  accessValue(places.callStackPlace(currentThread), CommutingWrite) = stored;
+  forEachLiveRegister(frames, [&](Value value) { look(value); });
+  instructionsRun += step->accesses.size();
 }
 
-Value StepMachine::findReferrer(Value pointer) {
+Value StepMachine::findLocationOfPointer(Value pointer) {
   auto beginsPointer = [&](Value value) {
-    if (value.kind == Kind::Pieces && pieces.of(value).front().position == 0)
-      value = pieces.of(value).front().whole;
+    if (value.kind == Kind::Pieces && pieces.piecesOf(value).front().position == 0)
+      value = pieces.piecesOf(value).front().sourceValue;
     return value.kind == Kind::Pointer && value.bits == pointer.bits;
   };
   auto addressOf = [&](PlaceId place) { return Value::pointer(places[place].object, places[place].offset); };
   step->readsWholeState = true;
-  instructionsRun += step->uses.size();
-  for (const Use &used : step->uses)
-    if (beginsPointer(used.value) && places[used.place].object)
+  instructionsRun += step->accesses.size();
+  for (const PlaceAccess &used : step->accesses)
+    if (beginsPointer(used.valueAfterStep) && places[used.place].object)
       return addressOf(used.place);
   // Find the places that hold the pointer by erasing it from the state and comparing the two states.
-  Word without = store.rewriteExcept(step->base, places.frames(self), StateStore::traitOfObject(pointer.object()),
+  Word without = store.rewriteExcept(step->sourceState, places.callStackPlace(currentThread),
+                                     StateStore::maskOfPointersTo(pointer.object()),
                                      [&](Value value) { return beginsPointer(value) ? Value() : value; });
   Value found;
-  store.compare(step->base, without, [&](PlaceId place, Word, Word) {
-    if (places[place].object && !findUse(place))
+  store.forEachDifference(step->sourceState, without, [&](PlaceId place, Word, Word) {
+    if (places[place].object && !findAccess(place))
       found = addressOf(place);
   });
   return found;
@@ -306,22 +319,22 @@ Value StepMachine::findReferrer(Value pointer) {
 void StepMachine::destroy(Value pointer) {
   ObjectId id = pointer.object();
   const Object &object = places.object(id);
-  if (object.kind != Object::Kind::ThreadLocal && peek(object.life).kind == Kind::Initial)
+  if (object.kind != Object::Kind::ThreadLocal && peek(object.lifetimePlace).kind == Kind::Initial)
     return;
-  checkWaiters(Value::pointer(id), Value::MostOffset);
-  access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
+  checkNoWaitersIn(Value::pointer(id), Value::MaxPointerOffset);
+  accessProgramMemory(object.lifetimePlace, /*isWrite=*/true) = {0, Kind::Initial};
   for (PlaceId place : object.places)
     if (Value old = peek(place); old.kind != Kind::Initial) {
       // Only heap locks are checked. A thread may end while holding a lock on its own stack, and any other user of that
       // lock then has a dangling pointer.
       if (object.kind == Object::Kind::Heap)
         checkLockOverwrite(place, old, "end of a lock that is in use");
-      use(place, QuietWrite) = {0, Kind::Initial};
+      accessValue(place, BookkeepingWrite) = {0, Kind::Initial};
     }
   instructionsRun += object.places.size();
   if (object.isAddressCompared)
     forgetAddressOrder(id);
-  replaceEverywhere(StateStore::traitOfObject(id), [&](Value value) {
+  replaceEverywhere(StateStore::maskOfPointersTo(id), [&](Value value) {
     if (value.kind == Kind::Pointer && value.object() == id)
       value.kind = Kind::Dangling;
     return value;
@@ -331,15 +344,16 @@ void StepMachine::destroy(Value pointer) {
 }
 
 void StepMachine::destroyLocalsAbove(size_t calls) {
-  for (ObjectId local : places.localsOf(self))
-    if (places.object(local).number > calls)
+  for (ObjectId local : places.localsOf(currentThread))
+    if (places.object(local).depthOrBlockIndex > calls)
       destroy(Value::pointer(local));
 }
 
-/// Reports an uninitialized read, and returns a value to continue with. Library code gets zeros, so that an uninitialized lock is unlocked.
+/// Reports an uninitialized read, and returns a value to continue with. Library code gets zeros, so that an
+/// uninitialized lock is unlocked.
 Value StepMachine::readUninitialized(Value pointer, ScalarType type, const std::string &name) {
-  undefined("uninitialized read", name + " has no value");
-  bool isZero = type.isPointer() || program.functions[running->function].isLibrary;
+  reportUndefinedBehavior("uninitialized read", name + " has no value");
+  bool isZero = type.isPointer() || program.functions[runningInstruction->function].isLibrary;
   Value given = isZero ? Value() : input(None, type, 0);
   unsigned size = std::min(type.bytes(), MaxValueBytes);
   for (unsigned done = 0; pointer.isAddress() && done < size;) {
@@ -348,7 +362,7 @@ Value StepMachine::readUninitialized(Value pointer, ScalarType type, const std::
       write(pointer, size, given);
       break;
     }
-    use(id, QuietWrite) = pieces.slice(given, size, done, places[id].size);
+    accessValue(id, BookkeepingWrite) = pieces.slice(given, size, done, places[id].size);
     done += places[id].size;
   }
   return given;

@@ -20,25 +20,25 @@ static std::string shownCodeOf(const ProgramStatement &statement) {
 }
 
 StepRecorder::StepRecorder(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &common)
-    : machine(machine), program(machine.program), statements(statements), common(common),
-      names(machine, common.declared) {
+    : machine(machine), program(machine.program), statements(statements), eventsOfAllVersions(common),
+      placeNames(machine, common.originalNames) {
   for (const ProgramStatement &statement : statements.all)
     if (statement.asserts)
-      assertedNames.insert_range(roughTokensOf(statement.code));
+      assertionTokens.insert_range(roughTokensOf(statement.tokenText));
   for (const Instruction &instruction : machine.code.instructions)
     if (uint32_t position = statements.indexContaining(instruction);
-        instruction.code == Code::Read && position != None && statements.all[position].asserts &&
-        !program.variables[instruction.constant].isHidden)
+        instruction.code == Code::ReadVariable && position != None && statements.all[position].asserts &&
+        !program.variables[instruction.constant].isGenerated)
       assertedRegisters.insert(static_cast<VarId>(instruction.constant));
   for (const Variable &variable : program.variables)
-    if (variable.function != None && !variable.isHidden && program.functions[variable.function].isOwn())
+    if (variable.function != None && !variable.isGenerated && program.functions[variable.function].isUserCode())
       localNames.insert(variable.name);
-  routines[1] = program.functions[program.entry].name;
+  routineOfThread[1] = program.functions[program.entry].name;
 }
 
 //===-- Tables ------------------------------------------------------------===//
 
-EventId StepRecorder::numberOf(RunEvent event) {
+EventId StepRecorder::intern(RunEvent event) {
   event.threads = bitOfThread(machine.runningThread());
   auto [entry, isNew] = eventNumbers.try_emplace({event.kind, event.threads, event.name}, events.size());
   if (isNew)
@@ -46,8 +46,8 @@ EventId StepRecorder::numberOf(RunEvent event) {
   return entry->second;
 }
 
-uint32_t StepRecorder::numberOf(const EventGraph::Step &step) {
-  unsigned flags = step.spawns + 2 * step.isOptional + 4 * step.isRacy + 8 * step.isDuplicateChoice;
+uint32_t StepRecorder::intern(const EventGraph::Step &step) {
+  unsigned flags = step.spawnsThread + 2 * step.isOptional + 4 * step.endsInRacyAccess + 8 * step.isDuplicateChoice;
   auto [entry, isNew] = stepNumbers.try_emplace({step.threads, flags, step.events, step.statements}, steps.size());
   if (isNew)
     steps.push_back(step);
@@ -55,93 +55,98 @@ uint32_t StepRecorder::numberOf(const EventGraph::Step &step) {
 }
 
 uint32_t StepRecorder::racyVariantOf(uint32_t number) {
-  if (steps[number].isRacy)
+  if (steps[number].endsInRacyAccess)
     return number;
   EventGraph::Step variant = steps[number];
-  variant.isRacy = true;
-  return numberOf(variant);
+  variant.endsInRacyAccess = true;
+  return intern(variant);
 }
 
-void StepRecorder::add(RunEvent event) {
-  bool isWork = event.isWork();
-  draft.hasOrderedEvent |= isWork && event.isOrdered;
-  if (EventId id = numberOf(std::move(event)); isWork || !is_contained(draft.step.events, id))
-    draft.step.events.push_back(id);
+void StepRecorder::addEvent(RunEvent event) {
+  bool isWork = event.isObservableWork();
+  pendingStep.hasOrderedEvent |= isWork && event.isOrderedAcrossThreads;
+  if (EventId id = intern(std::move(event)); isWork || !is_contained(pendingStep.step.events, id))
+    pendingStep.step.events.push_back(id);
 }
 
-void StepRecorder::ended(const Step &step) {
-  if (step.end == Step::End::Stops && step.stop == Stop::Exit)
-    add({.kind = EventKind::End, .name = "exit", .text = "ends the program"});
-  EventGraph::Step &made = draft.step;
+void StepRecorder::onStepEnd(const Step &step) {
+  if (step.end == Step::End::Stopped && step.stopReason == StopReason::Exit)
+    addEvent({.kind = EventKind::ThreadEnd, .name = "exit", .displayText = "ends the program"});
+  EventGraph::Step &made = pendingStep.step;
   made.threads = bitOfThread(step.thread);
   made.isOptional = step.isSpurious;
-  // Tentatively mark a step that does not synchronize as racy. A thread switch after it matters only if the program has a race, so finish() clears the mark otherwise.
-  made.isRacy = !draft.synchronizes;
-  made.onlyPolls =
-      none_of(made.events, [&](EventId id) { return events[id].kind <= EventKind::Store && !events[id].isLocal; });
+  // Tentatively mark a step that does not synchronize as racy. A thread switch after it matters only if the program has
+  // a race, so finish() clears the mark otherwise.
+  made.endsInRacyAccess = !pendingStep.synchronizes;
+  made.hasNoObservableWork = none_of(
+      made.events, [&](EventId id) { return events[id].kind <= EventKind::Store && !events[id].isThreadLocal; });
   sort(made.statements);
-  Numbers &numbers = latestStepNumbers[{step.thread, step.variant}] = {numberOf(made)};
-  // FixJudge attributes a signal to all statements of its step. So put the signal into a copy of the step that lists only the signaling statement.
-  if (draft.signal) {
+  GraphStepIds &numbers = latestGraphSteps[{step.thread, step.variant}] = {intern(made)};
+  // FixJudge attributes a signal to all statements of its step. So put the signal into a copy of the step that lists
+  // only the signaling statement.
+  if (pendingStep.signalEvent) {
     made.isDuplicateChoice = true;
-    made.events.push_back(draft.signal->first);
-    made.statements.assign(draft.signal->second != None, draft.signal->second);
-    numbers.push_back(numberOf(made));
+    made.events.push_back(pendingStep.signalEvent->first);
+    made.statements.assign(pendingStep.signalEvent->second != None, pendingStep.signalEvent->second);
+    numbers.push_back(intern(made));
   }
-  draft = {};
+  pendingStep = {};
 }
 
 void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool hasRaces) {
   StringMap<unsigned> started;
-  for (ThreadId thread = 1; thread <= machine.places.lastThread(); ++thread) {
-    std::string name = routines.contains(thread) ? routines[thread].str() : "thread";
+  for (ThreadId thread = 1; thread <= machine.places.maxThreadId(); ++thread) {
+    std::string name = routineOfThread.contains(thread) ? routineOfThread[thread].str() : "thread";
     if (thread > 1)
       name += std::format("[{}]", started[name]++);
-    graph.runs.fairThreads |= common.table.bitOf(std::to_string(thread), name);
+    graph.runs.fairThreads |= eventsOfAllVersions.table.threadBitOf(std::to_string(thread), name);
   }
   std::vector<EventId> ids;
   for (RunEvent &event : events)
-    ids.push_back(common.table.add(std::move(event)));
+    ids.push_back(eventsOfAllVersions.table.add(std::move(event)));
   for (EventGraph::Step &step : steps) {
     for (EventId &id : step.events)
       id = ids[id];
-    step.isRacy &= hasRaces;
-    // Omit the statements that print. If a repair loses an output, the missing event already shows that, and the output may only have reported a wrong result.
+    step.endsInRacyAccess &= hasRaces;
+    // Omit the statements that print. If a repair loses an output, the missing event already shows that, and the output
+    // may only have reported a wrong result.
     erase_if(step.statements, [&](uint32_t position) { return statements.all[position].prints; });
   }
   graph.runs.steps = std::move(steps);
   for (const ProgramStatement &statement : statements.all)
     graph.runs.statements.push_back(
-        {statement.code, std::format("`{}` at {}", shownCodeOf(statement), placeOf(sources, statement.range)),
+        {statement.tokenText, std::format("`{}` at {}", shownCodeOf(statement), placeOf(sources, statement.range)),
          /*isListed=*/!statement.prints});
-  for (auto [address, values] : outcomes) {
+  for (auto [address, values] : branchOutcomes) {
     uint32_t position = statements.indexContaining(machine.code.instructions[address]);
     // The literal condition of an endless loop, such as `while (1)`, does not count as a constant condition.
     if (!values.all() && !statements.all[position].asserts &&
-        !is_contained({"1", "true"}, statements.all[position].code))
+        !is_contained({"1", "true"}, statements.all[position].tokenText))
       graph.constantConditions.insert(position);
   }
-  graph.asserted = std::move(asserted);
+  graph.namesReadByAssertions = std::move(namesReadByAssertions);
   for (const auto &read : reads)
     if (!stores.contains(read))
-      graph.used.emplace(read.first);
+      graph.namesReadByStatements.emplace(read.first);
 }
 
 //===-- The current statement ---------------------------------------------===//
 
 /// Returns the index of the innermost user statement that is executing, or None.
 uint32_t StepRecorder::currentStatement() const {
-  for (StepMachine::Frame frame : reverse(machine.calls()))
-    if (const Instruction &at = machine.code.instructions[frame.at]; program.functions[at.function].isOwn())
+  for (StepMachine::Frame frame : reverse(machine.callStack()))
+    if (const Instruction &at = machine.code.instructions[frame.instructionAddress];
+        program.functions[at.function].isUserCode())
       return statements.indexContaining(at);
   return None;
 }
 
-/// Returns true while a library function starts or joins a thread. That function's stores of thread handles and argument copies are not recorded as events.
-bool StepRecorder::managesThread() const {
-  for (StepMachine::Frame frame : reverse(machine.calls())) {
-    const Function &function = program.functions[machine.code.instructions[frame.at].function];
-    if (function.isOwn())
+/// Returns true while a library function starts or joins a thread. That function's stores of thread handles and
+/// argument copies are not recorded as events.
+bool StepRecorder::isStartingOrJoining() const {
+  for (StepMachine::Frame frame : reverse(machine.callStack())) {
+    const Function &function = program.functions[machine.code.instructions[frame.instructionAddress].function];
+    if (function.isUserCode())
       return false;
     for (StringRef prefix : {"pthread_", "thrd_", "__thread_", "thread::", "jthread::"})
       if (StringRef(function.name).starts_with(prefix))
@@ -150,35 +155,36 @@ bool StepRecorder::managesThread() const {
   return false;
 }
 
-/// Records an assertion as passed when the thread moves on to another statement or returns. Clang emits no instruction that marks a passed assertion.
+/// Records an assertion as passed when the thread moves on to another statement or returns. Clang emits no instruction
+/// that marks a passed assertion.
 void StepRecorder::trackAssertion(const Instruction &next) {
   uint32_t position = statements.indexContaining(next);
-  size_t depth = machine.calls().size();
-  bool leaves = next.code == Code::Return || (position != None && position != draft.assertion);
-  if (draft.assertion == None || depth > draft.depthOfAssertion || !leaves)
+  size_t depth = machine.callStack().size();
+  bool leaves = next.code == Code::Return || (position != None && position != pendingStep.assertion);
+  if (pendingStep.assertion == None || depth > pendingStep.depthOfAssertion || !leaves)
     return;
-  const ProgramStatement &held = statements.all[std::exchange(draft.assertion, None)];
+  const ProgramStatement &held = statements.all[std::exchange(pendingStep.assertion, None)];
   std::string text = shownCodeOf(held);
-  add({.kind = EventKind::Assertion, .name = held.code, .topic = text, .text = text});
+  addEvent({.kind = EventKind::Assertion, .name = held.tokenText, .objectName = text, .displayText = text});
 }
 
 bool StepRecorder::pausesBefore(const Instruction &next) {
   trackAssertion(next);
-  return draft.hasOrderedEvent;
+  return pendingStep.hasOrderedEvent;
 }
 
 /// Records the outcome of a branch, if it belongs to a statement and thus tests a condition that the user wrote.
-void StepRecorder::branchTaken(bool isTrue) {
+void StepRecorder::onBranch(bool isTrue) {
   const Instruction &test = machine.instruction();
   if (test.code == Code::Branch && test.statement != None && statements.indexContaining(test) != None)
-    outcomes[machine.calls().back().at].set(isTrue);
+    branchOutcomes[machine.callStack().back().instructionAddress].set(isTrue);
 }
 
 //===-- Memory ------------------------------------------------------------===//
 
-std::string StepRecorder::exactText(Value value, ScalarType type, unsigned size) {
-  std::optional<std::string> text = names.textOf(value, type, size);
-  isInexact |= !text;
+std::string StepRecorder::concreteValueText(Value value, ScalarType type, unsigned size) {
+  std::optional<std::string> text = placeNames.textOf(value, type, size);
+  hasUnknownEventValue |= !text;
   return text.value_or("?");
 }
 
@@ -186,70 +192,72 @@ bool StepRecorder::isShared(const PlaceName &name, PlaceId place) {
   if (name.storage == Object::Kind::Global)
     return true;
   ThreadId self = machine.runningThread();
-  if (common.isFaultyVersion && firstThreadOfPlace.try_emplace(place, self).first->second != self)
-    needsRestart |= common.shared.insert(name.topic).second;
-  return common.shared.contains(name.topic);
+  if (eventsOfAllVersions.isFaultyVersion && firstThreadOfPlace.try_emplace(place, self).first->second != self)
+    needsRestart |= eventsOfAllVersions.sharedVariableNames.insert(name.nameWithoutIndices).second;
+  return eventsOfAllVersions.sharedVariableNames.contains(name.nameWithoutIndices);
 }
 
-void StepRecorder::noteRead(const PlaceName &name, const std::string &value) {
-  bool isInAssertion = any_of(machine.calls(), [&](StepMachine::Frame frame) {
-    uint32_t position = statements.indexContaining(machine.code.instructions[frame.at]);
+void StepRecorder::recordRead(const PlaceName &name, const std::string &value) {
+  bool isInAssertion = any_of(machine.callStack(), [&](StepMachine::Frame frame) {
+    uint32_t position = statements.indexContaining(machine.code.instructions[frame.instructionAddress]);
     return position != None && statements.all[position].asserts;
   });
   if (isInAssertion)
-    asserted.insert(name.topic);
+    namesReadByAssertions.insert(name.nameWithoutIndices);
   else
-    reads.emplace(name.topic, currentStatement());
-  add({.kind = EventKind::Read,
-       .name = name.key + " = " + value,
-       .topic = name.topic,
-       .text = name.shown + " = " + value});
+    reads.emplace(name.nameWithoutIndices, currentStatement());
+  addEvent({.kind = EventKind::Read,
+            .name = name.uniqueKey + " = " + value,
+            .objectName = name.nameWithoutIndices,
+            .displayText = name.displayName + " = " + value});
 }
 
-void StepRecorder::noteStore(const PlaceName &name, const std::string &value, bool isLocal) {
-  add({.kind = EventKind::Store,
-       .name = name.key + " = " + value,
-       .topic = name.topic,
-       .place = name.key,
-       .text = name.shown + " = " + value,
-       .target = name.storage == Object::Kind::Global && !isLocal ? name.shown + " == " + value : "",
-       .isOrdered = !isLocal,
-       .isLocal = isLocal});
+void StepRecorder::recordStore(const PlaceName &name, const std::string &value, bool isLocal) {
+  addEvent({.kind = EventKind::Store,
+            .name = name.uniqueKey + " = " + value,
+            .objectName = name.nameWithoutIndices,
+            .storedLocation = name.uniqueKey,
+            .displayText = name.displayName + " = " + value,
+            .reachesTarget = name.storage == Object::Kind::Global && !isLocal ? name.displayName + " == " + value : "",
+            .isOrderedAcrossThreads = !isLocal,
+            .isThreadLocal = isLocal});
 }
 
-void StepRecorder::transferredValue(Value pointer, unsigned size, Value value, bool isWrite) {
-  const PlaceName &name = names.at(pointer);
-  if (!name.isDeclared ||
-      is_contained({Value::Kind::Thread, Value::Kind::Unset, Value::Kind::PlatformDependent}, value.kind))
+void StepRecorder::onLoadOrStore(Value pointer, unsigned size, Value value, bool isWrite) {
+  const PlaceName &name = placeNames.nameAt(pointer);
+  if (!name.isDeclaredInOriginal ||
+      is_contained({Value::Kind::Thread, Value::Kind::Uninitialized, Value::Kind::PlatformDependent}, value.kind))
     return;
   PlaceId place = machine.places.placeCovering(pointer, size);
-  if (machine.places[place].isHidden || managesThread())
+  if (machine.places[place].isLibraryInternal || isStartingOrJoining())
     return;
   bool isLocal = !isShared(name, place);
   if (!isWrite && !isLocal)
-    noteRead(name, names.textOf(value, name.type, size).value_or("?"));
+    recordRead(name, placeNames.textOf(value, name.type, size).value_or("?"));
   if (isWrite && !isLocal)
-    stores.emplace(name.topic, currentStatement());
-  if (isWrite && (!isLocal || name.storage == Object::Kind::Heap || assertedNames.contains(name.topic)))
-    noteStore(name, exactText(value, name.type, size), isLocal);
+    stores.emplace(name.nameWithoutIndices, currentStatement());
+  if (isWrite && (!isLocal || name.storage == Object::Kind::Heap || assertionTokens.contains(name.nameWithoutIndices)))
+    recordStore(name, concreteValueText(value, name.type, size), isLocal);
 }
 
-/// Records that a heap block is freed. The event's order among threads matters only if the user's own code frees the block, and not a system header.
-void StepRecorder::noteFree(Value block) {
-  if (block.kind != Value::Kind::Pointer || managesThread())
+/// Records that a heap block is freed. The event's order among threads matters only if the user's own code frees the
+/// block, and not a system header.
+void StepRecorder::recordFree(Value block) {
+  if (block.kind != Value::Kind::Pointer || isStartingOrJoining())
     return;
-  const PlaceName &name = names.at(block);
+  const PlaceName &name = placeNames.nameAt(block);
   bool isLocal = false;
-  for (StepMachine::Frame frame : machine.calls())
-    if (const Function &function = program.functions[machine.code.instructions[frame.at].function]; !function.isLibrary)
-      isLocal = function.isSystem;
-  std::string text = std::format("free({})", StringRef(name.topic).split('.').first.str());
-  add({.kind = EventKind::Action,
-       .name = "free " + name.key,
-       .topic = text,
-       .text = text,
-       .isOrdered = !isLocal,
-       .isLocal = isLocal});
+  for (StepMachine::Frame frame : machine.callStack())
+    if (const Function &function = program.functions[machine.code.instructions[frame.instructionAddress].function];
+        !function.isLibrary)
+      isLocal = function.isFromSystemHeader;
+  std::string text = std::format("free({})", StringRef(name.nameWithoutIndices).split('.').first.str());
+  addEvent({.kind = EventKind::Action,
+            .name = "free " + name.uniqueKey,
+            .objectName = text,
+            .displayText = text,
+            .isOrderedAcrossThreads = !isLocal,
+            .isThreadLocal = isLocal});
 }
 
 //===-- Calls and primitives ----------------------------------------------===//
@@ -258,16 +266,17 @@ void StepRecorder::noteFree(Value block) {
 /// recorded.
 bool StepRecorder::isConstantOutput(Value pointer) {
   VarId variable = machine.places.object(pointer.object()).variable;
-  return variable != None && (program.variables[variable].isLiteral || !names.at(pointer).isDeclared ||
-                              !program.variables[variable].range.isValid());
+  return variable != None &&
+         (program.variables[variable].isLiteral || !placeNames.nameAt(pointer).isDeclaredInOriginal ||
+          !program.variables[variable].range.isValid());
 }
 
 /// Records an output event, which is identified by the string literals of its statement and the values of its
 /// arguments.
-void StepRecorder::noteOutput(const Instruction &call) {
+void StepRecorder::recordOutput(const Instruction &call) {
   const Function &callee = program.functions[call.constant];
   uint32_t position = currentStatement();
-  StringRef code = position == None ? StringRef() : statements.all[position].code;
+  StringRef code = position == None ? StringRef() : statements.all[position].tokenText;
   std::string topic = "print", numbers, addresses;
   for (StringRef token : roughTokensOf(code))
     if (token.starts_with('"'))
@@ -276,86 +285,90 @@ void StepRecorder::noteOutput(const Instruction &call) {
       topic += " to stderr";
   for (auto [i, parameter] : enumerate(callee.parameters)) {
     Value value = machine.operand(i);
-    isInexact |= value.kind == Value::Kind::Pointer && !isConstantOutput(value);
+    hasUnknownEventValue |= value.kind == Value::Kind::Pointer && !isConstantOutput(value);
     (value.isAddress() ? addresses : numbers) +=
-        " " + exactText(value, program.variables[parameter].type, MaxValueBytes);
+        " " + concreteValueText(value, program.variables[parameter].type, MaxValueBytes);
   }
   // The model of C++ streams does not receive the printed numbers, so the statement's code identifies the output
   // instead. That suffices for shared variables, whose stores are compared, but not for locals.
   if (callee.name == "__print") {
     addresses += code;
-    isInexact |= any_of(roughTokensOf(code), [&](StringRef token) {
+    hasUnknownEventValue |= any_of(roughTokensOf(code), [&](StringRef token) {
       auto isOfToken = [&](StringRef shared) { return shared.split('.').first == token; };
-      return localNames.contains(token) && none_of(common.shared.keys(), isOfToken);
+      return localNames.contains(token) && none_of(eventsOfAllVersions.sharedVariableNames.keys(), isOfToken);
     });
   }
-  add({.kind = EventKind::Action, .name = topic + numbers + addresses, .topic = topic, .text = topic + numbers});
+  addEvent({.kind = EventKind::Action,
+            .name = topic + numbers + addresses,
+            .objectName = topic,
+            .displayText = topic + numbers});
 }
 
-void StepRecorder::noteSynchronization(StringRef operation, Value object, RunEvent::Role role, bool isSignal) {
-  if (object.kind != Value::Kind::Pointer || (!names.at(object).isDeclared && role != RunEvent::Role::Takes))
+void StepRecorder::recordSynchronization(StringRef operation, Value object, RunEvent::SyncRole role, bool isSignal) {
+  if (object.kind != Value::Kind::Pointer ||
+      (!placeNames.nameAt(object).isDeclaredInOriginal && role != RunEvent::SyncRole::AcquiresOrWaits))
     return;
-  const std::string &topic = names.at(object).topic;
+  const std::string &topic = placeNames.nameAt(object).nameWithoutIndices;
   RunEvent event{.kind = EventKind::Synchronization,
                  .name = std::format("{}({})", operation.str(), topic),
-                 .topic = topic,
-                 .role = role};
+                 .objectName = topic,
+                 .syncRole = role};
   if (isSignal)
-    draft.signal = {numberOf(std::move(event)), currentStatement()};
+    pendingStep.signalEvent = {intern(std::move(event)), currentStatement()};
   else
-    add(std::move(event));
+    addEvent(std::move(event));
 }
 
 void StepRecorder::recordPrimitive(ThreadPrimitive primitive) {
-  using enum RunEvent::Role;
-  if (primitive == ThreadPrimitive::Begin) {
-    draft.synchronizes = true;
+  using enum RunEvent::SyncRole;
+  if (primitive == ThreadPrimitive::BeginAtomic) {
+    pendingStep.synchronizes = true;
   } else if (primitive == ThreadPrimitive::Start) {
-    draft.step.spawns = true;
+    pendingStep.step.spawnsThread = true;
   } else if (primitive == ThreadPrimitive::Halt) {
-    add({.kind = EventKind::End, .name = "", .text = "ends"});
-  } else if (primitive == ThreadPrimitive::Forget && machine.operand(1).bits) {
-    add({.kind = EventKind::Synchronization, .name = "join", .topic = "join", .role = Takes});
+    addEvent({.kind = EventKind::ThreadEnd, .name = "", .displayText = "ends"});
+  } else if (primitive == ThreadPrimitive::FreeNumber && machine.operand(1).bits) {
+    addEvent({.kind = EventKind::Synchronization, .name = "join", .objectName = "join", .syncRole = AcquiresOrWaits});
   } else if (primitive == ThreadPrimitive::Sleep) {
-    noteSynchronization("wait", machine.operand(0), Takes);
+    recordSynchronization("wait", machine.operand(0), AcquiresOrWaits);
   } else if (primitive == ThreadPrimitive::Wake) {
     auto waking = static_cast<WakeKind>(machine.operand(1).bits);
     if (waking == WakeKind::One || waking == WakeKind::All)
-      noteSynchronization(waking == WakeKind::One ? "signal" : "broadcast", machine.operand(0), Signals, true);
-  } else if (primitive == ThreadPrimitive::Holds) {
+      recordSynchronization(waking == WakeKind::One ? "signal" : "broadcast", machine.operand(0), Signals, true);
+  } else if (primitive == ThreadPrimitive::RecordLockOperation) {
     static constexpr const char *Operations[] = {"unlock", "lock", "post", "wait"};
     auto holding = static_cast<LockOperation>(machine.operand(1).bits);
     bool takes = holding == LockOperation::Taken || holding == LockOperation::CountedDown;
-    noteSynchronization(Operations[std::to_underlying(holding)], machine.operand(0), takes ? Takes : Releases,
-                        holding == LockOperation::Posted);
+    recordSynchronization(Operations[std::to_underlying(holding)], machine.operand(0),
+                          takes ? AcquiresOrWaits : Releases, holding == LockOperation::Posted);
   }
 }
 
-void StepRecorder::runs(const Instruction &instruction) {
+void StepRecorder::onInstruction(const Instruction &instruction) {
   if (instruction.code == Code::Thread)
     recordPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
   if (instruction.code == Code::Primitive && static_cast<Primitive>(instruction.constant) == Primitive::Free)
-    noteFree(machine.operand(0));
+    recordFree(machine.operand(0));
   if (StringRef callee = libraryCallOf(instruction, program); isOutputFunction(callee))
-    noteOutput(instruction);
-  else if (callee.ends_with("_destroy") && !instruction.from.empty())
-    noteSynchronization("destroy", machine.operand(0), RunEvent::Role::Takes);
+    recordOutput(instruction);
+  else if (callee.ends_with("_destroy") && !instruction.operands.empty())
+    recordSynchronization("destroy", machine.operand(0), RunEvent::SyncRole::AcquiresOrWaits);
   const Function &function = program.functions[instruction.function];
-  if (!function.isOwn())
+  if (!function.isUserCode())
     return;
-  routines.try_emplace(machine.runningThread(), function.name);
+  routineOfThread.try_emplace(machine.runningThread(), function.name);
   trackAssertion(instruction);
   uint32_t position = statements.indexContaining(instruction);
-  if (position != None && !is_contained(draft.step.statements, position))
-    draft.step.statements.push_back(position);
+  if (position != None && !is_contained(pendingStep.step.statements, position))
+    pendingStep.step.statements.push_back(position);
   if (position != None && statements.all[position].asserts) {
-    draft.assertion = position;
-    draft.depthOfAssertion = machine.calls().size();
+    pendingStep.assertion = position;
+    pendingStep.depthOfAssertion = machine.callStack().size();
   }
-  if (instruction.code == Code::Write && assertedRegisters.contains(static_cast<VarId>(instruction.constant))) {
+  if (instruction.code == Code::WriteVariable && assertedRegisters.contains(static_cast<VarId>(instruction.constant))) {
     const Variable &variable = program.variables[instruction.constant];
-    noteStore({variable.name, variable.name, function.name + ": " + variable.name},
-              exactText(machine.operand(0), variable.type, MaxValueBytes), /*isLocal=*/true);
+    recordStore({variable.name, variable.name, function.name + ": " + variable.name},
+                concreteValueText(machine.operand(0), variable.type, MaxValueBytes), /*isLocal=*/true);
   }
 }
 

@@ -17,14 +17,16 @@ inline ThreadSet bitOfThread(ThreadId thread) {
   return ThreadSet(1) << std::min<ThreadId>(thread - 1, 63);
 }
 
-/// Observes all steps of a machine, and ends each step after the first event whose order among threads matters (RunEvent::isOrdered). A recorder lasts for one attempt to explore a program, and updates the shared event table only if that attempt succeeds.
+/// Observes all steps of a machine, and ends each step after the first event whose order among threads matters
+/// (RunEvent::isOrdered). A recorder lasts for one attempt to explore a program, and updates the shared event table
+/// only if that attempt succeeds.
 class StepRecorder final : public StepObserver {
 public:
   StepRecorder(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &common);
 
   /// The indices of the EventGraph steps that represent one step of the machine. All of them lead to the same state.
-  using Numbers = llvm::SmallVector<uint32_t, 2>;
-  Numbers stepNumbersOf(const Step &step) const { return latestStepNumbers.lookup({step.thread, step.variant}); }
+  using GraphStepIds = llvm::SmallVector<uint32_t, 2>;
+  GraphStepIds graphStepsOf(const Step &step) const { return latestGraphSteps.lookup({step.thread, step.variant}); }
   /// Returns the index of a copy of the step `number` that has EventGraph::Step::isRacy set.
   uint32_t racyVariantOf(uint32_t number);
   /// Moves the recorded steps and statements into a graph.
@@ -32,61 +34,67 @@ public:
 
   /// True if a variable turned out to be shared between threads, so that earlier steps should have ended at its stores.
   bool needsRestart = false;
-  bool isInexact = false; ///< True if some event has a value that depends on an input, or that is not recorded.
+  bool hasUnknownEventValue =
+      false; ///< True if some event has a value that depends on an input, or that is not recorded.
 
 private:
   bool pausesBefore(const Instruction &next) override;
-  void runs(const Instruction &instruction) override;
-  void transferredValue(Value pointer, unsigned size, Value value, bool isWrite) override;
-  void branchTaken(bool isTrue) override;
-  void ended(const Step &step) override;
+  void onInstruction(const Instruction &instruction) override;
+  void onLoadOrStore(Value pointer, unsigned size, Value value, bool isWrite) override;
+  void onBranch(bool isTrue) override;
+  void onStepEnd(const Step &step) override;
 
   /// What the running step has done so far.
-  struct Draft {
+  struct PendingStep {
     EventGraph::Step step;
     bool hasOrderedEvent = false, synchronizes = false;
-    std::optional<std::pair<EventId, uint32_t>> signal; ///< The event of a signal, broadcast or post in this step, and the index of its statement.
-    uint32_t assertion = None;                          ///< The assertion that the thread is executing, if any.
+    std::optional<std::pair<EventId, uint32_t>>
+        signalEvent; ///< The event of a signal, broadcast or post in this step, and the index of its statement.
+    uint32_t assertion = None;   ///< The assertion that the thread is executing, if any.
     size_t depthOfAssertion = 0; ///< The call depth at which the thread executes `assertion`.
   };
 
-  EventId numberOf(RunEvent event);
-  uint32_t numberOf(const EventGraph::Step &step);
-  void add(RunEvent event);
-  std::string exactText(Value value, ScalarType type, unsigned size);
+  EventId intern(RunEvent event);
+  uint32_t intern(const EventGraph::Step &step);
+  void addEvent(RunEvent event);
+  std::string concreteValueText(Value value, ScalarType type, unsigned size);
   uint32_t currentStatement() const;
-  bool managesThread() const;
+  bool isStartingOrJoining() const;
   bool isShared(const PlaceName &name, PlaceId place);
   void trackAssertion(const Instruction &next);
-  void noteRead(const PlaceName &name, const std::string &value);
-  void noteStore(const PlaceName &name, const std::string &value, bool isLocal);
+  void recordRead(const PlaceName &name, const std::string &value);
+  void recordStore(const PlaceName &name, const std::string &value, bool isLocal);
   bool isConstantOutput(Value pointer);
-  void noteOutput(const Instruction &call);
-  void noteFree(Value block);
-  void noteSynchronization(llvm::StringRef operation, Value object, RunEvent::Role role, bool isSignal = false);
+  void recordOutput(const Instruction &call);
+  void recordFree(Value block);
+  void recordSynchronization(llvm::StringRef operation, Value object, RunEvent::SyncRole role, bool isSignal = false);
   void recordPrimitive(ThreadPrimitive primitive);
 
   StepMachine &machine;
   const Program &program;
   const ProgramStatements &statements;
-  ProgramEvents &common;
-  PlaceNames names;
+  ProgramEvents &eventsOfAllVersions;
+  PlaceNames placeNames;
   llvm::DenseSet<VarId> assertedRegisters; ///< The register variables that assertions read.
-  llvm::StringSet<> assertedNames;         ///< The tokens of the assertions.
+  llvm::StringSet<> assertionTokens;       ///< The tokens of the assertions.
   llvm::StringSet<> localNames;            ///< The names of the local variables in the user's functions.
 
-  Draft draft;
-  std::vector<RunEvent> events; ///< The recorded events. Until finish() is called, the steps' event IDs are indices into this vector.
+  PendingStep pendingStep;
+  std::vector<RunEvent>
+      events; ///< The recorded events. Until finish() is called, the steps' event IDs are indices into this vector.
   std::map<std::tuple<RunEvent::Kind, ThreadSet, std::string>, EventId> eventNumbers;
   std::vector<EventGraph::Step> steps;
   std::map<std::tuple<ThreadSet, unsigned, llvm::SmallVector<EventId, 4>, llvm::SmallVector<uint32_t, 1>>, uint32_t>
       stepNumbers;
-  llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latestStepNumbers; ///< The result of graphStepsOf() for the latest step with each thread and Step::variant.
+  llvm::DenseMap<std::pair<ThreadId, uint32_t>, GraphStepIds>
+      latestGraphSteps; ///< The result of graphStepsOf() for the latest step with each thread and Step::variant.
   llvm::DenseMap<PlaceId, ThreadId> firstThreadOfPlace;
-  llvm::DenseMap<Address, std::bitset<2>> outcomes;   ///< The outcomes that each of the user's branches has had.
-  llvm::DenseMap<ThreadId, llvm::StringRef> routines; ///< The first user function that each thread runs.
-  std::set<std::string> asserted; ///< The names, without indices, of the variables and members that assertions read.
-  std::set<std::pair<llvm::StringRef, uint32_t>> reads, stores; ///< Pairs of a variable's name, without indices, and the index of a statement that reads or writes it.
+  llvm::DenseMap<Address, std::bitset<2>> branchOutcomes;    ///< The outcomes that each of the user's branches has had.
+  llvm::DenseMap<ThreadId, llvm::StringRef> routineOfThread; ///< The first user function that each thread runs.
+  std::set<std::string>
+      namesReadByAssertions; ///< The names, without indices, of the variables and members that assertions read.
+  std::set<std::pair<llvm::StringRef, uint32_t>> reads,
+      stores; ///< Pairs of a variable's name, without indices, and the index of a statement that reads or writes it.
 };
 
 } // namespace tenon::seq::threads

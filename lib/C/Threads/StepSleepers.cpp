@@ -12,8 +12,8 @@
 // sleep there are identical, because then only their number counts. The search checks this, and restarts if it is not
 // so. The sleepers must stay identical while they wait, so no thread may change another.
 //
-// A misuse of a condition variable can distinguish a sleeper from an awake thread. So the reduction applies only if each
-// condition variable has one mutex, neither of them is local to a thread, and nobody destroys or overwrites them
+// A misuse of a condition variable can distinguish a sleeper from an awake thread. So the reduction applies only if
+// each condition variable has one mutex, neither of them is local to a thread, and nobody destroys or overwrites them
 // meanwhile. The search restarts without the reduction at the first sign of anything else, and at the first fault.
 // Overwriting or freeing a condition variable while other threads exist is such a fault here (checkNoWaitersIn).
 //
@@ -26,7 +26,7 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 bool StepMachine::isAboutToLock(Word frames) const {
-  if (store.decode(frames).kind != Kind::Row)
+  if (store.decode(frames).kind != Kind::StateStoreRow)
     return false;
   Word addresses = store.itemsOf(frames).front();
   return code.instructions[store.decode(store.itemsOf(addresses).back()).bits].function == deferredLockFunction;
@@ -34,73 +34,79 @@ bool StepMachine::isAboutToLock(Word frames) const {
 
 bool StepMachine::hasMoreSleepers(Word more, Word fewer) {
   bool fits = true;
-  SmallDenseMap<PlaceId, int64_t, 4> unexplained; // The difference in each condition variable's sleeper count that no additional sleeping thread accounts for yet.
-  store.compare(more, fewer, [&](PlaceId id, Word added, Word old) {
+  SmallDenseMap<PlaceId, int64_t, 4> unexplained; // The difference in each condition variable's sleeper count that no
+                                                  // additional sleeping thread accounts for yet.
+  store.forEachDifference(more, fewer, [&](PlaceId id, Word added, Word old) {
     const Place &place = places[id];
     Value value = store.decode(added);
-    if (place.countsSleepers) {
+    if (place.isSleeperCount) {
       Value count = store.decode(old);
       fits = fits && value.kind == Kind::Number && count.kind <= Kind::Number && value.bits > count.bits;
       unexplained[id] += fits ? value.bits - count.bits : 0;
       return;
     }
     fits = fits && place.isSleepState() && !old && value.kind == Kind::Pointer;
-    if (fits && place.offset == static_cast<int64_t>(ThreadPlace::Rest)) {
-      fits = isAboutToLock(store.at(more, places.frames(std::max<ThreadId>(place.owner, 1))));
+    if (fits && place.offset == static_cast<int64_t>(ThreadPlace::SleepState)) {
+      fits = isAboutToLock(store.valueAt(more, places.callStackPlace(std::max<ThreadId>(place.owner, 1))));
       --unexplained[places.placeCovering(value, sizeof(int32_t))];
     }
   });
   return fits && all_of(make_second_range(unexplained), [](int64_t count) { return count == 0; });
 }
 
-void StepMachine::noteSleep(Value object, Value mutex) {
-  if (!mayPreferSleepers)
+void StepMachine::recordSleep(Value object, Value mutex) {
+  if (!isSleeperSubsumptionOn)
     return;
   Place &count = places[places.placeCovering(object, sizeof(int32_t))];
-  count.countsSleepers = true;
-  auto movesWithThread = [&](Value pointer) { return store.traitsOf(store.encode(pointer)) & StateStore::ThreadTrait; };
+  count.isSleeperCount = true;
+  auto movesWithThread = [&](Value pointer) {
+    return store.contentMaskOf(store.encode(pointer)) & StateStore::ContainsThreadReference;
+  };
   if (count.isRacy || movesWithThread(object) || movesWithThread(mutex) ||
       mutexOfSleepers.try_emplace(object.bits, mutex).first->second != mutex)
-    return noteUnusualWaiting();
-  noteCounting(object, Step::Counting::SleepsOrWakes);
+    return restartWithoutSubsumption();
+  recordCounterOperation(object, Step::CounterOperation::SleepOrWake);
 }
 
-/// Called when a thread asks whether any thread sleeps on a condition variable or with a mutex. If another thread is about to lock, the answer may differ in a subsumed state, so this turns sleeper subsumption off.
-void StepMachine::noteSleeperQuery(Value object) {
-  if (!mayPreferSleepers || none_of(mutexOfSleepers, [&](const auto &known) {
+/// Called when a thread asks whether any thread sleeps on a condition variable or with a mutex. If another thread is
+/// about to lock, the answer may differ in a subsumed state, so this turns sleeper subsumption off.
+void StepMachine::recordSleeperQuery(Value object) {
+  if (!isSleeperSubsumptionOn || none_of(mutexOfSleepers, [&](const auto &known) {
         return static_cast<int64_t>(known.first) == object.bits || known.second.bits == object.bits;
       }))
     return;
-  for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-    if (thread != self && isAboutToLock(readSourceState(places.frames(thread))))
-      return noteUnusualWaiting();
+  for (ThreadId thread = 1; thread <= places.maxThreadId(); ++thread)
+    if (thread != currentThread && isAboutToLock(readSourceState(places.callStackPlace(thread))))
+      return restartWithoutSubsumption();
 }
 
-void StepMachine::noteUnusualWaiting() {
-  if (stopPreferringSleepers())
-    refine();
+void StepMachine::restartWithoutSubsumption() {
+  if (stopSleeperSubsumption())
+    restartAfterRefinement();
 }
 
-/// Marks a signal or broadcast as one that can be moved earlier (CounterOperation::EarlySignal), where possible. It is never moved ahead of a sleep at a barrier or futex, or of the end of a wait that did not defer its lock, such as a timed wait. Those steps get no Step::counterPlace.
-void StepMachine::noteWaking(Value object, WakeKind waking) {
-  if (!mayPreferSleepers || (waking == WakeKind::Self && running->function != deferredLockFunction))
+/// Marks a signal or broadcast as one that can be moved earlier (CounterOperation::EarlySignal), where possible. It is
+/// never moved ahead of a sleep at a barrier or futex, or of the end of a wait that did not defer its lock, such as a
+/// timed wait. Those steps get no Step::counterPlace.
+void StepMachine::classifyWakeup(Value object, WakeKind waking) {
+  if (!isSleeperSubsumptionOn || (waking == WakeKind::Self && runningInstruction->function != deferredLockFunction))
     return;
-  auto kind = kindOfSleepers.find(object.bits);
-  bool areEqual = !hasForeignWrites && (kind == kindOfSleepers.end() || kind->second);
+  auto kind = hashOfSleepers.find(object.bits);
+  bool areEqual = !hasWritesToOtherThreads && (kind == hashOfSleepers.end() || kind->second);
   bool isEarly = waking == WakeKind::All || (waking == WakeKind::One && areEqual);
-  noteCounting(object, isEarly ? Step::Counting::SignalsEarly : Step::Counting::SleepsOrWakes);
+  recordCounterOperation(object, isEarly ? Step::CounterOperation::EarlySignal : Step::CounterOperation::SleepOrWake);
 }
 
-bool StepMachine::noteKinds(Word state, ArrayRef<uint64_t> kinds) {
+bool StepMachine::compareSleeperHashes(Word state, ArrayRef<uint64_t> kinds) {
   bool isNew = false;
-  for (ThreadId thread = 1; mayPreferSleepers && thread < kinds.size(); ++thread) {
+  for (ThreadId thread = 1; isSleeperSubsumptionOn && thread < kinds.size(); ++thread) {
     uint64_t kind = kinds[thread];
     if (kind && kind == kinds[thread - 1])
       continue;
-    Value object = store.decode(store.at(state, places.own(thread, ThreadPlace::Rest)));
-    if (!object.isAddress() || !store.at(state, places.own(thread, ThreadPlace::SleepMutex)))
+    Value object = store.decode(store.valueAt(state, places.threadPlace(thread, ThreadPlace::SleepState)));
+    if (!object.isAddress() || !store.valueAt(state, places.threadPlace(thread, ThreadPlace::SleepMutex)))
       continue;
-    auto [entry, isFirst] = kindOfSleepers.try_emplace(object.bits, kind);
+    auto [entry, isFirst] = hashOfSleepers.try_emplace(object.bits, kind);
     if ((isFirst || entry->second) && (!kind || kind != entry->second)) {
       entry->second = 0;
       isNew = true;
@@ -109,8 +115,8 @@ bool StepMachine::noteKinds(Word state, ArrayRef<uint64_t> kinds) {
   return isNew;
 }
 
-void StepMachine::noteForeignWrite() {
-  if (mayPreferSleepers && !std::exchange(hasForeignWrites, true))
+void StepMachine::recordWriteToOtherThread() {
+  if (isSleeperSubsumptionOn && !std::exchange(hasWritesToOtherThreads, true))
     hasRefined = true;
 }
 

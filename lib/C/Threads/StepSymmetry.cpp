@@ -11,8 +11,8 @@
 //
 // A thread ID becomes a *handle*, which represents any thread of its routine, and a join picks one that has ended. That
 // would hide a deadlock if the joining thread then did something else while others of that routine are left, so the
-// machine records if it does. Only `main` may use handles, because two threads would compete for the one that has ended.
-// It may not do so within an atomic section of the program, where the step would do more than join.
+// machine records if it does. Only `main` may use handles, because two threads would compete for the one that has
+// ended. It may not do so within an atomic section of the program, where the step would do more than join.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,123 +24,132 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// Builds an abstract thread ID (Handle) or an abstract thread argument (Argument). These values store their start routine in the bits where a pointer stores its object.
-static Value ofRoutine(FunctionId routine, int64_t offset, Value::Kind kind) {
+/// Builds an abstract thread ID (Handle) or an abstract thread argument (Argument). These values store their start
+/// routine in the bits where a pointer stores its object.
+static Value abstractValueOfRoutine(FunctionId routine, int64_t offset, Value::Kind kind) {
   return {Value::pointer(routine, offset).bits, kind};
 }
 
 /// Returns the joinable threads with this start routine.
 SmallVector<ThreadId> StepMachine::joinableThreadsOf(FunctionId routine) {
   SmallVector<ThreadId> members;
-  for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
-    if (use(places.own(thread, ThreadPlace::Routine), Peeks).bits == routine + 1 &&
-        !use(places.own(thread, ThreadPlace::IsDetached), Peeks).bits)
+  for (ThreadId thread = 2; thread <= places.maxThreadId(); ++thread)
+    if (accessValue(places.threadPlace(thread, ThreadPlace::StartRoutine), IndependentRead).bits == routine + 1 &&
+        !accessValue(places.threadPlace(thread, ThreadPlace::IsDetached), IndependentRead).bits)
       members.push_back(thread);
   return members;
 }
 
-/// Registers a new symmetric thread, and returns an abstract thread ID (a handle) for it. The handles of one start routine differ only in a serial number.
+/// Registers a new symmetric thread, and returns an abstract thread ID (a handle) for it. The handles of one start
+/// routine differ only in a serial number.
 Value StepMachine::startSymmetricThread(ThreadId thread, FunctionId routine) {
-  use(places.own(thread, ThreadPlace::Routine), Commutes) = {routine + 1};
-  if (isNextDetached) {
-    use(places.own(thread, ThreadPlace::IsDetached), Commutes) = {1};
+  accessValue(places.threadPlace(thread, ThreadPlace::StartRoutine), CommutingWrite) = {routine + 1};
+  if (isNextThreadDetached) {
+    accessValue(places.threadPlace(thread, ThreadPlace::IsDetached), CommutingWrite) = {1};
     return {0, Kind::Thread};
   }
   std::set<Value> taken;
-  forEachValue(StateStore::ThreadTrait, [&](Value value) { taken.insert(value); });
+  forEachValue(StateStore::ContainsThreadReference, [&](Value value) { taken.insert(value); });
   int64_t serial = 0;
-  while (taken.contains(ofRoutine(routine, serial, Kind::Handle)))
+  while (taken.contains(abstractValueOfRoutine(routine, serial, Kind::SymmetricThreadId)))
     ++serial;
-  return ofRoutine(routine, serial, Kind::Handle);
+  return abstractValueOfRoutine(routine, serial, Kind::SymmetricThreadId);
 }
 
 /// Returns true if the starting thread passes the new thread the only pointer to a heap block.
-bool StepMachine::passesOnlyPointer(Value pointer) {
+bool StepMachine::passesUniquePointer(Value pointer) {
   const Object &block = places.object(pointer.object());
-  // A block that is freed through an abstracted argument is never reused. So give up if the program compares freed pointers, since it could notice that.
-  if (block.kind != Object::Kind::Heap || block.hasEscapedThread || pointer.offset() != 0 || comparesFreed)
+  // A block that is freed through an abstracted argument is never reused. So give up if the program compares freed
+  // pointers, since it could notice that.
+  if (block.kind != Object::Kind::Heap || block.hasEscapedThread || pointer.offset() != 0 || comparesFreedPointers)
     return false;
   SmallVector<Frame> afterwards(frames.begin(), frames.end());
-  ++afterwards.back().at;
-  own[instruction().to] = {};
+  ++afterwards.back().instructionAddress;
+  frameRegisters[instruction().destination] = {};
   bool isStillUsed = false;
-  forEachLive(afterwards,
-              [&](Value value) { isStillUsed |= value.kind == Kind::Pointer && value.object() == pointer.object(); });
+  forEachLiveRegister(afterwards, [&](Value value) {
+    isStillUsed |= value.kind == Kind::Pointer && value.object() == pointer.object();
+  });
   return !isStillUsed;
 }
 
 /// Records that a pointer is stored where other threads may find it.
-void StepMachine::noteEscape(Value value) {
+void StepMachine::recordPointerEscape(Value value) {
   if (value.kind == Kind::Pointer)
     places.object(value.object()).hasEscapedThread = true;
-  if (value.kind == Kind::Argument)
-    noteOnArguments(value.object(), &Routine::sharesArguments);
+  if (value.kind == Kind::SymmetricThreadArgument)
+    setArgumentFlag(value.object(), &StartRoutineInfo::sharesArguments);
 }
 
-void StepMachine::noteOnArguments(FunctionId routine, bool Routine::*fact) {
-  Routine &known = routines[routine];
+void StepMachine::setArgumentFlag(FunctionId routine, bool StartRoutineInfo::*fact) {
+  StartRoutineInfo &known = startRoutines[routine];
   known.*fact = true;
-  if (known.sharesArguments && known.freesArguments && !ignored.isConcrete(ignored.argumentsOf(routine)))
-    keepConcrete(ignored.argumentsOf(routine));
+  if (known.sharesArguments && known.freesArguments &&
+      !ignoredNumbers.isConcrete(ignoredNumbers.originOfArguments(routine)))
+    keepConcrete(ignoredNumbers.originOfArguments(routine));
 }
 
 Value StepMachine::abstractArgument(FunctionId routine, Value argument) {
-  Origin origin = ignored.argumentsOf(routine);
-  if (ignored.isConcrete(origin)) {
-    noteEscape(argument);
+  NumberOrigin origin = ignoredNumbers.originOfArguments(routine);
+  if (ignoredNumbers.isConcrete(origin)) {
+    recordPointerEscape(argument);
     return argument;
   }
   if (argument.kind == Kind::Number) {
-    ignored.noteValues(origin, ScalarType::wide(), intervalOf(argument, ScalarType::wide()));
+    ignoredNumbers.recordValues(origin, ScalarType::int64(), intervalOf(argument, ScalarType::int64()));
     return ignoredValueOf(origin);
   }
   if (argument.kind != Kind::Pointer)
     return argument;
-  hasHiddenPointers = true;
-  if (!passesOnlyPointer(argument)) {
-    noteEscape(argument);
-    noteOnArguments(routine, &Routine::sharesArguments);
+  hasAbstractArguments = true;
+  if (!passesUniquePointer(argument)) {
+    recordPointerEscape(argument);
+    setArgumentFlag(routine, &StartRoutineInfo::sharesArguments);
   }
-  PlaceId place = places.shared(Shared::ThreadArguments, routine);
+  PlaceId place = places.sharedPlace(SharedPlace::ThreadArguments, routine);
   SmallVector<Word> all(store.itemsOf(static_cast<Word>(peek(place).bits)));
   if (Word word = store.encode(argument); !is_contained(all, word))
     all.push_back(word);
-  use(place, Commutes) = store.decode(store.row(all));
-  return ofRoutine(routine, 0, Kind::Argument);
+  accessValue(place, CommutingWrite) = store.decode(store.internRow(all));
+  return abstractValueOfRoutine(routine, 0, Kind::SymmetricThreadArgument);
 }
 
 /// Returns true if a stored value may be rewritten later, as a pointer is when its object is destroyed.
 bool StepMachine::mayChangeLater(Value value) const {
   if (value.kind == Kind::Pointer)
     return places.object(value.object()).kind != Object::Kind::Global;
-  return !is_contained({Kind::Number, Kind::Function, Kind::Unset, Kind::PlatformDependent, Kind::Ignored,
-                        Kind::Forgotten, Kind::Argument},
+  return !is_contained({Kind::Number, Kind::Function, Kind::Uninitialized, Kind::PlatformDependent,
+                        Kind::AbstractedNumber, Kind::DroppedOutputValue, Kind::SymmetricThreadArgument},
                        value.kind);
 }
 
 void StepMachine::endSymmetricThread() {
-  if (self == 1)
+  if (currentThread == 1)
     return;
-  use(places.own(self, ThreadPlace::HasEnded), QuietWrite) = {1};
-  Routine &routine = routines[static_cast<FunctionId>(peek(places.own(self, ThreadPlace::Routine)).bits - 1)];
-  if (routine.hasDistinctEnds)
+  accessValue(places.threadPlace(currentThread, ThreadPlace::HasEnded), BookkeepingWrite) = {1};
+  StartRoutineInfo &routine = startRoutines[static_cast<FunctionId>(
+      peek(places.threadPlace(currentThread, ThreadPlace::StartRoutine)).bits - 1)];
+  if (routine.finishedThreadsDiffer)
     return;
   if (!routine.result)
     routine.result = operand(0);
   // A join may pick the first finished thread only as long as finished threads are indistinguishable in the state.
-  routine.hasDistinctEnds = routine.result != operand(0) || mayChangeLater(operand(0));
-  forEachValue(StateStore::ThreadTrait,
-               [&](Value value) { routine.hasDistinctEnds |= value.kind == Kind::Thread && value.bits == self; });
-  if (routine.hasDistinctEnds)
-    refine();
+  routine.finishedThreadsDiffer = routine.result != operand(0) || mayChangeLater(operand(0));
+  forEachValue(StateStore::ContainsThreadReference, [&](Value value) {
+    routine.finishedThreadsDiffer |= value.kind == Kind::Thread && value.bits == currentThread;
+  });
+  if (routine.finishedThreadsDiffer)
+    restartAfterRefinement();
 }
 
-/// Records whether a thread was looked up by its concrete ID or by an abstract one (a handle). Using both for one start routine cuts off the run, since any handle may denote the thread that was named by its ID.
-void StepMachine::noteThreadLookup(ThreadId thread, bool byHandle) {
-  Routine &routine = routines[static_cast<FunctionId>(peek(places.own(thread, ThreadPlace::Routine)).bits - 1)];
-  routine.wasLookedUp[byHandle] = true;
-  if (routine.wasLookedUp[!byHandle])
-    cut(Gap::Kind::Identity);
+/// Records whether a thread was looked up by its concrete ID or by an abstract one (a handle). Using both for one start
+/// routine cuts off the run, since any handle may denote the thread that was named by its ID.
+void StepMachine::recordThreadLookup(ThreadId thread, bool byHandle) {
+  StartRoutineInfo &routine =
+      startRoutines[static_cast<FunctionId>(peek(places.threadPlace(thread, ThreadPlace::StartRoutine)).bits - 1)];
+  routine.usedLookupKinds[byHandle] = true;
+  if (routine.usedLookupKinds[!byHandle])
+    cutOffRun(Gap::Kind::ThreadIdValueNeeded);
 }
 
 /// Chooses nondeterministically which thread of its start routine an abstract thread ID (a handle) denotes.
@@ -148,117 +157,128 @@ int64_t StepMachine::resolveHandle(Value handle, bool joins) {
   FunctionId routine = handle.object();
   SmallVector<ThreadId> members = joinableThreadsOf(routine);
   auto position = std::distance(program.addressTakenFunctions.begin(), find(program.addressTakenFunctions, routine));
-  if (self != 1 || atomicDepth > 1 || members.empty() || position >= 62) {
-    cut(Gap::Kind::Identity);
+  if (currentThread != 1 || atomicDepth > 1 || members.empty() || position >= 62) {
+    cutOffRun(Gap::Kind::ThreadIdValueNeeded);
     return 0;
   }
-  bool isVarying = routines[routine].hasDistinctEnds;
+  bool isVarying = startRoutines[routine].finishedThreadsDiffer;
   SmallVector<ThreadId> ended;
   for (ThreadId member : members)
-    if (use(places.own(member, ThreadPlace::HasEnded), isVarying ? QuietRead : Peeks).bits)
+    if (accessValue(places.threadPlace(member, ThreadPlace::HasEnded), isVarying ? BookkeepingRead : IndependentRead)
+            .bits)
       ended.push_back(member);
-  step->joinsAnySymmetric = joins;
-  // If this join blocks, the real program may already have blocked at an earlier join, for a thread other than the one picked here. So the candidates include the unfinished threads of all partly joined routines.
-  int64_t earlier = joins && ended.empty() ? use(places.own(self, ThreadPlace::Unjoined), Peeks).bits : 0;
+  step->joinsAnySymmetricThread = joins;
+  // If this join blocks, the real program may already have blocked at an earlier join, for a thread other than the one
+  // picked here. So the candidates include the unfinished threads of all partly joined routines.
+  int64_t earlier =
+      joins && ended.empty()
+          ? accessValue(places.threadPlace(currentThread, ThreadPlace::PartlyJoinedRoutines), IndependentRead).bits
+          : 0;
   for (auto [bit, other] : enumerate(ArrayRef(program.addressTakenFunctions).take_front(62)))
     if (earlier >> bit & 1 && other != routine)
-      copy_if(joinableThreadsOf(other), std::back_inserter(members),
-              [&](ThreadId member) { return !use(places.own(member, ThreadPlace::HasEnded), Peeks).bits; });
+      copy_if(joinableThreadsOf(other), std::back_inserter(members), [&](ThreadId member) {
+        return !accessValue(places.threadPlace(member, ThreadPlace::HasEnded), IndependentRead).bits;
+      });
   ArrayRef<ThreadId> candidates =
       joins && !ended.empty() ? ArrayRef(ended).take_front(isVarying ? ended.size() : 1) : members;
   ThreadId chosen = candidates[choose(candidates.size())];
-  noteThreadLookup(chosen, /*byHandle=*/true);
+  recordThreadLookup(chosen, /*byHandle=*/true);
   if (joins && ended.empty())
     return chosen;
-  replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
+  replaceEverywhere(StateStore::ContainsThreadReference, [&](Value value) {
     return value == handle ? Value{0, Kind::Thread} : value;
   });
   if (!joins) {
-    use(places.own(chosen, ThreadPlace::IsDetached), Commutes) = {1};
-    noteForeignWrite();
+    accessValue(places.threadPlace(chosen, ThreadPlace::IsDetached), CommutingWrite) = {1};
+    recordWriteToOtherThread();
     return chosen;
   }
-  Value &unjoined = use(places.own(self, ThreadPlace::Unjoined), Commutes);
+  Value &unjoined = accessValue(places.threadPlace(currentThread, ThreadPlace::PartlyJoinedRoutines), CommutingWrite);
   int64_t bit = int64_t(1) << position,
           bits = members.size() > ended.size() ? unjoined.bits | bit : unjoined.bits & ~bit;
   unjoined = {bits, bits ? Kind::Number : Kind::Initial};
   return chosen;
 }
 
-/// Returns true if the abstracted thread argument that is being dereferenced is the first one through which this location was read. Always false for a location that a thread owns.
-bool StepMachine::isReachedByArgument(PlaceId id) {
+/// Returns true if the abstracted thread argument that is being dereferenced is the first one through which this
+/// location was read. Always false for a location that a thread owns.
+bool StepMachine::isReadViaFirstArgument(PlaceId id) {
   Place &place = places[id];
-  if (place.argument.routine == None && !place.owner)
-    place.argument = *dereferencedArgument;
-  return place.argument == *dereferencedArgument;
+  if (place.firstThreadArgument.routine == None && !place.owner)
+    place.firstThreadArgument = *dereferencedArgument;
+  return place.firstThreadArgument == *dereferencedArgument;
 }
 
 bool StepMachine::wasPassedToThread(AbstractedArgument argument, Word state) {
-  Value row = store.decode(store.at(state, places.shared(Shared::ThreadArguments, argument.routine)));
+  Value row = store.decode(store.valueAt(state, places.sharedPlace(SharedPlace::ThreadArguments, argument.routine)));
   return is_contained(store.itemsOf(static_cast<Word>(row.bits)), argument.pointer);
 }
 
-/// Loads through an abstracted thread argument, by reading through the real arguments of all threads that the routine has had so far. The running thread's own argument is among them, so threads that start later do not matter.
+/// Loads through an abstracted thread argument, by reading through the real arguments of all threads that the routine
+/// has had so far. The running thread's own argument is among them, so threads that start later do not matter.
 Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
-  Value row = use(places.shared(Shared::ThreadArguments, argument.object()), Peeks);
+  Value row = accessValue(places.sharedPlace(SharedPlace::ThreadArguments, argument.object()), IndependentRead);
   SmallVector<Value> values;
   for (Word word : SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits)))) {
     SaveAndRestore outside(dereferencedArgument, {{argument.object(), word}});
     // Give up on the abstraction if an argument is invalid or needs a choice, since it may belong to another thread.
     Value pointer = store.decode(word).movedBy(argument.offset());
-    ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
-    if (pointer.end || pointer.offset() < 0 || pointer.offset() + now.type.bytes() > facts.bytes)
+    ObjectInfo facts = objectInfoOf(pointer, /*isAccess=*/false);
+    if (pointer.boundsEnd || pointer.offset() < 0 || pointer.offset() + now.type.bytes() > facts.bytes)
       break;
     if (Kind kind = read(pointer, static_cast<unsigned>(now.size)).kind;
-        is_contained({Kind::Unset, Kind::Partial, Kind::Pieces, Kind::Arbitrary}, kind))
+        is_contained({Kind::Uninitialized, Kind::PartlyInitialized, Kind::Pieces, Kind::InputInterval}, kind))
       break;
     values.push_back(load(pointer, now));
   }
   bool areAllRead = values.size() == store.itemsOf(static_cast<Word>(row.bits)).size();
   if (areAllRead && (now.isOutputOnly || all_equal(values)))
-    return now.isOutputOnly ? Value{0, Kind::Forgotten} : values.front();
-  auto isIgnored = [](Value value) { return value.kind == Kind::Ignored; };
+    return now.isOutputOnly ? Value{0, Kind::DroppedOutputValue} : values.front();
+  auto isIgnored = [](Value value) { return value.kind == Kind::AbstractedNumber; };
   if (const Value *unknown = find_if(values, isIgnored); areAllRead && unknown != values.end()) {
-    keepConcrete(static_cast<Origin>(unknown->bits));
-  } else if (areAllRead && !ignored.isConcrete(here()) &&
+    keepConcrete(static_cast<NumberOrigin>(unknown->bits));
+  } else if (areAllRead && !ignoredNumbers.isConcrete(currentAddress()) &&
              all_of(values, [](Value value) { return value.kind == Kind::Number; })) {
     for (Value value : values)
-      ignored.noteValues(here(), now.type, intervalOf(value, now.type));
-    return ignoredValueOf(here());
+      ignoredNumbers.recordValues(currentAddress(), now.type, intervalOf(value, now.type));
+    return ignoredValueOf(currentAddress());
   } else {
-    keepConcrete(ignored.argumentsOf(argument.object()));
+    keepConcrete(ignoredNumbers.originOfArguments(argument.object()));
   }
   return {};
 }
 
 /// Returns true if a test holds for each pointer that an abstracted thread argument may represent.
-bool StepMachine::holdsForArguments(Value argument, function_ref<bool(Value)> test) {
-  Value row = use(places.shared(Shared::ThreadArguments, argument.object()), Peeks);
+bool StepMachine::holdsForAllArguments(Value argument, function_ref<bool(Value)> test) {
+  Value row = accessValue(places.sharedPlace(SharedPlace::ThreadArguments, argument.object()), IndependentRead);
   return all_of(SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits))), [&](Word word) {
     SaveAndRestore outside(dereferencedArgument, {{argument.object(), word}});
     return test(store.decode(word).movedBy(argument.offset()));
   });
 }
 
-/// Simulates `free` of an abstracted thread argument, by moving the thread's pointers to it far out of bounds. Any later use of them then makes the routine's arguments concrete.
+/// Simulates `free` of an abstracted thread argument, by moving the thread's pointers to it far out of bounds. Any
+/// later use of them then makes the routine's arguments concrete.
 void StepMachine::freeArgument(Value argument) {
-  noteOnArguments(argument.object(), &Routine::freesArguments);
-  forEachLive(frames, [](Value &value) {
-    if (value.kind == Kind::Argument)
-      value = value.movedBy(-2 * Value::MostOffset);
+  setArgumentFlag(argument.object(), &StartRoutineInfo::freesArguments);
+  forEachLiveRegister(frames, [](Value &value) {
+    if (value.kind == Kind::SymmetricThreadArgument)
+      value = value.movedBy(-2 * Value::MaxPointerOffset);
   });
-  finish({});
+  finishInstruction({});
 }
 
-/// If an instruction does more with an abstracted thread argument than copy it, runs the instruction and returns true. Otherwise returns false.
-bool StepMachine::runOnArgument(const Instruction &now) {
+/// If an instruction does more with an abstracted thread argument than copy it, runs the instruction and returns true.
+/// Otherwise returns false.
+bool StepMachine::runOnAbstractArgument(const Instruction &now) {
   size_t position = 0;
-  while (position < now.from.size() && operand(position).kind != Kind::Argument)
+  while (position < now.operands.size() && operand(position).kind != Kind::SymmetricThreadArgument)
     ++position;
   bool ends = now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
-  if (position == now.from.size() || ends || (now.isOutputOnly && now.code != Code::Load) ||
-      is_contained({Code::Move, Code::Read, Code::Write, Code::Cast, Code::Call, Code::Return}, now.code) ||
-      (position > 0 && (now.code == Code::Store || now.code == Code::CallThrough)))
+  if (position == now.operands.size() || ends || (now.isOutputOnly && now.code != Code::Load) ||
+      is_contained({Code::Move, Code::ReadVariable, Code::WriteVariable, Code::Cast, Code::Call, Code::Return},
+                   now.code) ||
+      (position > 0 && (now.code == Code::Store || now.code == Code::CallIndirect)))
     return false;
   Value argument = operand(position);
   bool isAsGiven = argument.offset() == 0;
@@ -266,24 +286,26 @@ bool StepMachine::runOnArgument(const Instruction &now) {
       now.code == Code::Compute && (now.op == Op::Equal || now.op == Op::NotEqual) && operand(1 - position) == Value();
   auto hasMember = [&](Value pointer) {
     Value member = pointer.movedBy(now.constant);
-    return member.offset() >= 0 && member.offset() <= factsOf(member, /*isAccess=*/false).bytes;
+    return member.offset() >= 0 && member.offset() <= objectInfoOf(member, /*isAccess=*/false).bytes;
   };
   auto isAligned = [&](Value pointer) { return alignmentOf(pointer) >= now.size && pointer.offset() % now.size == 0; };
-  auto fitsRelease = [&](Value pointer) { return describeWrongRelease(factsOf(pointer, /*isAccess=*/false)).empty(); };
+  auto fitsRelease = [&](Value pointer) {
+    return describeMismatchedFree(objectInfoOf(pointer, /*isAccess=*/false)).empty();
+  };
   bool frees = now.code == Code::Primitive && static_cast<Primitive>(now.constant) == Primitive::Free;
   if (now.code == Code::Load)
-    finish(loadThroughArgument(now, argument));
+    finishInstruction(loadThroughArgument(now, argument));
   else if (now.code == Code::Member && now.size == 0 && argument.offset() >= 0 &&
-           (!now.isChecked || holdsForArguments(argument, hasMember)))
-    finish(argument.movedBy(now.constant));
-  else if (now.code == Code::ExpectObject && holdsForArguments(argument, isAligned))
-    finish({});
+           (!now.mustStayInObject || holdsForAllArguments(argument, hasMember)))
+    finishInstruction(argument.movedBy(now.constant));
+  else if (now.code == Code::CheckPointer && holdsForAllArguments(argument, isAligned))
+    finishInstruction({});
   else if (isAsGiven && isTestForNull)
-    finish({now.op == Op::NotEqual});
-  else if (isAsGiven && frees && holdsForArguments(argument, fitsRelease))
+    finishInstruction({now.op == Op::NotEqual});
+  else if (isAsGiven && frees && holdsForAllArguments(argument, fitsRelease))
     freeArgument(argument);
   else
-    keepConcrete(ignored.argumentsOf(argument.object()));
+    keepConcrete(ignoredNumbers.originOfArguments(argument.object()));
   return true;
 }
 

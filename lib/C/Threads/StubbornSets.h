@@ -36,59 +36,76 @@ public:
 
   void clear();
   /// Records the accesses of the steps, and returns true if any of them is new.
-  bool learn(const NextSteps &nextSteps);
-  bool learn(const Step &step, bool isAlone = false);
-  /// Returns true if no other thread can conflict with the steps of the thread at `position`, except by waiting for or posting the same semaphore. `nextSteps` must be the last one passed to learnAccesses().
+  bool learnAccesses(const NextSteps &nextSteps);
+  bool learnAccesses(const Step &step, bool isAlone = false);
+  /// Returns true if no other thread can conflict with the steps of the thread at `position`, except by waiting for or
+  /// posting the same semaphore. `nextSteps` must be the last one passed to learnAccesses().
   bool conflictsOnlyOnSemaphore(const NextSteps &nextSteps, size_t position) const;
-  /// Returns true if a thread of the state last passed to learnAccesses() may ever copy, initialize or overwrite the lock that this step takes.
+  /// Returns true if a thread of the state last passed to learnAccesses() may ever copy, initialize or overwrite the
+  /// lock that this step takes.
   bool mayRaceForLock(const Step &step) const;
-  /// Returns true if `steps` form a stubborn set by themselves. They must be all next steps of the thread at `position`, after only that thread has run from the state of `nextSteps`. That must be the last one passed to learnAccesses(). `twins` identifies the symmetric threads that `nextSteps` omits.
-  bool isStubbornAlone(const NextSteps &nextSteps, llvm::ArrayRef<uint32_t> twins, size_t position,
-                       llvm::ArrayRef<Step> steps) const;
+  /// Returns true if `steps` form a stubborn set by themselves. They must be all next steps of the thread at
+  /// `position`, after only that thread has run from the state of `nextSteps`. That must be the last one passed to
+  /// learnAccesses(). `twins` identifies the symmetric threads that `nextSteps` omits.
+  bool formsStubbornSetAlone(const NextSteps &nextSteps, llvm::ArrayRef<uint32_t> twins, size_t position,
+                             llvm::ArrayRef<Step> steps) const;
 
   struct StubbornSet {
-    llvm::BitVector threads; ///< The threads in the set, by their positions in NextSteps.
-    std::optional<size_t> key; ///< The position of a thread in the set that is sure to be enabled, or none if the set has all enabled threads.
+    llvm::BitVector threads;         ///< The threads in the set, by their positions in NextSteps.
+    std::optional<size_t> keyThread; ///< The position of a thread in the set that is sure to be enabled, or none if the
+                                     ///< set has all enabled threads.
   };
-  /// Returns a stubborn set with the fewest enabled threads. `nextSteps` must be the last one passed to learnAccesses(). Ties favor the first thread of `nextSteps`, which makes runs easy to read. With `byNumber`, they favor the lowest thread number, so that different runs are likelier to reach the same states.
-  StubbornSet choose(const NextSteps &nextSteps, bool byNumber);
+  /// Returns a stubborn set with the fewest enabled threads. `nextSteps` must be the last one passed to
+  /// learnAccesses(). Ties favor the first thread of `nextSteps`, which makes runs easy to read. With `byNumber`, they
+  /// favor the lowest thread number, so that different runs are likelier to reach the same states.
+  StubbornSet chooseSmallest(const NextSteps &nextSteps, bool byNumber);
 
 private:
-  /// The kinds of access. A set of accesses has one bit of each kind for each memory location, or for each class of symmetric locations.
-  enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, PlainUseOfHidden, ReadThroughArgument, BitsOfRole };
-  struct Future {
-    llvm::BitVector future;
-    llvm::SmallVector<uint32_t, 2> predecessors;
-    bool has(size_t bit) const { return bit < future.size() && future[bit]; }
+  /// The kinds of access. A set of accesses has one bit of each kind for each memory location, or for each class of
+  /// symmetric locations.
+  enum AccessKind : uint8_t {
+    AnyAccess,
+    Write,
+    NonCounterAccess,
+    PlainAccessToInternal,
+    ReadThroughArgument,
+    AccessKindCount
   };
-  /// For each program point, the accesses that a thread may make from there on, assuming that it never acquires `unavailableLock` (unless that is None).
-  struct FutureTable {
-    PlaceId lock = None;
-    std::vector<Future> points = {};
-    llvm::DenseSet<std::pair<Point, Point>> edges = {};
-    /// Adds an access to the future accesses of a program point and of all points that lead to it. Returns true if the access is new.
+  struct FutureAccesses {
+    llvm::BitVector accessBits;
+    llvm::SmallVector<uint32_t, 2> predecessors;
+    bool has(size_t bit) const { return bit < accessBits.size() && accessBits[bit]; }
+  };
+  /// For each program point, the accesses that a thread may make from there on, assuming that it never acquires
+  /// `unavailableLock` (unless that is None).
+  struct FutureAccessTable {
+    PlaceId unavailableLock = None;
+    std::vector<FutureAccesses> accessesByPoint = {};
+    llvm::DenseSet<std::pair<ProgramPoint, ProgramPoint>> edges = {};
+    /// Adds an access to the future accesses of a program point and of all points that lead to it. Returns true if the
+    /// access is new.
     bool addFutureAccess(uint32_t point, size_t bit) {
-      bool isNew = !points[point].has(bit);
+      bool isNew = !accessesByPoint[point].has(bit);
       if (isNew)
-        propagateNew(point, bit);
+        propagateToPredecessors(point, bit);
       return isNew;
     }
-    void propagateNew(uint32_t point, size_t bit);
+    void propagateToPredecessors(uint32_t point, size_t bit);
   };
-  uint32_t pointFor(Point point);
-  size_t bitOf(PlaceId place, ThreadId user) const;
-  bool addFutureTable(PlaceId lock);
-  bool isPartOfJoin(const Step &step, const Use &used) const;
-  bool learn(FutureTable &table, const Step &step, bool isAlone);
-  const FutureTable &futureTableFor(const Step &step) const;
-  bool preparesArgument(const Step &step, PlaceId place) const;
-  bool mayConflict(const FutureTable &table, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
+  uint32_t pointIndexOf(ProgramPoint point);
+  size_t firstAccessBitOf(PlaceId place, ThreadId user) const;
+  bool addTableForLock(PlaceId lock);
+  bool isPartOfJoin(const Step &step, const PlaceAccess &used) const;
+  bool learnAccesses(FutureAccessTable &table, const Step &step, bool isAlone);
+  const FutureAccessTable &accessTableFor(const Step &step) const;
+  bool initializesThreadArgument(const Step &step, PlaceId place) const;
+  bool mayConflict(const FutureAccessTable &table, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
                    bool waitsCommute = false) const;
-  bool isClosed(const NextSteps &nextSteps, const StubbornSet &set) const;
+  bool isClosedUnderConflicts(const NextSteps &nextSteps, const StubbornSet &set) const;
 
   StepMachine &machine;
-  std::vector<FutureTable> futureTables = {FutureTable()};
-  llvm::DenseMap<Point, uint32_t> pointIds;
+  std::vector<FutureAccessTable> futureAccessTables = {FutureAccessTable()};
+  llvm::DenseMap<ProgramPoint, uint32_t> pointIds;
   std::vector<uint32_t> currentPoints; ///< The program point of each thread in `lastLearnedState`.
   Word lastLearnedState = 0;
 };

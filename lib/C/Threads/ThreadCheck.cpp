@@ -17,22 +17,22 @@ namespace tenon::seq {
 
 static std::string explainGap(const Gap &gap, const SourceMgr &sources, const ThreadOptions &options) {
   std::string at = gap.range.isValid() ? " at " + placeOf(sources, gap.range) : "";
-  if (gap.kind == Gap::Kind::Threads)
-    return "a run has more than " + countOf(options.maxThreads, "thread") + at +
+  if (gap.kind == Gap::Kind::TooManyThreads)
+    return "a run has more than " + countWithNoun(options.maxThreads, "thread") + at +
            optionAdvice(": --max-threads raises the bound");
-  if (gap.kind == Gap::Kind::Blocks)
-    return "a thread has allocated more than " + countOf(options.maxBlocks, "living block") + at +
+  if (gap.kind == Gap::Kind::TooManyHeapBlocks)
+    return "a thread has allocated more than " + countWithNoun(options.maxBlocks, "living block") + at +
            optionAdvice(": --max-blocks raises the bound");
   return describeGap(gap, at);
 }
 
 /// Returns why the exact search cannot conclude that an unviolated goal holds, or an empty string if it can.
-static std::string obstacleOf(const threads::InterleavingSearch &search, const threads::StepMachine &machine,
-                              const SourceMgr &sources, const Budget &budget) {
+static std::string whyInconclusive(const threads::InterleavingSearch &search, const threads::StepMachine &machine,
+                                   const SourceMgr &sources, const Budget &budget) {
   if (machine.gap)
     return "no violation found, but " + explainGap(*machine.gap, sources, machine.options);
-  if (search.limit != Budget::Limit::None)
-    return budget.describe(search.limit);
+  if (search.exceededLimit != Budget::Limit::None)
+    return budget.describe(search.exceededLimit);
   if (search.isComplete)
     return "";
   return "the search has ended early, since another goal is decided" +
@@ -47,11 +47,12 @@ static std::string explainBusyLoop(bytecode::Address backJump, const threads::St
 }
 
 /// Returns the caveats to print for a goal that holds, such as the races that are marked as intended.
-static std::string reservationOf(CheckKind kind, const threads::InterleavingSearch &search) {
+static std::string caveatsOf(CheckKind kind, const threads::InterleavingSearch &search) {
   std::vector<std::string> parts;
-  if (kind == CheckKind::Race && !search.races.intendedObjects.empty())
-    parts.push_back("apart from the races that are marked as intended, on " + join(search.races.intendedObjects, ", "));
-  if (search.isCutOff && kind != CheckKind::Safety)
+  if (kind == CheckKind::Race && !search.races.objectsWithIntendedRaces.empty())
+    parts.push_back("apart from the races that are marked as intended, on " +
+                    join(search.races.objectsWithIntendedRaces, ", "));
+  if (search.hasRunCutByFault && kind != CheckKind::Safety)
     parts.emplace_back("only as far as the runs get: the violation of safety cuts some off");
   return join(parts, "; ");
 }
@@ -60,10 +61,10 @@ SMRange findUnboundedLoop(const Program &program, const ThreadOptions &options) 
   threads::StepMachine machine(program, options);
   threads::UnboundedLoops loops = threads::findUnboundedLoops(machine.code, program, options.checkUndefined);
   threads::LoopExits exits(machine.code, program);
-  for (bytecode::Address jump : loops.jumps.set_bits())
-    if (program.functions[machine.code.instructions[jump].function].isOwn() &&
+  for (bytecode::Address jump : loops.backJumps.set_bits())
+    if (program.functions[machine.code.instructions[jump].function].isUserCode() &&
         (program.hasThreads || exits.exitOf(jump) != threads::LoopExits::Exit::None))
-      if (SMRange loop = threads::sourceOfLoop(machine, jump); !program.allows(Warning::StuckThread, loop))
+      if (SMRange loop = threads::sourceOfLoop(machine, jump); !program.isWarningAllowed(Warning::StuckThread, loop))
         return loop;
   return {};
 }
@@ -73,29 +74,29 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   Stopwatch watch;
   threads::StepMachine machine(program, options);
   threads::InterleavingSearch search(machine, sources, budget);
-  search.wantsRace = search.wantsDeadlock = program.hasThreads;
-  threads::Proofs proofs = searchInTurns(search, machine, sources, budget);
-  std::string obstacle = obstacleOf(search, machine, sources, budget);
+  search.checksRaces = search.checksDeadlocks = program.hasThreads;
+  threads::Proofs proofs = alternateSearches(search, machine, sources, budget);
+  std::string obstacle = whyInconclusive(search, machine, sources, budget);
   ProgramAnswers result;
-  result.weakOrder = machine.firstWeakOrder;
-  result.hasFailedAttempt = machine.hasFailedAttempt;
+  result.firstWeakOrderAccess = machine.firstWeakOrderAccess;
+  result.hasFailedTryLock = machine.hasFailedTryLock;
   for (const auto &proof : make_second_range(proofs)) {
-    if (!result.weakOrder.isValid())
-      result.weakOrder = proof.weakOrder;
-    result.hasFailedAttempt |= proof.hasFailedAttempt;
+    if (!result.firstWeakOrderAccess.isValid())
+      result.firstWeakOrderAccess = proof.firstWeakOrderAccess;
+    result.hasFailedTryLock |= proof.hasFailedTryLock;
   }
-  result.hasNoRun = search.hasNoRun;
-  result.limit = search.limit;
+  result.allRunsFailAssumption = search.allRunsFailAssumption;
+  result.exceededLimit = search.exceededLimit;
   auto answer = [&](CheckKind kind, const std::optional<threads::Finding> &finding) {
     Answer &made = result.answers.emplace_back();
     made.kind = kind;
     made.system = program.functions[program.entry].name;
     made.statistics = search.statistics;
-    made.searched = !finding;
+    made.hasStatistics = !finding;
     made.seconds = kind == CheckKind::Safety ? watch.seconds() : 0;
     auto proof = obstacle.empty() ? proofs.end() : proofs.find(kind);
-    if (!finding && kind == CheckKind::Stuck && search.busyLoop) {
-      made.reason = explainBusyLoop(*search.busyLoop, machine, sources);
+    if (!finding && kind == CheckKind::Stuck && search.possiblyHangingLoop) {
+      made.reason = explainBusyLoop(*search.possiblyHangingLoop, machine, sources);
       return;
     }
     if (finding) {
@@ -104,7 +105,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
       made.counterexample = finding->run;
     } else if (obstacle.empty() || proof != proofs.end()) {
       made.verdict = Verdict::Holds;
-      made.reason = reservationOf(kind, search);
+      made.reason = caveatsOf(kind, search);
     } else {
       made.reason = obstacle;
     }
@@ -120,18 +121,18 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   if (search.race && !obstacle.empty())
     result.answers.back().notes.emplace_back("there may be more races, since not all runs have been followed");
   answer(CheckKind::Deadlock, search.deadlock);
-  if (obstacle.empty() && machine.places.lastThread() == 1 && program.findFunction("__thread_admit_with_stack"))
+  if (obstacle.empty() && machine.places.maxThreadId() == 1 && program.findFunction("__thread_admit_with_stack"))
     result.answers.back().notes.push_back(
         "no run has started a thread" +
         std::string(optionAdvice("; if the program needs arguments, give them after `--`")));
-  // A deadlock implies stuck threads, so report `stuck` in addition only if the user asked for it.
-  if (options.wantsStuck && (!search.deadlock || options.listsStuck))
-    answer(CheckKind::Stuck, search.deadlock ? search.deadlock : search.stuck);
+  // A deadlock implies stuck threads, so report `stuckThread` in addition only if the user asked for it.
+  if (options.checksStuckThreads && (!search.deadlock || options.alwaysReportsStuckGoal))
+    answer(CheckKind::Stuck, search.deadlock ? search.deadlock : search.stuckThread);
   if (options.wantsCoverage) {
     Coverage &coverage = result.coverage.emplace();
     coverage.gaps = findUnreachedCode(machine, sources);
     if (!obstacle.empty())
-      coverage.obstacles = {machine.gap ? explainGap(*machine.gap, sources, options) : obstacle};
+      coverage.incompleteSearchNotes = {machine.gap ? explainGap(*machine.gap, sources, options) : obstacle};
   }
   return result;
 }

@@ -16,7 +16,7 @@ Finding describeFault(StepMachine &machine, const SourceMgr &sources, ArrayRef<S
   std::string place = placeOf(sources, fault.range);
   Finding finding{recorder.finish(), fault.what + (place.empty() ? "" : " at " + place) +
                                          (fault.detail.empty() ? "" : ": ") + fault.detail};
-  finding.run.fault = sourcePlaceOf(sources, fault.range);
+  finding.run.faultLocation = sourcePlaceOf(sources, fault.range);
   return finding;
 }
 
@@ -25,12 +25,12 @@ Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<Sc
   TraceRecorder recorder(machine, sources, path);
   std::vector accesses{recorder.runToAccess(*race.first, race.firstAccess),
                        recorder.runToAccess(*race.second, race.secondAccess)};
-  Finding finding{recorder.finish(), "data race on `" + accesses.front().place + "`"};
+  Finding finding{recorder.finish(), "data race on `" + accesses.front().accessedName + "`"};
   finding.run.race = std::move(accesses);
   return finding;
 }
 
-static std::string describeObstacle(WaitReason obstacle, const std::string &name) {
+static std::string describeWaitReason(WaitReason obstacle, const std::string &name) {
   switch (obstacle) {
   case WaitReason::Lock:
     return name;
@@ -51,34 +51,34 @@ static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, 
                              const std::set<ThreadId> &movingThreads) {
   std::map<ThreadId, const Step *> blocked;
   for (const Step &step : nextSteps.steps())
-    if (step.end == Step::End::Blocks && !movingThreads.contains(step.thread))
+    if (step.end == Step::End::Blocked && !movingThreads.contains(step.thread))
       blocked.emplace(step.thread, &step);
-  std::vector<Run::Leaf> leaves;
-  std::vector<Run::Wait> waits;
+  std::vector<Run::ComponentStatus> leaves;
+  std::vector<Run::ResourceWait> waits;
   DenseMap<ThreadId, size_t> waitOf;
   std::vector<ThreadId> cycle = nextSteps.waitCycle();
   for (auto [thread, step] : blocked) {
     auto [obstacle, object, range] = recorder.runToWait(*step);
     std::string name = recorder.threadName(thread),
-                resource = object.isAddress() ? recorder.nameAt(object) : recorder.threadName(step->holder);
+                resource = object.isAddress() ? recorder.nameAt(object) : recorder.threadName(step->blockingThread);
     leaves.push_back({.name = name,
-                      .standing = Run::Leaf::Standing::Waits,
+                      .kind = Run::ComponentStatus::Kind::Waits,
                       .statement = textOf(range),
-                      .obstacle = describeObstacle(obstacle, resource),
-                      .partners = {resource},
+                      .waitReason = describeWaitReason(obstacle, resource),
+                      .awaitedComponents = {resource},
                       .source = sourcePlaceOf(sources, range)});
-    Run::Wait wait{name, resource, {}, range.Start};
+    Run::ResourceWait wait{name, resource, {}, range.Start};
     // Do not list a thread as a holder of the semaphore that it waits for, since it is not using it as a lock.
-    for (const TraceRecorder::HeldLock &hold : recorder.holds())
-      if (hold.lock == object && (obstacle == WaitReason::Lock || hold.name != name))
-        wait.holders.push_back({hold.name, hold.line});
+    for (const TraceRecorder::HeldLock &hold : recorder.heldLocks())
+      if (hold.lock == object && (obstacle == WaitReason::Lock || hold.threadName != name))
+        wait.holders.push_back({hold.threadName, hold.traceLineIndex});
     waitOf[thread] = waits.size();
     if (!wait.holders.empty() || is_contained(cycle, thread))
       waits.push_back(std::move(wait));
   }
   Finding finding{recorder.finish(), ""};
-  finding.run.leaves = std::move(leaves);
-  finding.run.waits = std::move(waits);
+  finding.run.componentStatuses = std::move(leaves);
+  finding.run.resourceWaits = std::move(waits);
   for (ThreadId thread : cycle)
     finding.run.waitCycle.push_back(waitOf[thread]);
   return finding;
@@ -93,7 +93,7 @@ Finding describeDeadlock(StepMachine &machine, const SourceMgr &sources, ArrayRe
 }
 
 SMRange sourceOfLoop(const StepMachine &machine, Address backJump) {
-  const Stmt &loop = machine.program.stmt(machine.code.instructions[backJump].within);
+  const Stmt &loop = machine.program.stmt(machine.code.instructions[backJump].enclosingStatement);
   return loop.expr == None ? loop.range : machine.program.expr(loop.expr).source.range;
 }
 
@@ -103,19 +103,20 @@ Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Sc
   // Report a thread that waits in a join only if the joined thread is not stuck itself.
   std::set<ThreadId> others = trap.movingThreads;
   for (const Step &step : nextSteps.steps())
-    if (step.end == Step::End::Blocks && step.obstacle == WaitReason::Thread &&
-        (!trap.movingThreads.contains(step.holder) || trap.spinningThreads.contains(step.holder)))
+    if (step.end == Step::End::Blocked && step.waitReason == WaitReason::Thread &&
+        (!trap.movingThreads.contains(step.blockingThread) || trap.spinningThreads.contains(step.blockingThread)))
       others.insert(step.thread);
   Finding finding = describeWaits(recorder, sources, nextSteps, others);
   for (auto [thread, backJump] : trap.spinningThreads) {
     SMRange range = sourceOfLoop(machine, backJump);
-    finding.run.leaves.push_back({.name = recorder.threadName(thread),
-                                  .standing = Run::Leaf::Standing::Spins,
-                                  .statement = StringRef(textOf(range)).split('{').first.trim().str(),
-                                  .source = sourcePlaceOf(sources, range)});
+    finding.run.componentStatuses.push_back({.name = recorder.threadName(thread),
+                                             .kind = Run::ComponentStatus::Kind::Spins,
+                                             .statement = StringRef(textOf(range)).split('{').first.trim().str(),
+                                             .source = sourcePlaceOf(sources, range)});
   }
-  erase_if(finding.run.leaves,
-           [&](const Run::Leaf &leaf) { return machine.program.allows(Warning::StuckThread, leaf.source.range); });
+  erase_if(finding.run.componentStatuses, [&](const Run::ComponentStatus &leaf) {
+    return machine.program.isWarningAllowed(Warning::StuckThread, leaf.source.range);
+  });
   return finding;
 }
 

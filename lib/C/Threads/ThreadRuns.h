@@ -20,7 +20,8 @@ struct Finding {
   std::string reason;
 };
 
-// These functions build a counterexample by replaying a path from the initial state. No memory location may have been marked as racy since the path was found, because that changes where steps end.
+// These functions build a counterexample by replaying a path from the initial state. No memory location may have been
+// marked as racy since the path was found, because that changes where steps end.
 Finding describeFault(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<ScheduledStep> path,
                       const Step &faulty);
 Finding describeRace(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<ScheduledStep> path,

@@ -7,6 +7,8 @@
 #include "SearchTurns.h"
 #include "ThreadRuns.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::seq::threads {
@@ -14,11 +16,11 @@ namespace tenon::seq::threads {
 namespace {
 
 /// Returns the running thread's call stack without library frames, innermost first.
-std::vector<Address> ownCalls(const StepMachine &machine) {
+std::vector<Address> userCallStack(const StepMachine &machine) {
   std::vector<Address> calls;
-  for (StepMachine::Frame frame : reverse(machine.calls()))
-    if (machine.code.instructions[frame.at].range.isValid())
-      calls.push_back(frame.at);
+  for (StepMachine::Frame frame : reverse(machine.callStack()))
+    if (machine.code.instructions[frame.instructionAddress].range.isValid())
+      calls.push_back(frame.instructionAddress);
   return calls;
 }
 
@@ -33,92 +35,93 @@ std::vector<SMRange> rangesOf(const StepMachine &machine, ArrayRef<Address> call
 class SymptomLocator final : public StepObserver {
 public:
   SymptomLocator(StepMachine &machine, Word state, const Step &step, CheckKind goal, PlaceId place)
-      : machine(machine), goal(goal), wanted(place) {
+      : machine(machine), goal(goal), racyPlace(place) {
     Step again;
     machine.replay(state, step.thread, step.variant, *this, again);
   }
 
-  std::vector<Address> calls;
+  std::vector<Address> callStack;
 
 private:
-  void runs(const Instruction &instruction) override {
+  void onInstruction(const Instruction &instruction) override {
     if ((goal == CheckKind::Deadlock || goal == CheckKind::Stuck) && instruction.code == Code::Thread)
-      calls = ownCalls(machine);
+      callStack = userCallStack(machine);
   }
-  void accessed(PlaceId place, Mode) override {
-    if (place == wanted)
-      calls = ownCalls(machine);
+  void onAccess(PlaceId place, AccessMode) override {
+    if (place == racyPlace)
+      callStack = userCallStack(machine);
   }
-  void failed() override {
+  void onFault() override {
     if (goal == CheckKind::Safety)
-      calls = ownCalls(machine);
+      callStack = userCallStack(machine);
   }
 
   StepMachine &machine;
   CheckKind goal;
-  PlaceId wanted;
+  PlaceId racyPlace;
 };
 
 /// Replays a step of a busy-waiting thread, to find the call stack of the loop that the step repeats.
 class LoopCallLocator final : public StepObserver {
 public:
-  LoopCallLocator(StepMachine &machine, const Poll &poll)
-      : machine(machine), backJump(poll.step.backJump), calls{backJump} {
+  LoopCallLocator(StepMachine &machine, const PollingLoop &poll)
+      : machine(machine), backJump(poll.step.backJump), callStack{backJump} {
     Step again;
     machine.replay(poll.state, poll.step.thread, poll.step.variant, *this, again);
   }
 
   StepMachine &machine;
   const Address backJump;
-  std::vector<Address> calls; ///< The loop's back jump, followed by its callers.
+  std::vector<Address> callStack; ///< The loop's back jump, followed by its callers.
 
 private:
-  void runs(const Instruction &instruction) override {
+  void onInstruction(const Instruction &instruction) override {
     if (&instruction != &machine.code.instructions[backJump])
       return;
-    calls = ownCalls(machine);
+    callStack = userCallStack(machine);
     if (!instruction.range.isValid())
-      calls.insert(calls.begin(), backJump);
+      callStack.insert(callStack.begin(), backJump);
   }
 };
 
-class Surveyor final : public SearchWatcher {
+class SymptomCollector final : public SearchWatcher {
 public:
-  Surveyor(StepMachine &machine, ThreadSurvey &survey) : machine(machine), survey(survey), polls(machine) {
+  SymptomCollector(StepMachine &machine, ThreadSurvey &survey)
+      : machine(machine), survey(survey), pollingLoopFinder(machine) {
     machine.onLockRisk = [this](bool isPause, unsigned locks) {
-      noteLockRisk(isPause ? LockRisk::Kind::Wait : LockRisk::Kind::Callback, ownCalls(this->machine), locks);
+      recordLockRisk(isPause ? LockRisk::Kind::Wait : LockRisk::Kind::Callback, userCallStack(this->machine), locks);
     };
   }
 
   void onStateExamined(Word state, NextSteps &nextSteps, ArrayRef<NextSteps::Race> races) override;
   void onTrapFound(Word state, const NextSteps &nextSteps, const Trap &trap) override;
-  void abandoned(Word state, const NextSteps &nextSteps, const Trap &trap) override;
+  void onThreadsAbandoned(Word state, const NextSteps &nextSteps, const Trap &trap) override;
   /// Records the polling loops. Requires a complete search. Returns false if the budget runs out.
-  bool findPolls(const Budget &budget);
+  bool recordPollingLoops(const Budget &budget);
 
 private:
-  void note(Word state, const Step &step, CheckKind goal, Use used = {None});
-  void noteEnd(Word state);
-  void noteJoined(Word state, const NextSteps &nextSteps);
-  LockRisk &noteLockRisk(LockRisk::Kind kind, std::vector<Address> calls, unsigned locks);
+  void recordSymptom(Word state, const Step &step, CheckKind goal, PlaceAccess used = {None});
+  void recordFinalState(Word state);
+  void recordHangsInJoin(Word state, const NextSteps &nextSteps);
+  LockRisk &recordLockRisk(LockRisk::Kind kind, std::vector<Address> calls, unsigned locks);
 
   StepMachine &machine;
   ThreadSurvey &survey;
-  PollFinder polls;
-  std::set<std::tuple<CheckKind, Point, PlaceId, uint8_t, const char *>> knownSteps;
+  PollingLoopFinder pollingLoopFinder;
+  std::set<std::tuple<CheckKind, ProgramPoint, PlaceId, uint8_t, const char *>> knownSteps;
   std::set<std::tuple<CheckKind, std::vector<Address>, VarId>> knownSymptoms;
-  std::map<std::vector<Address>, size_t> knownExposures;
-  std::set<Point> knownJoined;
-  std::set<std::pair<Point, WaitReason>> knownAbandoned;
-  Word firstEnd = 0;
-  size_t restartsAtFirstEnd = 0;
+  std::map<std::vector<Address>, size_t> lockRiskOfCallStack;
+  std::set<ProgramPoint> seenHungJoinPoints;
+  std::set<std::pair<ProgramPoint, WaitReason>> seenAbandonedWaits;
+  Word firstFinalState = 0;
+  size_t refinementsAtFinalState = 0;
 };
 
 } // namespace
 
-void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
+void SymptomCollector::recordSymptom(Word state, const Step &step, CheckKind goal, PlaceAccess used) {
   // Identify the step by the program point at which it ends, since steps from one point may take different branches.
-  Point point = step.nextPoints.empty() ? step.point : step.nextPoints.back();
+  ProgramPoint point = step.nextPoints.empty() ? step.startPoint : step.nextPoints.back();
   const char *failure = step.fault ? step.fault->range.Start.getPointer() : nullptr;
   if (!knownSteps.emplace(goal, point, used.place, used.modes, failure).second)
     return;
@@ -126,20 +129,20 @@ void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
   if (used.place != None) {
     const Object &object = machine.places.object(machine.places[used.place].object);
     symptom.variable = object.variable;
-    symptom.block = object.variable == None ? object.layout : None;
+    symptom.heapBlockType = object.variable == None ? object.layout : None;
   }
   SymptomLocator found(machine, state, step, goal, used.place);
-  symptom.calls = rangesOf(machine, found.calls);
-  if (knownSymptoms.emplace(goal, found.calls, symptom.variable).second)
-    (goal == CheckKind::Stuck ? survey.stuck : survey.symptoms).push_back(std::move(symptom));
+  symptom.callStack = rangesOf(machine, found.callStack);
+  if (knownSymptoms.emplace(goal, found.callStack, symptom.variable).second)
+    (goal == CheckKind::Stuck ? survey.stuckLocations : survey.symptoms).push_back(std::move(symptom));
 }
 
-void Surveyor::noteEnd(Word state) {
+void SymptomCollector::recordFinalState(Word state) {
   // A refinement of the machine invalidates the end state that was recorded earlier.
-  if (!std::exchange(survey.canEnd, true) || restartsAtFirstEnd != machine.refinements)
-    firstEnd = state;
-  restartsAtFirstEnd = machine.refinements;
-  machine.store.compare(firstEnd, state, [&](PlaceId place, Word atFirst, Word here) {
+  if (!std::exchange(survey.canEnd, true) || refinementsAtFinalState != machine.refinementCount)
+    firstFinalState = state;
+  refinementsAtFinalState = machine.refinementCount;
+  machine.store.forEachDifference(firstFinalState, state, [&](PlaceId place, Word atFirst, Word here) {
     const Object &object = machine.places.object(machine.places[place].object);
     Value first = machine.store.decode(atFirst), now = machine.store.decode(here);
     if (object.kind == Object::Kind::Global && object.variable != None &&
@@ -153,74 +156,77 @@ static std::string routineOf(const StepMachine &machine, ArrayRef<Address> calls
   return calls.empty() ? "" : machine.program.functions[machine.code.instructions[calls.back()].function].name;
 }
 
-/// Records the start routines of the blocked threads that another thread waits to join. The blocked threads of this state must be blocked forever.
-void Surveyor::noteJoined(Word state, const NextSteps &nextSteps) {
+/// Records the start routines of the blocked threads that another thread waits to join. The blocked threads of this
+/// state must be blocked forever.
+void SymptomCollector::recordHangsInJoin(Word state, const NextSteps &nextSteps) {
   for (const Step &join : nextSteps.steps())
     for (const Step &step : nextSteps.steps())
-      if (join.end == Step::End::Blocks && join.obstacle == WaitReason::Thread && join.holder == step.thread &&
-          step.end == Step::End::Blocks && knownJoined.insert(step.point).second)
+      if (join.end == Step::End::Blocked && join.waitReason == WaitReason::Thread &&
+          join.blockingThread == step.thread && step.end == Step::End::Blocked &&
+          seenHungJoinPoints.insert(step.startPoint).second)
         survey.routinesHungInJoin.insert(
-            routineOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls));
+            routineOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).callStack));
 }
 
-void Surveyor::abandoned(Word state, const NextSteps &nextSteps, const Trap &trap) {
+void SymptomCollector::onThreadsAbandoned(Word state, const NextSteps &nextSteps, const Trap &trap) {
   for (const Step &step : nextSteps.steps()) {
-    if (!trap.waitsForever(step) || step.isSpurious || !knownAbandoned.emplace(step.point, step.obstacle).second)
+    if (!trap.waitsForever(step) || step.isSpurious ||
+        !seenAbandonedWaits.emplace(step.startPoint, step.waitReason).second)
       continue;
-    std::vector<Address> calls = SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls;
-    survey.abandoned.push_back({routineOf(machine, calls), rangesOf(machine, calls), step.obstacle});
+    std::vector<Address> calls = SymptomLocator(machine, state, step, CheckKind::Stuck, None).callStack;
+    survey.abandonedThreads.push_back({routineOf(machine, calls), rangesOf(machine, calls), step.waitReason});
   }
 }
 
-LockRisk &Surveyor::noteLockRisk(LockRisk::Kind kind, std::vector<Address> calls, unsigned locks) {
-  auto [entry, isNew] = knownExposures.try_emplace(std::move(calls), survey.lockRisks.size());
+LockRisk &SymptomCollector::recordLockRisk(LockRisk::Kind kind, std::vector<Address> calls, unsigned locks) {
+  auto [entry, isNew] = lockRiskOfCallStack.try_emplace(std::move(calls), survey.lockRisks.size());
   if (isNew)
     survey.lockRisks.push_back({kind, rangesOf(machine, entry->first)});
   LockRisk &exposure = survey.lockRisks[entry->second];
-  exposure.locks = std::max(exposure.locks, locks);
+  exposure.maxHeldLocks = std::max(exposure.maxHeldLocks, locks);
   return exposure;
 }
 
-bool Surveyor::findPolls(const Budget &budget) {
-  std::optional<std::vector<Poll>> found = polls.findAll(budget);
+bool SymptomCollector::recordPollingLoops(const Budget &budget) {
+  std::optional<std::vector<PollingLoop>> found = pollingLoopFinder.findAll(budget);
   if (!found)
     return false;
-  for (const Poll &poll : *found)
-    noteLockRisk(LockRisk::Kind::Wait, LoopCallLocator(machine, poll).calls, poll.locks).calls.front() =
-        sourceOfLoop(machine, poll.step.backJump);
+  for (const PollingLoop &poll : *found)
+    recordLockRisk(LockRisk::Kind::Wait, LoopCallLocator(machine, poll).callStack, poll.heldLockCount)
+        .callStack.front() = sourceOfLoop(machine, poll.step.backJump);
   return true;
 }
 
-void Surveyor::onStateExamined(Word state, NextSteps &nextSteps, ArrayRef<NextSteps::Race> races) {
+void SymptomCollector::onStateExamined(Word state, NextSteps &nextSteps, ArrayRef<NextSteps::Race> races) {
   bool isDeadlock = nextSteps.isDeadlock();
   if (nextSteps.steps().empty())
-    noteEnd(state);
+    recordFinalState(state);
   for (const Step &step : nextSteps.steps()) {
     if (step.fault)
-      note(state, step, CheckKind::Safety);
-    else if (step.end == Step::End::Stops && step.stop == Stop::Exit)
-      noteEnd(machine.successor(step));
-    if (isDeadlock && step.end == Step::End::Blocks && !step.isSpurious)
-      note(state, step, CheckKind::Deadlock);
+      recordSymptom(state, step, CheckKind::Safety);
+    else if (step.end == Step::End::Stopped && step.stopReason == StopReason::Exit)
+      recordFinalState(machine.successor(step));
+    if (isDeadlock && step.end == Step::End::Blocked && !step.isSpurious)
+      recordSymptom(state, step, CheckKind::Deadlock);
     if (!step.isFromCache)
-      polls.note(step);
+      pollingLoopFinder.recordLoopStep(step);
   }
   if (isDeadlock)
-    noteJoined(state, nextSteps);
+    recordHangsInJoin(state, nextSteps);
   for (const NextSteps::Race &race : races)
     for (const Step *step : {race.first, race.second})
-      note(state, *step, CheckKind::Race,
-           *find_if(step->uses, [&](const Use &used) { return used.place == race.place(); }));
+      recordSymptom(state, *step, CheckKind::Race,
+                    *find_if(step->accesses, [&](const PlaceAccess &used) { return used.place == race.place(); }));
 }
 
-void Surveyor::onTrapFound(Word state, const NextSteps &nextSteps, const Trap &trap) {
-  noteJoined(state, nextSteps);
+void SymptomCollector::onTrapFound(Word state, const NextSteps &nextSteps, const Trap &trap) {
+  recordHangsInJoin(state, nextSteps);
   for (const Step &step : nextSteps.steps())
     if (trap.waitsForever(step) && !step.isSpurious)
-      note(state, step, CheckKind::Stuck);
+      recordSymptom(state, step, CheckKind::Stuck);
   for (Address backJump : make_second_range(trap.spinningThreads))
     if (knownSymptoms.emplace(CheckKind::Stuck, std::vector{backJump}, None).second)
-      survey.stuck.push_back({CheckKind::Stuck, {sourceOfLoop(machine, backJump)}});
+      survey.stuckLocations.push_back({CheckKind::Stuck, {sourceOfLoop(machine, backJump)}});
 }
 
 } // namespace tenon::seq::threads
@@ -230,23 +236,22 @@ namespace tenon::seq {
 ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, ThreadOptions options,
                            const Budget &budget) {
   options.wantsCoverage = true;
-  options.wantsStuck = false; // Stuck threads are listed if the search completes anyway, but do not prolong it.
+  options.checksStuckThreads = false; // Stuck threads are listed if the search completes anyway, but do not prolong it.
   ThreadSurvey survey;
   threads::StepMachine machine(program, options);
-  threads::Surveyor surveyor(machine, survey);
+  threads::SymptomCollector surveyor(machine, survey);
   threads::InterleavingSearch search(machine, sources, budget);
   search.watcher = &surveyor;
   // Run the exact search alone first. Most candidate patches fail at once, and then need no abstract search.
-  constexpr Work FirstLook = 20 * WorkPerMillisecond;
-  search.advance(FirstLook);
+  search.advance(tuning::InitialSurveyWork);
   if (!survey.symptoms.empty() && options.workAfterFinding) {
     search.advance(*options.workAfterFinding);
   } else {
     options.wantsCoverage = false;
-    for (const auto &[goal, proof] : searchInTurns(search, machine, sources, budget)) {
-      survey.proved.insert(goal);
+    for (const auto &[goal, proof] : alternateSearches(search, machine, sources, budget)) {
+      survey.provedGoals.insert(goal);
       if (goal == CheckKind::Safety)
-        survey.abstractReach = {proof.reached, proof.mayEnd};
+        survey.possiblyReachableCode = {proof.reachedStatementIds, proof.programMayEnd};
     }
   }
   // Add a symptom without a location for each violation that the search found but the SymptomCollector did not record.
@@ -255,14 +260,14 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
     if (*finding && !survey.violates(goal))
       survey.symptoms.push_back({goal});
   if (search.fault)
-    survey.fault = search.fault->reason;
-  survey.isComplete = search.isComplete && !machine.gap && surveyor.findPolls(budget);
+    survey.faultDescription = search.fault->reason;
+  survey.isComplete = search.isComplete && !machine.gap && surveyor.recordPollingLoops(budget);
   for (CheckKind goal : {CheckKind::Safety, CheckKind::Race, CheckKind::Deadlock})
     if (survey.isComplete && !survey.violates(goal))
-      survey.proved.insert(goal);
-  survey.canSpin = search.hasEndlessRuns;
-  survey.mayPoll = search.busyLoop.has_value();
-  survey.reached = reachedStatements(machine);
+      survey.provedGoals.insert(goal);
+  survey.hasEndlessRuns = search.hasEndlessRuns;
+  survey.mayPoll = search.possiblyHangingLoop.has_value();
+  survey.reachedStatementIds = reachedStatements(machine);
   survey.statements = threads::ProgramStatements(program, machine.code).all;
   return survey;
 }

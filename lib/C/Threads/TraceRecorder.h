@@ -15,68 +15,72 @@ public:
   struct HeldLock {
     Value lock;
     ThreadId thread;
-    std::string name;
-    size_t line;
+    std::string threadName;
+    size_t traceLineIndex;
   };
   /// What the thread of the last step has waited for.
   struct Wait {
-    WaitReason obstacle = WaitReason::Lock;
+    WaitReason reason = WaitReason::Lock;
     Value object;
     llvm::SMRange range;
   };
 
   TraceRecorder(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<ScheduledStep> path);
 
-  // These record a step from the state at the end of the path, up to its fault, racy access or wait. The current state does not change, so several threads' steps can be added from it.
+  // These record a step from the state at the end of the path, up to its fault, racy access or wait. The current state
+  // does not change, so several threads' steps can be added from it.
   void runToFault(const Step &step);
-  Run::Access runToAccess(const Step &step, RacyAccess access);
+  Run::RacingAccess runToAccess(const Step &step, RacyAccess access);
   Wait runToWait(const Step &step);
 
   std::string threadName(ThreadId thread) const { return threadNames.lookup(thread); }
   /// Returns the name of what a pointer points to. Heap blocks are numbered in the order in which the run meets them.
   std::string nameAt(Value pointer, bool isWhole = false);
-  llvm::ArrayRef<HeldLock> holds() const { return held; }
+  llvm::ArrayRef<HeldLock> heldLocks() const { return currentlyHeldLocks; }
   Run finish();
 
 private:
-  /// A value shown beside a trace line. For an input, the trace shows one of the values that the input can still have at the end of the run.
-  struct Item {
+  /// A value shown beside a trace line. For an input, the trace shows one of the values that the input can still have
+  /// at the end of the run.
+  struct ShownValue {
     std::string name;
     Value value;
     ScalarType type;
     bool isWrite = true;
-    std::string target = {};
-    bool isOfLibrary = false;
+    std::string valueText = {};
+    bool isFromLibrary = false;
   };
   struct Line {
     std::string thread;
     llvm::SMRange range;
     std::string text;
-    std::vector<Item> items = {};
+    std::vector<ShownValue> shownValues = {};
     std::vector<std::string> traceNotes = {};
-    std::vector<Run::Use> uses = {};      ///< The accesses of all machine steps that contribute to this line.
-    std::vector<Run::Use> variables = {}; ///< The variables that the user's code reads and writes on this line, including those in registers.
-    bool isShared = false; ///< True if the line uses a lock or similar object, or memory that is not the thread's own.
+    std::vector<Run::MemoryAccess> accesses = {}; ///< The accesses of all machine steps that contribute to this line.
+    std::vector<Run::MemoryAccess> variableAccesses =
+        {}; ///< The variables that the user's code reads and writes on this line, including those in registers.
+    bool usesSharedState =
+        false; ///< True if the line uses a lock or similar object, or memory that is not the thread's own.
     bool startsThread = false, isFalseTest = false, onlyWaits = false;
   };
 
-  void runs(const Instruction &instruction) override;
-  void accessed(PlaceId place, Mode mode) override;
-  void transferredValue(Value pointer, unsigned size, Value value, bool isWrite) override;
-  void branchTaken(bool isTrue) override;
-  void narrowed(InputRange range, bool isNew) override;
-  void failed() override;
+  void onInstruction(const Instruction &instruction) override;
+  void onAccess(PlaceId place, AccessMode mode) override;
+  void onLoadOrStore(Value pointer, unsigned size, Value value, bool isWrite) override;
+  void onBranch(bool isTrue) override;
+  void onInputNarrowed(InputRange range, bool isNew) override;
+  void onFault() override;
 
   void replay(ScheduledStep turn);
-  void noteUses();
-  void noteVariable(ThreadId thread, uint32_t variable, bool isWrite);
+  void attachAccessesToLines();
+  void recordVariableAccess(ThreadId thread, uint32_t variable, bool isWrite);
   void recordPrimitive(ThreadPrimitive primitive);
   llvm::SMRange statementRange() const;
   Line *lineAt(llvm::SMRange range);
   Line *currentLine() { return lineAt(statementRange()); }
   void dropRepeatedLine();
-  void shorten();
-  void add(std::string name, Value value, ScalarType type, bool isWrite);
+  void omitMiddleOfLongTrace();
+  void addShownValue(std::string name, Value value, ScalarType type, bool isWrite);
   Run::Bookkeeping bookkeepingOf(const Line &line) const;
   Run::Step stepOf(const Line &line) const;
 
@@ -84,26 +88,30 @@ private:
   const Program &program;
   const llvm::SourceMgr &sources;
   Word state;
-  Step last;
+  Step lastStep;
   std::vector<Line> lines;
   bool isLineOpen = false; ///< True if further events at the same source range belong to the last line.
   size_t omittedLineCount = 0;
-  size_t firstLineOfStep = SIZE_MAX; ///< The index of the first trace line of the current machine step, or SIZE_MAX while the step has none.
-  std::vector<Run::Use> pendingUses; ///< The accesses of recent steps that produced no trace line. They are attached to the next line.
-  std::vector<Run::Use> pendingReads; ///< The reads of variables since the last line.
-  /// The number of each variable in Line::variableAccesses. The key is (thread, variable) for a register, and (0, place) for memory.
+  size_t firstLineOfStep =
+      SIZE_MAX; ///< The index of the first trace line of the current machine step, or SIZE_MAX while the step has none.
+  std::vector<Run::MemoryAccess> pendingAccesses; ///< The accesses of recent steps that produced no trace line. They
+                                                  ///< are attached to the next line.
+  std::vector<Run::MemoryAccess> pendingReads;    ///< The reads of variables since the last line.
+  /// The number of each variable in Line::variableAccesses. The key is (thread, variable) for a register, and (0,
+  /// place) for memory.
   llvm::DenseMap<std::pair<ThreadId, uint32_t>, uint32_t> variableNumbers;
-  llvm::DenseSet<ThreadId> threadsInShownCall; ///< The threads that are inside a library call for which the trace already has a line.
+  llvm::DenseSet<ThreadId>
+      threadsInShownCall; ///< The threads that are inside a library call for which the trace already has a line.
   bool isRecordingOff = false, endsAtFault = false;
   llvm::DenseMap<ThreadId, std::string> threadNames;
-  llvm::StringMap<unsigned> started;
+  llvm::StringMap<unsigned> startCountByRoutine;
   llvm::DenseMap<ObjectId, size_t> blockNumbers;
-  std::vector<HeldLock> held;
+  std::vector<HeldLock> currentlyHeldLocks;
   std::vector<InputRange> inputs;
-  llvm::DenseMap<uint32_t, int64_t> inputOfIdentity;
-  RacyAccess wanted;
-  Run::Access found;
-  Wait wait;
+  llvm::DenseMap<uint32_t, int64_t> inputIndexOfId;
+  RacyAccess accessToFind;
+  Run::RacingAccess foundAccess;
+  Wait lastWait;
 };
 
 } // namespace tenon::seq::threads

@@ -10,54 +10,58 @@ namespace tenon {
 
 namespace {
 
-struct DoubtfulAtoms {
+struct BeyondBoundRewriter {
   using Op = TemporalFormula::Op;
   /// Two rewritings of a formula. An atom whose value is unknown beyond the bound is resolved in the formula's favor in
   /// `optimistic`, and against the formula in `pessimistic`.
-  struct Readings {
-    TemporalFormulaRef best, worst;
+  struct Rewritings {
+    TemporalFormulaRef optimistic, pessimistic;
   };
 
-  static TemporalFormulaRef make(Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
+  static TemporalFormulaRef makeFormula(Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
     return std::make_shared<const TemporalFormula>(TemporalFormula{op, {}, 0, std::move(lhs), std::move(rhs)});
   }
-  static Readings implication(const Readings &premise, const Readings &conclusion) {
-    return {make(Op::Implies, premise.worst, conclusion.best), make(Op::Implies, premise.best, conclusion.worst)};
+  static Rewritings implication(const Rewritings &premise, const Rewritings &conclusion) {
+    return {makeFormula(Op::Implies, premise.pessimistic, conclusion.optimistic),
+            makeFormula(Op::Implies, premise.optimistic, conclusion.pessimistic)};
   }
 
-  Readings ofAtom(const TemporalFormula &atom) const {
+  Rewritings rewriteAtom(const TemporalFormula &atom) const {
     auto same = std::make_shared<const TemporalFormula>(atom);
     llvm::ArrayRef<LabelId> changes = atom.labels;
     if (atom.op == Op::Fluent)
-      changes = fluents.fluent(atom.fluent).initially ? fluents.fluent(atom.fluent).ending
-                                                      : fluents.fluent(atom.fluent).starting;
-    if (llvm::none_of(changes, [&](LabelId label) { return occurring.contains(label); }))
+      changes = fluents.fluent(atom.fluent).initially ? fluents.fluent(atom.fluent).terminatingLabels
+                                                      : fluents.fluent(atom.fluent).initiatingLabels;
+    if (llvm::none_of(changes, [&](LabelId label) { return occurringLabels.contains(label); }))
       return {same, same};
-    return {make(Op::Or, same, isBeyond), make(Op::And, same, make(Op::Not, isBeyond))};
+    return {makeFormula(Op::Or, same, beyondBoundAtom),
+            makeFormula(Op::And, same, makeFormula(Op::Not, beyondBoundAtom))};
   }
 
-  Readings ofOperator(const TemporalFormula &formula) {
-    Readings a = of(*formula.lhs), b = formula.rhs ? of(*formula.rhs) : Readings();
+  Rewritings rewriteOperator(const TemporalFormula &formula) {
+    Rewritings a = rewrite(*formula.lhs), b = formula.rhs ? rewrite(*formula.rhs) : Rewritings();
     if (formula.op == Op::Not)
-      return {make(Op::Not, a.worst), make(Op::Not, a.best)};
+      return {makeFormula(Op::Not, a.pessimistic), makeFormula(Op::Not, a.optimistic)};
     if (formula.op == Op::Implies)
       return implication(a, b);
     if (formula.op != Op::Iff)
-      return {make(formula.op, a.best, b.best), make(formula.op, a.worst, b.worst)};
-    Readings forth = implication(a, b), back = implication(b, a);
-    return {make(Op::And, forth.best, back.best), make(Op::And, forth.worst, back.worst)};
+      return {makeFormula(formula.op, a.optimistic, b.optimistic),
+              makeFormula(formula.op, a.pessimistic, b.pessimistic)};
+    Rewritings forth = implication(a, b), back = implication(b, a);
+    return {makeFormula(Op::And, forth.optimistic, back.optimistic),
+            makeFormula(Op::And, forth.pessimistic, back.pessimistic)};
   }
 
-  Readings of(const TemporalFormula &formula) {
-    if (auto found = known.find(&formula); found != known.end())
+  Rewritings rewrite(const TemporalFormula &formula) {
+    if (auto found = rewriteCache.find(&formula); found != rewriteCache.end())
       return found->second;
-    return known[&formula] = formula.lhs ? ofOperator(formula) : ofAtom(formula);
+    return rewriteCache[&formula] = formula.lhs ? rewriteOperator(formula) : rewriteAtom(formula);
   }
 
   const FluentTable &fluents;
-  const std::set<LabelId> &occurring;
-  TemporalFormulaRef isBeyond;
-  std::map<const TemporalFormula *, Readings> known = {};
+  const std::set<LabelId> &occurringLabels;
+  TemporalFormulaRef beyondBoundAtom;
+  std::map<const TemporalFormula *, Rewritings> rewriteCache = {};
 };
 
 } // namespace
@@ -65,7 +69,9 @@ struct DoubtfulAtoms {
 TemporalFormulaRef optimisticBeyondBound(const TemporalFormula &formula, const FluentTable &fluents, LabelId beyond,
                                          const std::set<LabelId> &occurring) {
   TemporalFormula isBeyond{TemporalFormula::Op::Action, {beyond}, 0, nullptr, nullptr};
-  return DoubtfulAtoms{fluents, occurring, std::make_shared<const TemporalFormula>(isBeyond)}.of(formula).best;
+  return BeyondBoundRewriter{fluents, occurring, std::make_shared<const TemporalFormula>(isBeyond)}
+      .rewrite(formula)
+      .optimistic;
 }
 
 } // namespace tenon

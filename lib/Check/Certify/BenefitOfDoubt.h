@@ -13,9 +13,9 @@
 
 namespace tenon {
 
-/// Rewrites a formula for runs that a `bound` cuts off with a step labelled `beyond`. At that step, each action or fluent
-/// takes the value that favors the formula. An action or fluent that no label in `occurring` can change keeps its value.
-/// The time is linear in the formula's distinct nodes.
+/// Rewrites a formula for runs that a `bound` cuts off with a step labelled `beyond`. At that step, each action or
+/// fluent takes the value that favors the formula. An action or fluent that no label in `occurring` can change keeps
+/// its value. The time is linear in the formula's distinct nodes.
 TemporalFormulaRef optimisticBeyondBound(const TemporalFormula &formula, const FluentTable &fluents, LabelId beyond,
                                          const std::set<LabelId> &occurring);
 

@@ -171,10 +171,10 @@ static std::optional<bool> certifyStarvation(const Network &network, Configurati
   if (graph.isCutOff())
     return std::nullopt;
   auto isSpurious = [&](const ConfigurationGraph::Edge &edge) {
-    return claim.threads->byRule.lookup(edge.rule).isSpurious;
+    return claim.threads->roleOfRule.lookup(edge.rule).isSpurious;
   };
   auto isAllowed = [&](const ConfigurationGraph::Edge &edge) {
-    return edge.label != claim.threads->beyond &&
+    return edge.label != claim.threads->beyondBoundLabel &&
            (requirement.conditional ? !llvm::is_contained(requirement.labels, edge.label) : !isSpurious(edge));
   };
   std::vector<std::vector<uint32_t>> sets = endComponentsOf(graph, all.size(), isAllowed, isSpurious);
@@ -186,7 +186,7 @@ static std::optional<bool> certifyStarvation(const Network &network, Configurati
           actions.insert(edge.label);
     return !violates(actions, requirement);
   });
-  for (const TerminalSet *claimed : claim.sets)
+  for (const TerminalSet *claimed : claim.terminalSets)
     if (llvm::none_of(loopingConfigurations(network, claimed->run), [&](const Configuration &c) {
           return llvm::any_of(sets, [&](const std::vector<uint32_t> &set) {
             return set.size() == claimed->states && llvm::is_contained(set, graph.number(c));
@@ -196,34 +196,34 @@ static std::optional<bool> certifyStarvation(const Network &network, Configurati
   bool reachesError = llvm::any_of(all, [&](uint32_t c) {
     return llvm::any_of(graph.edges(c), [](const auto &edge) { return edge.target == ConfigurationGraph::Error; });
   });
-  return !claim.count ||
-         (*claim.count == sets.size() && claim.sets.empty() == sets.empty() && (!sets.empty() || !reachesError));
+  return !claim.violatingSetCount || (*claim.violatingSetCount == sets.size() &&
+                                      claim.terminalSets.empty() == sets.empty() && (!sets.empty() || !reachesError));
 }
 
 std::optional<bool> certifyProgress(const Network &network, const ProgressClaim &claim, const Budget &budget) {
   // The runs can be replayed, however large the sets are.
-  if (llvm::any_of(claim.sets,
+  if (llvm::any_of(claim.terminalSets,
                    [&](const TerminalSet *set) { return loopingConfigurations(network, set->run).empty(); }))
     return false;
   ConfigurationGraph graph(network, MaxCertifiedConfigurations, budget);
   if (claim.threads && claim.threads->changesTerminalSets())
     return certifyStarvation(network, graph, claim);
   std::vector<std::set<uint32_t>> sets;
-  for (const TerminalSet *set : claim.sets)
+  for (const TerminalSet *set : claim.terminalSets)
     sets.push_back(candidates(network, graph, *set, claim.requirement));
   if (graph.isCutOff())
     return std::nullopt;
   if (!canBeDistinct(sets))
     return false;
-  if (!claim.count)
+  if (!claim.violatingSetCount)
     return true;
-  if (*claim.count < sets.size())
+  if (*claim.violatingSetCount < sets.size())
     return false;
   bool reachesError = false;
   std::optional<uint64_t> count = countViolations(graph, claim.requirement, reachesError);
   if (!count)
     return sets.empty() ? std::nullopt : std::optional(true);
-  return *count == *claim.count && (*count != 0 || !reachesError) && sets.empty() == (*count == 0);
+  return *count == *claim.violatingSetCount && (*count != 0 || !reachesError) && sets.empty() == (*count == 0);
 }
 
 //===----------------------------------------------------------------------===//
@@ -235,8 +235,8 @@ static std::set<LabelId> occurringLabels(const Network &network) {
   std::set<LabelId> labels;
   for (const Component &component : network.components)
     for (LabelId label : component.lts->alphabet().labels())
-      if (network.visible(label) != LabelTable::Tau)
-        labels.insert(network.visible(label));
+      if (network.visibleLabelOf(label) != LabelTable::Tau)
+        labels.insert(network.visibleLabelOf(label));
   return labels;
 }
 
@@ -268,7 +268,7 @@ private:
 
   std::optional<RunGraph> runs(const std::vector<LabelId> &prefix, uint32_t from, Wakeups wakeups = Wakeups::GoOn) {
     RunGraphOptions options;
-    options.rests = question.choice != Choice::Arbitrary;
+    options.rests = question.fairness != Choice::Arbitrary;
     options.threads = isWeak() ? question.threads : nullptr;
     options.limit = MaxPositions;
     options.ceasing = wakeups == Wakeups::GoOn ? nullptr : question.threads;
@@ -276,7 +276,7 @@ private:
     return RunGraphBuilder(formula, graph, occurring, options).build(prefix, from);
   }
   /// Every finite run goes on to a fair one, so for prefixes the two kinds of fairness are the same.
-  bool isWeak() const { return question.choice == Choice::Weak && !question.byPrefix; }
+  bool isWeak() const { return question.fairness == Choice::Weak && !question.checksOnlyPrefixes; }
   bool hasSpuriousSteps() const { return question.threads && question.threads->hasSpuriousSteps(); }
   bool isFair(llvm::ArrayRef<Step> cycle, Configuration c);
   std::optional<bool> holdsAlmostSurely(Wakeups wakeups);
@@ -292,30 +292,30 @@ private:
 
 std::optional<bool> FormulaCertifier::holds() {
   // A formula with too many positions may still have few on the runs of a small system.
-  if (isWeak() && isPlainGraph(network))
+  if (isWeak() && isSingleErrorFreeLts(network))
     if (std::optional<RunGraph> anything = runs({}, RunGraphBuilder::Chaos))
       if (ValuedRuns valued(*anything, formula, MaxPositions); !valued.isCutOff())
         return holdsOnFairRuns(network, *question.threads, formula, *anything, valued, budget);
   // The checks below know nothing of strong fairness.
-  if (isWeak() && question.threads->strong.any()) {
-    if (!isPlainGraph(network))
+  if (isWeak() && question.threads->stronglyFairThreads.any()) {
+    if (!isSingleErrorFreeLts(network))
       obstacle = "the independent check knows strong fairness only for a system that cannot reach ERROR";
     return std::nullopt;
   }
-  if (question.choice != Choice::Arbitrary && !isWeak()) {
+  if (question.fairness != Choice::Arbitrary && !isWeak()) {
     std::optional<bool> result = holdsAlmostSurely(Wakeups::GoOn);
     return result == true && hasSpuriousSteps() ? holdsAlmostSurely(Wakeups::Cease) : result;
   }
   std::optional<RunGraph> all = runs({}, graph.initial());
   if (!all)
     return std::nullopt;
-  std::optional<RunGraph> anything = question.byPrefix ? runs({}, RunGraphBuilder::Chaos) : std::nullopt;
-  if (question.byPrefix && !anything)
+  std::optional<RunGraph> anything = question.checksOnlyPrefixes ? runs({}, RunGraphBuilder::Chaos) : std::nullopt;
+  if (question.checksOnlyPrefixes && !anything)
     return std::nullopt;
-  ValuedRuns valued(question.byPrefix ? *anything : *all, formula, MaxPositions);
+  ValuedRuns valued(question.checksOnlyPrefixes ? *anything : *all, formula, MaxPositions);
   if (valued.isCutOff())
     return std::nullopt;
-  if (!question.byPrefix)
+  if (!question.checksOnlyPrefixes)
     return !valued.someRun(false);
   std::optional<bool> isBad = hasBadPrefix(*all, formula, valued, MaxPositions);
   return isBad ? std::optional(!*isBad) : std::nullopt;
@@ -347,9 +347,9 @@ std::optional<bool> FormulaCertifier::failsAlmostSurely(const std::vector<LabelI
 
 bool FormulaCertifier::isFair(llvm::ArrayRef<Step> cycle, Configuration c) {
   std::map<unsigned, size_t> waits;
-  llvm::BitVector neglected = question.threads->strong;
+  llvm::BitVector neglected = question.threads->stronglyFairThreads;
   for (const Step &step : cycle) {
-    neglected.reset(question.threads->byRule.lookup(step.visibleLabel).moves);
+    neglected.reset(question.threads->roleOfRule.lookup(step.visibleLabel).movingThreads);
     for (unsigned thread : waitingThreads(graph, graph.number(c), step.visibleLabel, *question.threads))
       ++waits[thread];
     for (auto [mover, target] : llvm::zip(step.movers, step.targets))
@@ -362,12 +362,12 @@ bool FormulaCertifier::isFair(llvm::ArrayRef<Step> cycle, Configuration c) {
 std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
   std::vector<LabelId> prefix = labelsOf(run.prefix.steps), cycle = labelsOf(run.cycle);
   bool rests = run.cycle.size() == 1 && run.cycle.front().movers.empty();
-  if (satisfies(question.model, question.formula, prefix, cycle) || (rests && question.choice == Choice::Arbitrary))
+  if (satisfies(question.model, question.formula, prefix, cycle) || (rests && question.fairness == Choice::Arbitrary))
     return false;
   std::set<Configuration> ends = loopingConfigurations(network, run);
-  if (question.choice == Choice::Arbitrary)
+  if (question.fairness == Choice::Arbitrary)
     return !ends.empty();
-  if (question.choice == Choice::Weak) {
+  if (question.fairness == Choice::Weak) {
     bool hasFairCycle = llvm::any_of(ends, [&](const Configuration &c) { return isFair(run.cycle, c); });
     // Beyond its limit the graph has no steps, so no thread would seem to wait.
     return graph.isCutOff() ? std::nullopt : std::optional(hasFairCycle);
@@ -395,11 +395,11 @@ std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
 
 FormulaCertificate certificateOfFormula(const Network &network, const FormulaQuestion &question, const Budget &budget) {
   TemporalFormulaRef lenient;
-  if (question.threads && question.threads->beyond)
-    lenient =
-        optimisticBeyondBound(question.formula, question.model, *question.threads->beyond, occurringLabels(network));
-  FormulaQuestion asked{question.model, lenient ? *lenient : question.formula, question.choice, question.byPrefix,
-                        question.threads};
+  if (question.threads && question.threads->beyondBoundLabel)
+    lenient = optimisticBeyondBound(question.formula, question.model, *question.threads->beyondBoundLabel,
+                                    occurringLabels(network));
+  FormulaQuestion asked{question.model, lenient ? *lenient : question.formula, question.fairness,
+                        question.checksOnlyPrefixes, question.threads};
   FormulaCertifier certifier(network, asked, budget);
   return {certifier.holds(), certifier.obstacle};
 }

@@ -4,8 +4,8 @@
 
 namespace tenon {
 
-std::vector<std::vector<uint32_t>> endComponentsOf(ConfigurationGraph &graph, size_t count, EdgeTest isAllowed,
-                                                   EdgeTest isOptional) {
+std::vector<std::vector<uint32_t>> endComponentsOf(ConfigurationGraph &graph, size_t count, EdgePredicate isAllowed,
+                                                   EdgePredicate isOptional) {
   Rows next(count), forced(count);
   std::vector<uint32_t> lost;
   for (uint32_t c = 0; c < count; ++c)

@@ -11,13 +11,13 @@
 
 namespace tenon {
 
-using EdgeTest = llvm::function_ref<bool(const ConfigurationGraph::Edge &)>;
+using EdgePredicate = llvm::function_ref<bool(const ConfigurationGraph::Edge &)>;
 
 /// Returns the maximal end components: the largest sets of configurations that are strongly connected by `isAllowed`
 /// edges, such that every edge that leaves the set or is not allowed satisfies `isOptional`. The graph has `count`
 /// configurations. The time is at most quadratic.
-std::vector<std::vector<uint32_t>> endComponentsOf(ConfigurationGraph &graph, size_t count, EdgeTest isAllowed,
-                                                   EdgeTest isOptional);
+std::vector<std::vector<uint32_t>> endComponentsOf(ConfigurationGraph &graph, size_t count, EdgePredicate isAllowed,
+                                                   EdgePredicate isOptional);
 
 } // namespace tenon
 

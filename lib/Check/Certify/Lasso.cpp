@@ -58,9 +58,9 @@ private:
     Values result;
     bool value = fluent.initially;
     for (LabelId step : steps) {
-      if (contains(fluent.starting, step))
+      if (contains(fluent.initiatingLabels, step))
         value = true;
-      else if (contains(fluent.ending, step))
+      else if (contains(fluent.terminatingLabels, step))
         value = false;
       result.push_back(value);
     }
@@ -156,9 +156,9 @@ InternedVector<std::vector<uint32_t>> fluentsAt(const Model &model, ArrayRef<uin
   for (LabelId step : steps) {
     std::vector<uint32_t> holding;
     for (size_t i = 0; i < fluents.size(); ++i) {
-      if (contains(model.fluents[fluents[i]].starting, step))
+      if (contains(model.fluents[fluents[i]].initiatingLabels, step))
         values[i] = true;
-      else if (contains(model.fluents[fluents[i]].ending, step))
+      else if (contains(model.fluents[fluents[i]].terminatingLabels, step))
         values[i] = false;
       if (values[i])
         holding.push_back(fluents[i]);

@@ -3,6 +3,7 @@
 #include "RunGraph.h"
 
 #include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -12,8 +13,8 @@ FlatFormula::FlatFormula(const Model &source, const TemporalFormula &formula)
     : model(source), fluentIndices(fluentsOf(formula)) {
   add(formula);
   for (uint32_t fluent : fluentIndices) {
-    mentioned.insert(model.fluents[fluent].starting.begin(), model.fluents[fluent].starting.end());
-    mentioned.insert(model.fluents[fluent].ending.begin(), model.fluents[fluent].ending.end());
+    mentioned.insert(model.fluents[fluent].initiatingLabels.begin(), model.fluents[fluent].initiatingLabels.end());
+    mentioned.insert(model.fluents[fluent].terminatingLabels.begin(), model.fluents[fluent].terminatingLabels.end());
   }
 }
 
@@ -88,9 +89,10 @@ std::set<unsigned> waitingThreads(ConfigurationGraph &graph, uint32_t configurat
                                   const ThreadRoles &threads) {
   std::set<unsigned> waiting;
   for (const ConfigurationGraph::Edge &edge : graph.edges(configuration))
-    for (ThreadRoles::Role role = threads.byRule.lookup(edge.rule); unsigned thread : role.due.set_bits())
+    for (ThreadRoles::Role role = threads.roleOfRule.lookup(edge.rule);
+         unsigned thread : role.enabledThreads.set_bits())
       waiting.insert(thread);
-  for (ThreadRoles::Role role = threads.byRule.lookup(rule); unsigned thread : role.moves.set_bits())
+  for (ThreadRoles::Role role = threads.roleOfRule.lookup(rule); unsigned thread : role.movingThreads.set_bits())
     waiting.erase(thread);
   return waiting;
 }
@@ -107,9 +109,9 @@ Position RunGraphBuilder::after(const Position &position, LabelId label) const {
   Position result{formula.labels().count(label) ? label : LabelTable::Tau, position.fluents};
   for (auto [i, fluent] : llvm::enumerate(formula.fluents())) {
     const Fluent &definition = formula.theModel().fluents[fluent];
-    if (llvm::is_contained(definition.starting, label))
+    if (llvm::is_contained(definition.initiatingLabels, label))
       result.fluents[i] = true;
-    else if (llvm::is_contained(definition.ending, label))
+    else if (llvm::is_contained(definition.terminatingLabels, label))
       result.fluents[i] = false;
   }
   return result;
@@ -139,7 +141,7 @@ void RunGraphBuilder::expand(uint32_t node) {
   } else {
     const std::vector<ConfigurationGraph::Edge> &edges = configurations.edges(configuration);
     for (const ConfigurationGraph::Edge &edge : edges) {
-      if (hasCeased && options.ceasing->byRule.lookup(edge.rule).isSpurious)
+      if (hasCeased && options.ceasing->roleOfRule.lookup(edge.rule).isSpurious)
         continue;
       Position reached = after(position, edge.label);
       if (options.threads)
@@ -176,7 +178,8 @@ std::optional<RunGraph> RunGraphBuilder::build(const std::vector<LabelId> &prefi
   for (auto node = static_cast<uint32_t>(prefix.size()); node < graph.next.size(); ++node) {
     expand(node);
     steps += graph.next[node].size();
-    if (configurations.isCutOff() || graph.next.size() > options.limit || steps > options.limit * MaxStepsPerNode)
+    if (configurations.isCutOff() || graph.next.size() > options.limit ||
+        steps > options.limit * tuning::MaxCertifierStepsPerNode)
       return std::nullopt;
   }
   return std::move(graph);

@@ -78,8 +78,6 @@ struct RunGraph {
 std::set<unsigned> waitingThreads(ConfigurationGraph &graph, uint32_t configuration, LabelId rule,
                                   const ThreadRoles &threads);
 
-constexpr size_t MaxStepsPerNode = 20;
-
 /// After a step into ERROR, any steps follow.
 struct RunGraphOptions {
   /// Where nothing is possible, silence follows for ever; otherwise runs end there.
@@ -89,7 +87,8 @@ struct RunGraphOptions {
   /// is over. With `haveCeased`, it is over from the start.
   const ThreadRoles *ceasing = nullptr;
   bool haveCeased = false;
-  size_t limit = 0; ///< The maximum number of nodes. The limit on steps is tuning::MaxCertifierStepsPerNode times as large.
+  size_t limit =
+      0; ///< The maximum number of nodes. The limit on steps is tuning::MaxCertifierStepsPerNode times as large.
 };
 
 class RunGraphBuilder {

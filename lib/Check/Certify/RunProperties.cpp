@@ -2,6 +2,8 @@
 
 #include "RunProperties.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <functional>
@@ -136,7 +138,7 @@ bool SplitGraph::split(size_t i) {
           row.push_back(copyOf[valueAfter][after]);
     assert(!row.empty() && "what is possible can be continued");
     steps += row.size();
-    if (steps > limit * MaxStepsPerNode)
+    if (steps > limit * tuning::MaxCertifierStepsPerNode)
       return false;
   }
   positions = std::move(newPositions);
@@ -178,7 +180,7 @@ ValuedRuns::ValuedRuns(const RunGraph &source, const FlatFormula &which, size_t 
         if (agree(formula, here, all[i]))
           row.push_back(add(after, i));
     }
-    cutOff |= nodes.size() > limit || comparisons > limit * MaxStepsPerNode;
+    cutOff |= nodes.size() > limit || comparisons > limit * tuning::MaxCertifierStepsPerNode;
   }
   if (!cutOff)
     findInfinite();
@@ -309,7 +311,7 @@ std::optional<bool> hasBadPrefix(const RunGraph &graph, const FlatFormula &formu
                                 [&](const Values &values) { return ValuedRuns::agree(formula, values, after); });
           }))
         return true;
-    if (seen.size() > limit || comparisons > limit * MaxStepsPerNode)
+    if (seen.size() > limit || comparisons > limit * tuning::MaxCertifierStepsPerNode)
       return std::nullopt;
   }
   return false;

@@ -40,7 +40,7 @@ StringRef outcomeName(RepairOutcome outcome) {
   llvm_unreachable("all outcomes are covered");
 }
 
-StringRef Answer::word() const {
+StringRef Answer::verdictText() const {
   return vacuous && verdict == Verdict::Holds ? "vacuous" : verdictName(verdict);
 }
 
@@ -63,7 +63,7 @@ std::vector<Run *> Answer::runs() {
   if (counterexample)
     all.push_back(&*counterexample);
   if (auto *sets = std::get_if<TerminalSets>(&evidence))
-    for (TerminalSetReport &set : sets->listed)
+    for (TerminalSetReport &set : sets->listedSets)
       all.push_back(&set.run);
   if (auto *proof = std::get_if<ContractReport>(&evidence); proof && proof->run)
     all.push_back(&*proof->run);

@@ -9,13 +9,14 @@ namespace tenon {
 
 namespace {
 /// Caches the result of checkBoundUnreached() for each system name.
-struct BoundVerdicts : StringMap<Verdict> {};
+struct BoundUnreachedCache : StringMap<Verdict> {};
 } // namespace
 
 /// Returns Holds if the system's `bound` never cuts off a step. Explicit-state searches find that out as a side effect.
 /// Other methods need this extra search, which nearly always ends after a few states.
-static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lowering, const CheckOptions &options) {
-  Verdict &known = lowering.memo<BoundVerdicts>().try_emplace(system.name, Verdict::Unknown).first->second;
+static Verdict checkBoundUnreached(const SystemModel &system, Work spent, Lowering &lowering,
+                                   const CheckOptions &options) {
+  Verdict &known = lowering.memo<BoundUnreachedCache>().try_emplace(system.name, Verdict::Unknown).first->second;
   if (known != Verdict::Unknown)
     return known;
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isHasty = true});
@@ -25,13 +26,15 @@ static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lower
   Budget share;
   share.inherit(lowering.theBudget());
   share.limitWork(2 * spent + options.engines->schedule().headStartWork);
-  Task task{.aim = SafetyAim{.wantedRun = WantedRun::None}, .programs = &*programs, .jobs = options.jobs};
+  Task task{.aim = SafetyAim{.wantedCounterexample = WantedCounterexample::None},
+            .programs = &*programs,
+            .jobs = options.jobs};
   return known = decide(task, *options.engines, share).verdict();
 }
 
 /// Returns the system that had to be explored completely for this verdict, or null if there is none. For a violated
 /// refinement or simulation, that is the system that lacks a matching step.
-static const SystemModel *searchedWhole(const Answer &result, const Question &question, const Model &model) {
+static const SystemModel *fullyExploredSystem(const Answer &result, const Question &question, const Model &model) {
   if (result.vacuous || result.verdict == Verdict::Unknown)
     return nullptr;
   bool holds = result.verdict == Verdict::Holds;
@@ -42,17 +45,17 @@ static const SystemModel *searchedWhole(const Answer &result, const Question &qu
              : nullptr;
 }
 
-void Checker::noteBound(const Question &question) {
+void Checker::addRemarksOnBound(const Question &question) {
   for (Answer &result : results) {
-    const SystemModel *system = searchedWhole(result, question, lowering.theModel());
-    if (!system || !system->hasBound())
+    const SystemModel *system = fullyExploredSystem(result, question, lowering.theModel());
+    if (!system || !system->hasBoundRestriction())
       continue;
     // Reachability and race searches drop the steps that lead to ERROR. So they would miss a step that exceeds both a
     // variable's range and the bound.
     if ((result.kind == CheckKind::Reachability || result.kind == CheckKind::Race) && result.hitsBound == false)
       result.hitsBound.reset();
     Verdict isIdle = !result.hitsBound || system->name != question.system
-                         ? isNeverMet(*system, result.work, lowering, options)
+                         ? checkBoundUnreached(*system, result.work, lowering, options)
                      : *result.hitsBound ? Verdict::Violated
                                          : Verdict::Holds;
     if (isIdle != Verdict::Holds)

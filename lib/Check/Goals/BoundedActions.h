@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Returns the actions that some component of a system does only finitely often before it stays idle forever, whatever
 /// its partners do. Explores each component that has `idle` in isolation, and skips those with millions of transitions.
-llvm::DenseSet<LabelId> boundedActions(const SystemModel &system, Lowering &lowering);
+llvm::DenseSet<LabelId> finitelyOccurringActions(const SystemModel &system, Lowering &lowering);
 
 } // namespace tenon
 

@@ -5,6 +5,7 @@
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Core/Search/LazyProduct.h"
 #include "tenon/Support/StrongComponents.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/BitVector.h"
 
@@ -13,7 +14,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Removes the END and idle marks from an LTS, since a game treats such states as ordinary deadlocks.
-static LtsRef withoutRest(const LtsRef &lts) {
+static LtsRef withoutEndAndIdleMarks(const LtsRef &lts) {
   if (!lts->end() && !lts->hasIdle())
     return lts;
   LtsBuilder builder(lts->alphabet());
@@ -24,8 +25,8 @@ static LtsRef withoutRest(const LtsRef &lts) {
 /// Returns the controller with a transition to ERROR for each uncontrollable action that it blocks. In a state that
 /// waits only for disturbances, every blocked action leads to ERROR. A state without transitions gets a self-loop on
 /// `stopLabel`, if the alphabet has that label.
-static LtsRef answerableController(const Lts &controller, const ControlProblem &problem, const Alphabet &alphabet,
-                                   LabelId rest) {
+static LtsRef withErrorOnIllegalBlocking(const Lts &controller, const ControlProblem &problem, const Alphabet &alphabet,
+                                         LabelId stopLabel) {
   const Alphabet &own = controller.alphabet();
   std::vector<Action> images(own.size() + 1);
   std::vector<char> isControllable(alphabet.size() + 1);
@@ -33,15 +34,15 @@ static LtsRef answerableController(const Lts &controller, const ControlProblem &
     isControllable[action] = problem.controllable.contains(alphabet.label(action)) ? 1 : 0;
   for (Action action = 1; action <= own.size(); ++action)
     images[action] = *alphabet.find(own.label(action));
-  std::optional<Action> resting = alphabet.find(rest);
-  // If the plant has silent steps, the controller may be waiting for one of them. The controller's own transitions do not
-  // show silent steps.
+  std::optional<Action> resting = alphabet.find(stopLabel);
+  // If the plant has silent steps, the controller may be waiting for one of them. The controller's own transitions do
+  // not show silent steps.
   bool hasTau = any_of(problem.plant.components, [](const Component &c) { return c.lts->hasTau(); });
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
   for (StateId s = 0; s < controller.stateCount(); ++s) {
     ArrayRef<Transition> row = controller.successors(s);
-    bool waits = problem.mayEndMarked && (row.empty() || !hasTau) && all_of(row, [&](const Transition &t) {
+    bool waits = problem.mayStopInMarkedState && (row.empty() || !hasTau) && all_of(row, [&](const Transition &t) {
                    return !isControllable[images[t.action]] && problem.disturbances.contains(own.label(t.action));
                  });
     for (Action action = 1; action <= alphabet.size(); ++action)
@@ -58,11 +59,11 @@ static LtsRef answerableController(const Lts &controller, const ControlProblem &
 }
 
 /// Returns a process that allows `stopLabel` only directly after an action in `marked`, which includes `stopLabel`.
-static LtsRef restWhenMarked(const Alphabet &alphabet, ArrayRef<LabelId> marked, LabelId rest) {
+static LtsRef stopOnlyAfterMarkedAction(const Alphabet &alphabet, ArrayRef<LabelId> marked, LabelId stopLabel) {
   LtsBuilder builder(alphabet.table());
   builder.reserveStates(2);
   for (LabelId label : alphabet.labels())
-    for (StateId from = label == rest ? 1 : 0; from < 2; ++from)
+    for (StateId from = label == stopLabel ? 1 : 0; from < 2; ++from)
       builder.add(from, label, is_contained(marked, label) ? 1 : 0);
   return std::make_shared<const Lts>(builder.build("marked"));
 }
@@ -91,34 +92,35 @@ static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProb
     Components parts = findComponents(rows.size(), [&](uint32_t s, size_t i) {
       return goal[s] || i == rows[s].size() ? std::nullopt : std::optional(rows[s][i].target);
     });
-    std::vector<size_t> met(parts.trivial.size());
+    std::vector<size_t> met(parts.isTrivial.size());
     for (auto [number, states] : enumerate(assumptions))
       for (StateId s : states.set_bits())
-        met[parts.of[s]] += met[parts.of[s]] == number;
-    return any_of(parts.of, [&](uint32_t part) { return !parts.trivial[part] && met[part] == assumptions.size(); });
+        met[parts.componentOfNode[s]] += met[parts.componentOfNode[s]] == number;
+    return any_of(parts.componentOfNode,
+                  [&](uint32_t part) { return !parts.isTrivial[part] && met[part] == assumptions.size(); });
   };
   auto assumed = to_vector(map_range(problem.assumptions, where));
-  return (problem.buchi && canAvoid(where(*problem.buchi), {})) ||
+  return (problem.buchiCondition && canAvoid(where(*problem.buchiCondition), {})) ||
          any_of(problem.liveness, [&](const StateCondition &goal) { return canAvoid(where(goal), assumed); });
 }
 
-/// Whether some run of plant and controller (`loop`, without the fluents) violates the goal. Uses LTL model checking only
-/// for a small game with few fluents and conditions, since the automaton is exponential in their number. Otherwise uses
-/// hasLosingCycle().
+/// Whether some run of plant and controller (`loop`, without the fluents) violates the goal. Uses LTL model checking
+/// only for a small game with few fluents and conditions, since the automaton is exponential in their number. Otherwise
+/// uses hasLosingCycle().
 static std::optional<bool> missesGoal(Network loop, const ControlTask &task, unsigned jobs, const Budget &budget) {
-  constexpr size_t MaxFormulaParts = 12, MaxFormulaStates = 200'000;
   const ControlProblem &problem = task.problem;
-  if (problem.fluents.size() + problem.assumptions.size() + problem.liveness.size() > MaxFormulaParts ||
-      (task.solution && task.solution->statistics.states > MaxFormulaStates)) {
+  if (problem.fluents.size() + problem.assumptions.size() + problem.liveness.size() >
+          tuning::MaxControllerLtlConditions ||
+      (task.solution && task.solution->statistics.states > tuning::MaxControllerLtlStates)) {
     append_range(loop.components, ArrayRef(gameNetwork(problem).components).take_back(problem.fluents.size()));
     return hasLosingCycle(loop, problem, budget);
   }
   Model model(loop.table);
   for (const PlantFluent &fluent : problem.fluents) {
-    model.fluents.push_back(Fluent{{"", fluent.starting, fluent.ending, fluent.initially}});
-    if (fluent.isInstant)
-      copy_if(loop.visibleAlphabet().labels(), std::back_inserter(model.fluents.back().ending),
-              [&](LabelId label) { return !is_contained(fluent.starting, label); });
+    model.fluents.push_back(Fluent{{"", fluent.initiatingActions, fluent.terminatingActions, fluent.initially}});
+    if (fluent.endsAtAnyOtherAction)
+      copy_if(loop.visibleAlphabet().labels(), std::back_inserter(model.fluents.back().terminatingLabels),
+              [&](LabelId label) { return !is_contained(fluent.initiatingActions, label); });
   }
   Finding finding = decideFormula(loop, {model, *task.goal, Choice::Arbitrary}, budget, [&](FormulaAim aim) {
     return cantFail(directEngine()->run({.aim = std::move(aim), .network = &loop, .jobs = jobs}, budget));
@@ -127,7 +129,8 @@ static std::optional<bool> missesGoal(Network loop, const ControlTask &task, uns
 }
 
 std::string findControllerFlaw(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget) {
-  static constexpr const char *Unsafe = "it lets the plant reach ERROR, or blocks an action that it may not";
+  static constexpr const char *UnsafeControllerReason =
+      "it lets the plant reach ERROR, or blocks an action that it may not";
   const ControlProblem &problem = task.problem;
   Network loop = gameNetwork(problem);
   std::vector<LabelId> labels = loop.visibleAlphabet().labels();
@@ -135,17 +138,18 @@ std::string findControllerFlaw(const ControlTask &task, const Lts &controller, u
     return "it is not a deterministic process over the actions of the plant";
   loop.components.resize(loop.components.size() - problem.fluents.size());
   for (Component &component : loop.components)
-    component.lts = withoutRest(component.lts);
+    component.lts = withoutEndAndIdleMarks(component.lts);
   // Let each run that may legally end continue forever with an artificial action, which no model can name.
-  LabelId rest = loop.table->intern("<rest>");
+  LabelId stopLabel = loop.table->intern("<rest>");
   ProgressRequirement marked{false, {}, task.spec.marking.labels};
-  if (problem.mayEndMarked) {
-    labels.push_back(rest);
-    marked.labels.push_back(rest);
-    loop.components.push_back({"marked", restWhenMarked(Alphabet(loop.table, labels), marked.labels, rest)});
+  if (problem.mayStopInMarkedState) {
+    labels.push_back(stopLabel);
+    marked.labels.push_back(stopLabel);
+    loop.components.push_back(
+        {"marked", stopOnlyAfterMarkedAction(Alphabet(loop.table, labels), marked.labels, stopLabel)});
   }
   loop.components.push_back(
-      {controller.name(), answerableController(controller, problem, Alphabet(loop.table, labels), rest)});
+      {controller.name(), withErrorOnIllegalBlocking(controller, problem, Alphabet(loop.table, labels), stopLabel)});
 
   // The game solver has already enumerated the states of plant and controller, so a search without reductions will do.
 
@@ -153,13 +157,13 @@ std::string findControllerFlaw(const ControlTask &task, const Lts &controller, u
   if (problem.marking) {
     // The progress search also finds deadlocks, since they are terminal sets.
     ProgressSearch search = searchProgress(loop, marked, budget, {.jobs = jobs});
-    return search.reachesError    ? Unsafe
+    return search.reachesError    ? UnsafeControllerReason
            : !search.sets.empty() ? "the plant can lose its way to the marked states"
                                   : unfinished(search.limit);
   }
   SafetySearch safety = searchSafety(loop, {.stopAtFirst = true, .jobs = jobs}, budget);
   if (safety.error || safety.deadlock)
-    return safety.error ? Unsafe : "it lets the plant deadlock";
+    return safety.error ? UnsafeControllerReason : "it lets the plant deadlock";
   if (!task.goal || safety.limit != Budget::Limit::None)
     return unfinished(safety.limit);
   std::optional<bool> misses = missesGoal(std::move(loop), task, jobs, budget);

@@ -58,8 +58,8 @@ void collectCalls(const BodyModel *body, StringSet<> &used) {
 
 Checker::Checker(Lowering &lowering, CheckOptions given)
     : lowering(lowering), options(std::move(given)),
-      review(options.engines->makeReviewer ? options.engines->makeReviewer(lowering, options)
-                                           : std::make_unique<Reviewer>()) {}
+      resultReviewer(options.engines->makeReviewer ? options.engines->makeReviewer(lowering, options)
+                                                   : std::make_unique<Reviewer>()) {}
 Checker::~Checker() = default;
 
 //===----------------------------------------------------------------------===//
@@ -70,10 +70,10 @@ static StringRef nameOfTarget(const Model &model, std::optional<DefinitionRef> t
   return target ? model.definitionName(*target) : defaultSystemName(model);
 }
 
-std::vector<std::optional<DefinitionRef>> Checker::targets() const {
+std::vector<std::optional<DefinitionRef>> Checker::defaultCheckTargets() const {
   const Model &model = lowering.theModel();
   std::vector<std::optional<DefinitionRef>> chosen;
-  if (options.each) {
+  if (options.checksEachDefinition) {
     copy_if(model.definitions, std::back_inserter(chosen),
             [&](const DefinitionRef &definition) { return !model.library.contains(model.definitionName(definition)); });
     return chosen;
@@ -88,8 +88,8 @@ std::vector<std::optional<DefinitionRef>> Checker::targets() const {
     for (const auto &name : own)
       used.insert(name.getKey());
   }
-  // Skip controllers, which get a separate verdict. Also skip control games and the safety goals of controller specs, which
-  // may legitimately reach ERROR.
+  // Skip controllers, which get a separate verdict. Also skip control games and the safety goals of controller specs,
+  // which may legitimately reach ERROR.
   for (const CompositeModel &composite : model.composites)
     if (composite.control != ControlKind::None && any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict)))
       used.insert(composite.name.text);
@@ -113,14 +113,14 @@ static DenseSet<const char *> componentsOfFirstGoal(Lowering &lowering) {
   const Model &model = lowering.theModel();
   const SystemModel *system = model.goals.empty() ? nullptr : model.findSystem(systemOf(model.goals.front()));
   DenseSet<const char *> places;
-  if (system && all_of(system->leaves, std::mem_fn(&SystemLeaf::component)) && prepareParts(*system, lowering))
+  if (system && all_of(system->leaves, std::mem_fn(&SystemLeaf::component)) && lowerAndCacheParts(*system, lowering))
     for (const SystemLeaf &leaf : system->leaves)
       places.insert(leaf.component->range.Start.getPointer());
   return places;
 }
 
-/// Lowers all definitions, to find errors even in those that no check needs. Returns false after an error. Does nothing for
-/// LTSA and MTSA models, since those tools compile only the system that is checked.
+/// Lowers all definitions, to find errors even in those that no check needs. Returns false after an error. Does nothing
+/// for LTSA and MTSA models, since those tools compile only the system that is checked.
 bool Checker::compileEverything() {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   if (compilesCleanly || lowering.language().ltsa || !lowering.theModel().specs.empty())
@@ -130,8 +130,9 @@ bool Checker::compileEverything() {
   StringSet<> used;
   for (const CompositeModel &composite : model.composites)
     collectUses(*composite.body, used);
-  // Lower the outermost composites first, which also lowers the composites nested in them unless there is an error. After
-  // an error, try only a few nested composites for further errors, since lowering every level of nesting takes cubic time.
+  // Lower the outermost composites first, which also lowers the composites nested in them unless there is an error.
+  // After an error, try only a few nested composites for further errors, since lowering every level of nesting takes
+  // cubic time.
   int retries = 20;
   for (bool isUsed : {false, true})
     for (const DefinitionRef &definition : model.definitions)
@@ -143,7 +144,7 @@ bool Checker::compileEverything() {
   DenseSet<const char *> lowered = componentsOfFirstGoal(lowering);
   for (const ComponentModel &component : lowering.theModel().components)
     if (component.extended.isValid() && !lowered.contains(component.range.Start.getPointer()))
-      reportErrorsOf(component, lowering);
+      reportLoweringErrors(component, lowering);
   return compilesCleanly.emplace(lowering.theDiagnostics().errorCount() == errors);
 }
 
@@ -156,7 +157,7 @@ Lowered<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
     Lowered<LtsRef> whole = lowering.lts(*definition);
     if (!whole)
       return std::unexpected(whole.error());
-    return networkOfOne(*whole);
+    return singleComponentNetwork(*whole);
   }
   return lowering.network(*definition);
 }
@@ -167,13 +168,14 @@ Lowered<Network> Checker::networkWithProperty(const Question &question, std::opt
   Lowered<Network> network = networkOf(definition);
   if (!network || question.property.empty())
     return network;
-  // A step to ERROR preempts steps of lower priority, so compose the network before blockFailures() removes such steps.
+  // A step to ERROR preempts steps of lower priority, so compose the network before blockStepsToError() removes such
+  // steps.
   if (network->priority && isTarget(question.property) &&
       any_of(network->components, [](const Component &c) { return c.lts->hasError(); })) {
     Expected<Lts> whole = compose(*network, lowering.theBudget(), nullptr, options.jobs);
     if (!whole)
-      return std::unexpected(LoweringFailure::of(whole.takeError(), lowering.theBudget()));
-    network = networkOfOne(std::make_shared<const Lts>(whole->renamed(question.system)));
+      return std::unexpected(LoweringFailure::fromError(whole.takeError(), lowering.theBudget()));
+    network = singleComponentNetwork(std::make_shared<const Lts>(whole->renamed(question.system)));
   }
   DefinitionRef property = *lowering.theModel().findDefinition(question.property);
   Lowered<LtsRef> monitor = lowering.property(property, *network);
@@ -183,13 +185,13 @@ Lowered<Network> Checker::networkWithProperty(const Question &question, std::opt
     Lowered<LtsRef> whole = lowering.lts(*definition);
     if (!whole)
       return std::unexpected(whole.error());
-    network = networkOfOne(*whole);
+    network = singleComponentNetwork(*whole);
     monitor = lowering.property(property, *network);
   }
   if (!monitor)
     return std::unexpected(monitor.error());
   if (isTarget(question.property))
-    blockFailures(*network, **monitor);
+    blockStepsToError(*network, **monitor);
   network->components.insert(network->components.begin(), {question.property, network->restrictToVisible(**monitor)});
   return network;
 }
@@ -197,10 +199,10 @@ Lowered<Network> Checker::networkWithProperty(const Question &question, std::opt
 Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const Network *network) const {
   Certification certification = options.certify ? Certification::IfAffordable : Certification::None;
   if (auto *safety = std::get_if<SafetyAim>(&aim)) {
-    safety->detail = detailFor(question);
-    safety->reportsBoundHit = options.review;
-    safety->showsInvariant = options.review && options.showsInvariants;
-    if (options.certify && options.maxCertifiedMoves == UINT64_MAX)
+    safety->runDetail = runDetailFor(question);
+    safety->reportsBoundHit = options.reviewsResults;
+    safety->showsInvariant = options.reviewsResults && options.showsInvariants;
+    if (options.certify && options.maxCertifiedTransitions == UINT64_MAX)
       certification = Certification::Required;
   }
   return {.aim = std::move(aim),
@@ -222,7 +224,7 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
       options.engines->isOnCluster)
     return reason;
   // A goal's `using` overrides --method, so the advice must mention whichever of the two chose the method.
-  bool isNamedByGoal = question.goal && question.method.isRequired;
+  bool isNamedByGoal = question.goal && question.method.isEngineRequired;
   return reason +
          (isNamedByGoal ? ", the goal may need less without `using`" : optionAdvice(", --method=auto may need less"));
 }
@@ -233,10 +235,10 @@ void Checker::recordEngine(Answer &result, const Finding &finding) const {
   result.networkEngine = readsNetworks ? finding.engine->name.str() : "";
   // The engines that read only programs count as one method, which is named only if the user asked for it.
   if (finding.engine && finding.engine->input != Engine::Input::Programs)
-    result.method = options.engines->labelOf(*finding.engine);
+    result.method = options.engines->reportedMethodName(*finding.engine);
   append_range(result.notes, finding.notes);
   if (result.verdict == Verdict::Unknown)
-    result.attempts = finding.attempts;
+    result.engineProgress = finding.engineProgress;
   result.work = finding.cost.work;
 }
 
@@ -256,7 +258,7 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
   }
 }
 
-void Checker::certifyInSource(Answer &result, const Question &question) const {
+void Checker::certifyAgainstSource(Answer &result, const Question &question) const {
   Activity activity("certifying");
   const Model &model = lowering.theModel();
   if (result.certified != true || (question.goal && !question.goal->mapping.empty()))
@@ -268,7 +270,8 @@ void Checker::certifyInSource(Answer &result, const Question &question) const {
   case CheckKind::Reachability:
   case CheckKind::Race:
     if (const SystemModel *data = model.findSystem(question.system))
-      noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStates(result));
+      recordSourceCertification(result,
+                                SourceCertifier(*data, question, lowering, options).certifyReachability(result));
     return;
   case CheckKind::Progress:
   case CheckKind::Ltl:
@@ -280,79 +283,80 @@ void Checker::certifyInSource(Answer &result, const Question &question) const {
   }
 }
 
-Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDeadlock) const {
-  const Finding &finding = whole.about(isDeadlock);
-  const Network *searched = finding.input.network ? finding.input.network.get() : task.network;
+Answer Checker::makeSafetyAnswer(const Task &task, const Finding &whole, bool isDeadlock) const {
+  const Finding &finding = whole.forDeadlockOrError(isDeadlock);
+  const Network *searched = finding.searchedSystem.network ? finding.searchedSystem.network.get() : task.network;
   const Engine *named = task.question->method.engine;
   Answer result;
-  if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
+  if (const auto *search = std::get_if<SafetySearch>(&finding.result)) {
     const Network &network = *searched;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
     result.statistics = search->statistics;
-    result.searched = search->statistics.states != 0 || !named || !finding.needsShortening;
+    result.hasStatistics = search->statistics.states != 0 || !named || !finding.needsShortening;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
-      announceFault(*task.question, isDeadlock);
-      result.counterexample = runOf(network, found->trace.steps, {}, task.safety().detail);
+      announceDeadlockOrError(*task.question, isDeadlock);
+      result.counterexample = runOf(network, found->trace.steps, {}, task.safetyAim().runDetail);
       if (options.certify)
         result.certified = canReplayTo(network, found->trace, fault);
     } else if (!finding.reason.empty()) {
       result.reason = finding.reason;
-      result.searched = false;
+      result.hasStatistics = false;
     } else if (search->limit != Budget::Limit::None) {
       result.reason = limitReason(task, finding);
     } else {
       result.verdict = Verdict::Holds;
-      // If no component has ERROR, the search ends at the first deadlock, so its statistics belong to the deadlock check.
+      // If no component has ERROR, the search ends at the first deadlock, so its statistics belong to the deadlock
+      // check.
       result.hasCountsOfOtherGoal =
           search->deadlock && none_of(network.components, [](const Component &c) { return c.lts->hasError(); });
-      result.components = finding.proofParts.components;
-      result.assumptions = finding.proofParts.assumptions;
+      result.componentsInProof = finding.compositionalProof.components;
+      result.assumptions = finding.compositionalProof.assumptions;
       if (options.certify)
-        setCertified(result, finding.certificate
-                                 ? finding.certificate(lowering.theBudget())
-                                 : certifyAbsence(network, fault, lowering.theBudget(), options.maxCertifiedMoves));
+        setCertified(result, finding.certificate ? finding.certificate(lowering.theBudget())
+                                                 : certifyAbsence(network, fault, lowering.theBudget(),
+                                                                  options.maxCertifiedTransitions));
     }
   } else {
-    result = answerFrom(std::get<ProgramEvidence>(finding.found));
+    result = answerFrom(std::get<ProgramEvidence>(finding.result));
     if (finding.certificate)
       setCertified(result, finding.certificate(lowering.theBudget()));
   }
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   recordEngine(result, finding);
   result.work = whole.cost.work;
-  result.isAboutPrograms = task.programs && !(finding.input.network && finding.engine == named);
+  result.isAboutPrograms = task.programs && !(finding.searchedSystem.network && finding.engine == named);
   if (task.programs && finding.engine != named && result.engine.empty())
-    result.engine = finding.engine->title();
+    result.engine = finding.engine->displayName();
   if (task.programs && named && named->input == Engine::Input::Programs)
     result.method = named->name;
   StringRef property = task.question->property,
-            culprit = result.counterexample ? result.counterexample->culprit : StringRef();
+            culprit = result.counterexample ? result.counterexample->failingComponent : StringRef();
   if (property.empty())
     result.property = task.network && !culprit.empty() ? lowering.unitOf(*task.network, culprit) : culprit.str();
   else if (!culprit.empty() && culprit != property)
-    result.reason = "the system itself reaches ERROR, in " + result.counterexample->shown(culprit.str());
+    result.reason = "the system itself reaches ERROR, in " + result.counterexample->displayNameOf(culprit.str());
   return result;
 }
 
 /// Returns the location of a goal. A question without a goal in the source gets that of its system's definition.
-static SourcePlace placeOfGoal(SMRange goal, StringRef system, Lowering &lowering) {
+static SourcePlace sourceLocationOfGoal(SMRange goal, StringRef system, Lowering &lowering) {
   SourcePlace place{goal};
   for (const ast::Definition *definition : lowering.theModel().source.definitions)
     if (!place.range.isValid() && definition->name.name == system)
       place.range = definition->name.range;
-  locate(place, lowering);
+  addSourceInfo(place, lowering);
   return place;
 }
 
-void Checker::add(const Question &question, Answer result) {
+void Checker::addResult(const Question &question, Answer result) {
   result.system = question.system;
-  result.source = placeOfGoal(question.range(), question.system, lowering);
+  result.source = sourceLocationOfGoal(question.range(), question.system, lowering);
   if (result.property.empty())
     result.property = question.property;
-  if (question.aim == Goal::Kind::Repair)
+  if (question.goalKind == Goal::Kind::Repair)
     result.kind = CheckKind::Repair;
-  if (Choice fair = question.meaning.fair.value_or(Choice::Fair);
+  if (Choice fair = question.semantics.fairness.value_or(Choice::Fair);
       result.kind == CheckKind::Ltl &&
       (fair == Choice::Weak || (question.goal && question.goal->fairness != Goal::Fairness::Default)))
     result.fairness = fair == Choice::Weak ? "weak" : fair == Choice::Fair ? "on" : "off";
@@ -361,7 +365,7 @@ void Checker::add(const Question &question, Answer result) {
   if (result.kind == CheckKind::Safety && result.verdict == Verdict::Holds && question.property.empty())
     errorFreeSystems.insert(question.system);
   cacheDeadlock(result, lowering);
-  locate(result.runs(), lowering);
+  addSourceInfo(result.runs(), lowering);
   results.push_back(std::move(result));
 }
 
@@ -370,22 +374,24 @@ void Checker::addUnknown(const Question &question, CheckKind kind, StringRef pro
   result.kind = kind;
   result.property = property;
   result.reason = std::move(reason);
-  if (question.method.isRequired)
-    result.method = options.engines->labelOf(*question.method.engine);
-  add(question, std::move(result));
+  if (question.method.isEngineRequired)
+    result.method = options.engines->reportedMethodName(*question.method.engine);
+  addResult(question, std::move(result));
 }
 
-void Checker::addLimit(const Question &question, const LoweringFailure &failure) {
-  addLimit(question, kindOf(question), "", failure);
+void Checker::addLoweringLimitResult(const Question &question, const LoweringFailure &failure) {
+  addLoweringLimitResult(question, kindOf(question), "", failure);
 }
 
-void Checker::addLimit(const Question &question, CheckKind kind, StringRef property, const LoweringFailure &failure) {
+void Checker::addLoweringLimitResult(const Question &question, CheckKind kind, StringRef property,
+                                     const LoweringFailure &failure) {
   if (!failure.isLimit())
     return;
   addUnknown(question, kind, property, failure.reason);
   results.back().hitLoweringLimit = true;
-  if (failure.limit == Budget::Limit::Time || !failure.progress.empty())
-    results.back().attempts = {{"translation", failure.progress.empty() ? "not finished" : failure.progress}};
+  if (failure.limit == Budget::Limit::Time || !failure.progressText.empty())
+    results.back().engineProgress = {
+        {"translation", failure.progressText.empty() ? "not finished" : failure.progressText}};
 }
 
 //===----------------------------------------------------------------------===//
@@ -394,19 +400,19 @@ void Checker::addLimit(const Question &question, CheckKind kind, StringRef prope
 
 bool Checker::rejectsGoals(StringRef system) {
   const Model &model = lowering.theModel();
-  if (!options.review || options.each)
+  if (!options.reviewsResults || options.checksEachDefinition)
     return false;
   lowering.tolerateMissingControllers();
   std::vector<Question> questions;
   if (!system.empty())
     questions.emplace_back(options, system);
   else if (model.goals.empty())
-    for (std::optional<DefinitionRef> target : targets())
+    for (std::optional<DefinitionRef> target : defaultCheckTargets())
       questions.emplace_back(options, nameOfTarget(model, target));
   else
     for (const Goal &goal : model.goals)
       questions.emplace_back(options, goal);
-  return review->rejectsQuestions(questions, /*isWholeFile=*/system.empty());
+  return resultReviewer->rejectsQuestions(questions, /*isWholeFile=*/system.empty());
 }
 
 void Checker::diagnose() {
@@ -421,24 +427,24 @@ void Checker::diagnose() {
   rejectsGoals();
   for (const Goal &goal : model.goals)
     if (Question question(options, goal); question.isAboutClosedSystem() && goalApplies(goal, lowering))
-      review->warnWithoutAnswer(question);
+      resultReviewer->warnAboutUnansweredQuestion(question);
   if (model.goals.empty())
-    reportUnusedInvariants(targets());
+    reportUnusedInvariants(defaultCheckTargets());
   if (model.goals.empty())
-    for (std::optional<DefinitionRef> target : targets())
-      review->warnWithoutAnswer({options, nameOfTarget(model, target)});
+    for (std::optional<DefinitionRef> target : defaultCheckTargets())
+      resultReviewer->warnAboutUnansweredQuestion({options, nameOfTarget(model, target)});
 }
 
 std::vector<Answer> Checker::run(StringRef system, Listener listener) {
   const Model &model = lowering.theModel();
-  fullSearches.clear();
-  bool useGoals = !model.goals.empty() && system.empty() && !options.each;
+  outOfMemorySearches.clear();
+  bool useGoals = !model.goals.empty() && system.empty() && !options.checksEachDefinition;
   std::vector<std::optional<DefinitionRef>> chosen;
   if (!useGoals)
-    chosen = system.empty() ? targets() : std::vector{model.findDefinition(system)};
-  isOnlyTarget = system.empty() && chosen.size() == 1;
+    chosen = system.empty() ? defaultCheckTargets() : std::vector{model.findDefinition(system)};
+  hasSingleDefaultTarget = system.empty() && chosen.size() == 1;
   lowering.tolerateMissingControllers();
-  if (options.review)
+  if (options.reviewsResults)
     compileEverything();
   if (!useGoals && system.empty())
     reportUnusedInvariants(chosen);
@@ -446,7 +452,7 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     return {};
   Agenda questions(*this, listener);
   SaveAndRestore running(agenda, &questions);
-  SaveAndRestore detailed(detail, listener.detail);
+  SaveAndRestore detailed(runDetail, listener.runDetail);
   for (const Goal &goal : useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>()) {
     Question question(options, goal);
     if (goalApplies(goal, lowering))
@@ -456,10 +462,10 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     questions.add({options, nameOfTarget(model, target)}, target);
   std::vector<Answer> all = questions.answerAll();
 
-  if (options.review) {
+  if (options.reviewsResults) {
     std::vector<Answer> controllers = checkControllers(!useGoals && system.empty(), system);
     for (Answer &controller : controllers)
-      controller.source = placeOfGoal({}, controller.system, lowering);
+      controller.source = sourceLocationOfGoal({}, controller.system, lowering);
     all.insert(all.begin(), controllers.begin(), controllers.end());
     lowering.warnOfDeferred();
   }
@@ -474,9 +480,9 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
 }
 
 std::vector<Answer> Checker::ask(const Question &question) {
-  fullSearches.clear();
+  outOfMemorySearches.clear();
   lowering.tolerateMissingControllers();
-  if (options.review)
+  if (options.reviewsResults)
     compileEverything();
   return answerAllParts(question, lowering.theModel().findDefinition(question.system));
 }
@@ -486,7 +492,7 @@ Answer Checker::placeholderFor(const Question &question) const {
   Answer outline;
   outline.kind = observer && observer->isInvariant ? CheckKind::Invariant : kindOf(question);
   outline.system = question.system;
-  outline.source = placeOfGoal(question.range(), question.system, lowering);
+  outline.source = sourceLocationOfGoal(question.range(), question.system, lowering);
   outline.property = question.property.substr(outline.kind == CheckKind::Contract ? ContractPrefix.size() : 0);
   return outline;
 }
@@ -497,7 +503,7 @@ std::vector<Answer> Checker::answerAllParts(const Question &question, std::optio
   std::vector<Answer> all;
   if (!question.goal || !question.goal->isPart || question.expectation != Expectation::Violated) {
     all = answer(question, definition);
-    if (!question.aim && !all.empty())
+    if (!question.goalKind && !all.empty())
       for (StringRef property : defaultPropertiesOf(question.system, lowering))
         for (Answer &result : answer({options, question.system, Goal::Kind::Satisfies, property}, definition))
           all.emplace_back(std::move(result)).isDefaultProperty = true;
@@ -520,23 +526,23 @@ std::vector<Answer> Checker::answerAllParts(const Question &question, std::optio
 
 std::vector<Answer> Checker::answer(const Question &question, std::optional<DefinitionRef> definition) {
   Activity activity("checking", &lowering.theDiagnostics().sourceManager());
-  if (question.isAboutClosedSystem() && refuseWatchedVariables(question, lowering))
+  if (question.isAboutClosedSystem() && rejectVariablesUsedAsActions(question, lowering))
     return {};
   if (refuseMisspeltMessages(question, lowering))
     return {};
   // Warn before the search, because the mistake that a warning names may be why the search exhausts the budget.
-  if (options.review && question.isAboutClosedSystem())
-    review->warnAboutSystem(question.system);
+  if (options.reviewsResults && question.isAboutClosedSystem())
+    resultReviewer->warnAboutSystem(question.system);
   stopwatch = {};
   checkQuestion(question, definition);
   if (onViolation && any_of(results, [](const Answer &result) { return result.verdict == Verdict::Violated; }))
     onViolation(results);
   for (Answer &result : results)
-    certifyInSource(result, question);
-  if (options.review) {
+    certifyAgainstSource(result, question);
+  if (options.reviewsResults) {
     Activity reviewing("reviewing the verdict");
-    review->run(results, question);
-    noteBound(question);
+    resultReviewer->run(results, question);
+    addRemarksOnBound(question);
   }
   return std::exchange(results, {});
 }
@@ -544,7 +550,7 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
 CheckKind Checker::kindOf(const Question &question) const {
   const Model &model = lowering.theModel();
   const AssertionModel *formula = model.findAssertion(question.property);
-  switch (question.aim.value_or(Goal::Kind::DeadlockFree)) {
+  switch (question.goalKind.value_or(Goal::Kind::DeadlockFree)) {
   case Goal::Kind::DeadlockFree:
     return CheckKind::Deadlock;
   case Goal::Kind::Refines:
@@ -575,16 +581,17 @@ CheckKind Checker::kindOf(const Question &question) const {
 
 /// Returns why a system cannot take part in a refinement or simulation check, or an empty string. These checks work on
 /// transition systems, so they ignore accepting states.
-static std::string whyNotCompared(const SystemModel &side, Lowering &lowering) {
-  constexpr FeatureSet Compared = FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound, Feature::Acceptance};
-  std::string why = whyDeclined(featuresOf(side), Compared);
+static std::string whyNotComparable(const SystemModel &side, Lowering &lowering) {
+  constexpr FeatureSet ComparableFeatures =
+      FeaturesKeptByDecomposition | FeatureSet{Feature::Initially, Feature::Bound, Feature::Acceptance};
+  std::string why = whyDeclined(featuresOf(side), ComparableFeatures);
   if (why.empty()) // Other components could change a buffer that this system peeks into.
-    why = whyPeeksOutside(side, lowering.theModel());
+    why = whyPeekedBufferIsAbsent(side, lowering.theModel());
   return why.empty() ? whyUnbounded(side, lowering) : why;
 }
 
 /// Returns the name of the only method for a kind of goal, or an empty string if several engines can answer it.
-static StringRef ownMethodOf(CheckKind kind) {
+static StringRef onlyMethodFor(CheckKind kind) {
   if (kind == CheckKind::Refinement || kind == CheckKind::Simulation)
     return DirectMethod;
   if (kind == CheckKind::Contract)
@@ -594,7 +601,7 @@ static StringRef ownMethodOf(CheckKind kind) {
 
 void Checker::dispatch(const Question &question, std::optional<DefinitionRef> definition) {
   CheckKind kind = kindOf(question);
-  if (StringRef name = question.goal && question.aim != Goal::Kind::Repair ? question.goal->method.text : "";
+  if (StringRef name = question.goal && question.goalKind != Goal::Kind::Repair ? question.goal->method.text : "";
       !name.empty()) {
     std::vector<StringRef> known = options.engines->methodNames();
     if (kind == CheckKind::Interface)
@@ -605,15 +612,15 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
       return;
     }
   }
-  if (StringRef own = ownMethodOf(kind);
-      !own.empty() && question.method.isRequired && question.method.engine->name != own)
-    return fallBack(
+  if (StringRef own = onlyMethodFor(kind);
+      !own.empty() && question.method.isEngineRequired && question.method.engine->name != own)
+    return fallBackToAuto(
         question, definition,
-        question.method.engine->refusal(createStringError("this kind of goal has an algorithm of its own")));
+        question.method.engine->refusalMessage(createStringError("this kind of goal has an algorithm of its own")));
   if (kind == CheckKind::Contract)
     return checkContract(question, definition);
   if (kind == CheckKind::Refinement && question.goal && !question.goal->mapping.empty())
-    return checkMapping(question);
+    return checkRefinementMapping(question);
   if (kind == CheckKind::Stuck)
     return checkStuck(question, definition);
   if (kind == CheckKind::Race)
@@ -621,7 +628,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
   if (kind == CheckKind::Refinement || kind == CheckKind::Simulation)
     for (StringRef side : {StringRef(question.system), StringRef(question.property)})
       if (const SystemModel *data = lowering.theModel().findSystem(side))
-        if (std::string obstacle = whyNotCompared(*data, lowering); !obstacle.empty())
+        if (std::string obstacle = whyNotComparable(*data, lowering); !obstacle.empty())
           return addUnknown(question, kind, "", std::move(obstacle));
   if (kind == CheckKind::Refinement)
     return checkRefines(question);
@@ -630,22 +637,23 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     if (std::optional<Answer> result = checkSimulation({lowering, question.property}, {lowering, question.system},
                                                        {/*weak=*/true, /*ignoreForeign=*/true}, options.certify)) {
       result->property = question.property;
-      add(question, std::move(*result));
+      addResult(question, std::move(*result));
     }
     return;
   }
   const Engine *engine = question.method.engine;
   if (kind == CheckKind::Interface || (engine && engine->input == Engine::Input::Source))
-    return checkFromSource(question, definition);
-  if (!question.aim)
-    return checkDefaults(question, definition);
+    return checkWithSourceEngine(question, definition);
+  if (!question.goalKind)
+    return runDefaultChecks(question, definition);
   if (kind == CheckKind::Deadlock || kind == CheckKind::Safety || kind == CheckKind::Reachability)
     return checkSafetyGoal(question, definition);
   checkLivenessGoal(question, definition);
 }
 
-/// Reviews the answer about a safety formula that a compositional engine has decided without searching the whole system.
-static void reviewUnsearched(Answer &result, const Question &asked, Reviewer &review, Lowering &lowering) {
+/// Reviews the answer about a safety formula that a compositional engine has decided without searching the whole
+/// system.
+static void reviewFormulaWithoutSearch(Answer &result, const Question &asked, Reviewer &review, Lowering &lowering) {
   Lowered<Network> network = lowering.networkNamed(asked.system);
   if (!network)
     return;
@@ -653,51 +661,51 @@ static void reviewUnsearched(Answer &result, const Question &asked, Reviewer &re
   LivenessSystem system(std::move(*network));
   FormulaOverValues over(*assertion.formula, system.network, nullptr, lowering);
   FormulaQuestion question{over.model, *over.formula, Choice::Fair, /*byPrefix=*/true, &system.threads};
-  CheckedFormula checked{asked, assertion, system, question, &over, over.occurring, /*hasConditions=*/false};
+  CheckedFormula checked{asked, assertion, system, question, &over, over.visibleLabels, /*hasConditions=*/false};
   review.warnOfAbsentLabels(checked);
   // The finding has no engine if the alphabet alone settles the formula.
   Finding finding = decideFormula(system.network, question, lowering.theBudget(), [&](const FormulaAim &) {
-    return Finding{.found = AcceptanceSearch(), .engine = result.answeredBy};
+    return Finding{.result = AcceptanceSearch(), .engine = result.answeredBy};
   });
   review.reviewFormula(result, checked, finding);
 }
 
-void Checker::checkFromSource(const Question &question, std::optional<DefinitionRef> definition) {
+void Checker::checkWithSourceEngine(const Question &question, std::optional<DefinitionRef> definition) {
   CheckKind kind = kindOf(question);
   const Engine *engine = kind == CheckKind::Interface ? nullptr : question.method.engine;
   Task task = taskFor(question, SafetyAim());
   task.engines = options.engines.get();
-  Expected<Finding> finding = engine ? engine->attempt(task, lowering.theBudget()) : decide(task, nullptr);
+  Expected<Finding> finding = engine ? engine->runIfSupported(task, lowering.theBudget()) : decide(task, nullptr);
   if (finding.errorIsA<InternalError>())
     return addUnknown(question, kind, "", toString(finding.takeError()));
-  if (finding.errorIsA<UnsuitableSystem>() && question.method.isRequired) {
+  if (finding.errorIsA<UnsuitableSystem>() && question.method.isEngineRequired) {
     lowering.theDiagnostics().error(question.range(), toString(finding.takeError()));
     return;
   }
-  // If the engine declines one check of a combined goal `check S;`, fall back to `auto`. No engine with Input::Source handles
-  // all of those checks.
-  if (!finding && question.method.isRequired && !(question.goal && question.goal->isPart))
-    return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
+  // If the engine declines one check of a combined goal `check S;`, fall back to `auto`. No engine with Input::Source
+  // handles all of those checks.
+  if (!finding && question.method.isEngineRequired && !(question.goal && question.goal->isPart))
+    return addUnknown(question, kind, "", engine->refusalMessage(finding.takeError()));
   if (!finding)
-    return fallBack(question, definition, engine->refusal(finding.takeError()));
-  if (const auto *failure = std::get_if<LoweringFailure>(&finding->found))
-    return addLimit(question, *failure);
-  auto *proof = std::get_if<RuleEvidence>(&finding->found);
+    return fallBackToAuto(question, definition, engine->refusalMessage(finding.takeError()));
+  if (const auto *failure = std::get_if<LoweringFailure>(&finding->result))
+    return addLoweringLimitResult(question, *failure);
+  auto *proof = std::get_if<AssumeGuaranteeEvidence>(&finding->result);
   Answer result =
       proof ? answerFrom(std::move(*proof), question.system, question.property)
-            : answerFrom(std::get<InterfaceEvidence>(std::move(finding->found)), question.system, question.property);
+            : answerFrom(std::get<InterfaceEvidence>(std::move(finding->result)), question.system, question.property);
   if (engine && engine->name == ContractsMethod)
     result.kind = kind;
   result.answeredBy = finding->engine;
-  if (result.kind == CheckKind::Ltl && options.review)
-    reviewUnsearched(result, question, *review, lowering);
-  add(question, std::move(result));
+  if (result.kind == CheckKind::Ltl && options.reviewsResults)
+    reviewFormulaWithoutSearch(result, question, *resultReviewer, lowering);
+  addResult(question, std::move(result));
 }
 
 void Checker::checkContract(Question question, std::optional<DefinitionRef> definition) {
   question.method = options.engines->findMethod(ContractsMethod).value_or(Method());
   if (question.method.engine)
-    checkFromSource(question, definition);
+    checkWithSourceEngine(question, definition);
   else
     addUnknown(question, CheckKind::Contract, "", "there is no engine for contracts");
   for (Answer &result : results) {
@@ -706,41 +714,42 @@ void Checker::checkContract(Question question, std::optional<DefinitionRef> defi
     const ContractReport *report = result.contracts();
     if (!report)
       continue;
-    if (options.review && !report->whyVacuous.empty())
+    if (options.reviewsResults && !report->whyVacuous.empty())
       result.setVacuous(report->whyVacuous);
     // If the proof has just one premise, that premise is the contract itself. Report it like an ordinary search.
     if (report->premises.size() == 1 && !report->unmetAssumption) {
       result.statistics = report->premises.front().statistics;
-      result.searched = result.verdict != Verdict::Unknown || result.statistics.depth > 0;
+      result.hasStatistics = result.verdict != Verdict::Unknown || result.statistics.depth > 0;
       result.method = report->premises.front().engine;
       result.evidence = {};
     }
   }
 }
 
-void Checker::fallBack(Question question, std::optional<DefinitionRef> definition, std::string why) {
+void Checker::fallBackToAuto(Question question, std::optional<DefinitionRef> definition, std::string why) {
   question.method = {};
   dispatch(question, definition);
   if (!results.empty())
     results.front().notes.push_back(std::move(why));
 }
 
-/// Sets SafetyAim::impliedByProperties if the task asks about ERROR or a property of the unmodified system. Does nothing
-/// for internal checks whose results no user sees, such as the many within a repair.
-static void noteAsWritten(Task &task, const CheckOptions &options) {
+/// Sets SafetyAim::impliedByProperties if the task asks about ERROR or a property of the unmodified system. Does
+/// nothing for internal checks whose results no user sees, such as the many within a repair.
+static void setImpliedByProperties(Task &task, const CheckOptions &options) {
   const Question &question = *task.question;
-  bool isPlain = !question.aim || question.aim == Goal::Kind::ErrorFree || question.aim == Goal::Kind::Satisfies;
-  if (!isPlain || !options.review || isTarget(question.property) || !isUnmodifiedLowering(*task.lowering))
+  bool isPlain =
+      !question.goalKind || question.goalKind == Goal::Kind::ErrorFree || question.goalKind == Goal::Kind::Satisfies;
+  if (!isPlain || !options.reviewsResults || isTarget(question.property) || !isUnmodifiedLowering(*task.lowering))
     return;
-  task.safety().impliedByProperties.emplace();
+  task.safetyAim().impliedByProperties.emplace();
   if (!question.property.empty())
-    task.safety().impliedByProperties->push_back(question.property);
+    task.safetyAim().impliedByProperties->push_back(question.property);
 }
 
 void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {
-  bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
+  bool isDeadlock = question.goalKind == Goal::Kind::DeadlockFree;
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
-  noteAsWritten(task, options);
+  setImpliedByProperties(task, options);
   Lowered<ProgramSystem> programs = notLowered();
   Lowered<Network> network = notLowered();
   if (shouldUsePrograms(question, lowering))
@@ -750,30 +759,32 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   if (!network && !programs) {
     const LoweringFailure &failure = programs.error().isLimit() ? programs.error() : network.error();
     // If the components are too large for the method that the goal names, still answer the goal, with `auto`.
-    if (question.goal && question.method.isRequired && failure.hasTooManyStates())
-      return fallBack(question, definition, question.method.engine->refusal(createStringError(failure.reason)));
-    return addLimit(question, failure);
+    if (question.goal && question.method.isEngineRequired && failure.hasTooManyStates())
+      return fallBackToAuto(question, definition,
+                            question.method.engine->refusalMessage(createStringError(failure.reason)));
+    return addLoweringLimitResult(question, failure);
   }
   task.network = network ? &*network : nullptr;
   task.programs = programs ? &*programs : nullptr;
   setViolationCallback(task);
   Finding finding = programs ? decidePrograms(task, *programs, definition) : decide(task);
-  if (std::holds_alternative<LoweringFailure>(finding.found))
+  if (std::holds_alternative<LoweringFailure>(finding.result))
     return;
-  Answer result = programs ? programResult(task, finding, definition) : safetyResult(task, finding, isDeadlock);
+  Answer result =
+      programs ? makeAnswerForPrograms(task, finding, definition) : makeSafetyAnswer(task, finding, isDeadlock);
   if (question.method.isExplicitAuto && !isDeadlock && network && !network->priority &&
       network->components.size() > 2) {
     result.method = AutoMethod;
     result.engine = finding.engine->name;
   }
-  add(question, std::move(result));
+  addResult(question, std::move(result));
 }
 
 //===----------------------------------------------------------------------===//
 // The default checks
 //===----------------------------------------------------------------------===//
 
-void Checker::checkDefaults(const Question &question, std::optional<DefinitionRef> definition) {
+void Checker::runDefaultChecks(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
   auto reportEmpty = [&] {
     if (!definition)
@@ -787,38 +798,38 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
       system && system->leaves.empty())
     return reportEmpty();
   if (shouldUsePrograms(question, lowering))
-    return checkDataDefaults(question, definition);
+    return runDefaultChecksOnPrograms(question, definition);
   Lowered<Network> network = networkOf(definition);
   if (!network) {
     if (!network.error().isLimit())
       return;
     for (CheckKind kind : {CheckKind::Deadlock, CheckKind::Safety})
-      addLimit(question, kind, "", network.error());
-    return checkLiveness(question, notLowered(), {SafetySearch()}, network.error().reason);
+      addLoweringLimitResult(question, kind, "", network.error());
+    return runDefaultLivenessChecks(question, notLowered(), {SafetySearch()}, network.error().reason);
   }
   if (network->components.empty())
     return reportEmpty();
   bool stopsAtFirst = lowering.language().ltsa;
   Task task = taskFor(question, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/true, stopsAtFirst}, &*network);
-  noteAsWritten(task, options);
+  setImpliedByProperties(task, options);
   Finding finding = decide(task);
   for (bool isDeadlock : {true, false}) {
-    Answer result = safetyResult(task, finding, isDeadlock);
+    Answer result = makeSafetyAnswer(task, finding, isDeadlock);
     if (stopsAtFirst && result.verdict == Verdict::Holds && finding.verdict() == Verdict::Violated) {
       result.verdict = Verdict::Unknown;
       result.certified.reset();
       result.reason = "the search ended at the first finding, as LTSA's does";
     }
-    add(question, std::move(result));
+    addResult(question, std::move(result));
     finding.notes.clear(); // Both results come from one search, so show its notes only once.
   }
   results.back().seconds = 0;
   if (model.hasData(question.system))
-    return checkDataLiveness(question, definition, &finding);
-  checkLiveness(question, LivenessSystem(*network), finding, "");
+    return runDefaultLivenessWithData(question, definition, &finding);
+  runDefaultLivenessChecks(question, LivenessSystem(*network), finding, "");
 }
 
-void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {
+void Checker::runDefaultChecksOnPrograms(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
   Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   if (!programs && !programs.error().isLimit())
@@ -826,22 +837,22 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
   bool isUnsafe = false;
   for (bool isDeadlock : {false, true}) {
     if (!programs) {
-      addLimit(question, isDeadlock ? CheckKind::Deadlock : CheckKind::Safety, "", programs.error());
+      addLoweringLimitResult(question, isDeadlock ? CheckKind::Deadlock : CheckKind::Safety, "", programs.error());
       continue;
     }
     Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
-    noteAsWritten(task, options);
+    setImpliedByProperties(task, options);
     task.programs = &*programs;
     setViolationCallback(task);
-    task.maxStates = isUnsafe && isProtocol(model, question.system) ? MaxStatesIfErrorReached : 0;
-    add(question, programResult(task, decidePrograms(task, *programs, definition), definition));
+    task.maxStates = isUnsafe && usesProtocolFeatures(model, question.system) ? MaxStatesIfErrorReached : 0;
+    addResult(question, makeAnswerForPrograms(task, decidePrograms(task, *programs, definition), definition));
     if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
       results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";
     isUnsafe |= !isDeadlock && results.back().verdict == Verdict::Violated;
   }
   std::swap(results.front(), results.back());
 
-  checkDataLiveness(question, definition);
+  runDefaultLivenessWithData(question, definition);
 }
 
 } // namespace tenon

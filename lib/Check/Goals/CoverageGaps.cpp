@@ -24,11 +24,12 @@ class GapFinder {
 public:
   using GapKind = Coverage::Gap::Kind;
 
-  GapFinder(StringRef definition, const CoveredPositions &places) : definition(definition), places(places) {}
+  GapFinder(StringRef definition, const CoveredPositions &coveredPositions)
+      : definition(definition), coveredPositions(coveredPositions) {}
 
   bool hasRun(SMRange range) const {
-    auto first = places.lower_bound(range.Start.getPointer());
-    return first != places.end() && std::less()(*first, range.End.getPointer());
+    auto first = coveredPositions.lower_bound(range.Start.getPointer());
+    return first != coveredPositions.end() && std::less()(*first, range.End.getPointer());
   }
   void visit(ArrayRef<const ast::Statement *> statements) {
     for (const ast::Statement *statement : statements)
@@ -40,11 +41,13 @@ public:
   std::vector<Coverage::Gap> gaps;
 
 private:
-  void add(GapKind kind, SMRange range) { gaps.push_back({kind, definition.str(), shortSourceText(range), {range}}); }
+  void addGap(GapKind kind, SMRange range) {
+    gaps.push_back({kind, definition.str(), shortSourceText(range), {range}});
+  }
   void visit(const ast::Alternative &alternative);
 
   StringRef definition;
-  const CoveredPositions &places;
+  const CoveredPositions &coveredPositions;
 };
 
 } // namespace
@@ -58,11 +61,11 @@ void GapFinder::visit(const ast::Statement *statement) {
     if (!function->body || function->body->items.empty())
       return;
     if (!hasRun(function->body->range))
-      return add(GapKind::Function, {function->range.Start, function->body->range.Start});
+      return addGap(GapKind::Function, {function->range.Start, function->body->range.Start});
     return visit(function->body);
   }
   if (!hasRun(statement->range))
-    return add(GapKind::Statement, statement->range);
+    return addGap(GapKind::Statement, statement->range);
   const auto *select = dyn_cast<ast::SelectStatement>(statement);
   if (!select)
     return ast::forEachChild(statement, [&](ast::Node child) { visit(child.as<ast::Statement>()); });
@@ -70,16 +73,16 @@ void GapFinder::visit(const ast::Statement *statement) {
     if (branch.empty())
       continue;
     SMRange whole(branch.front()->range.Start, branch.back()->range.End);
-    hasRun(whole) ? visit(branch) : add(GapKind::Alternative, whole);
+    hasRun(whole) ? visit(branch) : addGap(GapKind::Alternative, whole);
   }
 }
 
 void GapFinder::visit(const ast::Alternative &alternative) {
   if (!hasRun(alternative.range))
-    return add(GapKind::Alternative, alternative.range);
+    return addGap(GapKind::Alternative, alternative.range);
   for (const ast::Action *action : alternative.actions) {
     if (!hasRun(action->range))
-      return add(GapKind::Action, action->range);
+      return addGap(GapKind::Action, action->range);
     if (isa_and_present<ast::AtomicStatement>(action->statement))
       visit(cast<ast::AtomicStatement>(action->statement)->body);
   }
@@ -94,8 +97,8 @@ void GapFinder::visit(const ast::ProcessBody &body) {
   });
 }
 
-std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const CoveredPositions &places) {
-  GapFinder finder(definition.name.name, places);
+std::vector<Coverage::Gap> coverageGapsOf(const ast::Definition &definition, const CoveredPositions &coveredPositions) {
+  GapFinder finder(definition.name.name, coveredPositions);
   ArrayRef<ast::LocalProcess> locals;
   if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition)) {
     // In a component that is written as an automaton, declarations are not steps, so they cannot be gaps.

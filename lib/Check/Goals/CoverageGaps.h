@@ -16,8 +16,9 @@ namespace tenon {
 using CoveredPositions = std::set<const char *>;
 
 /// Returns the coverage gaps of a process, component or function, without line numbers. A top-level function that never
-/// ran has none, since constants and conditions may use it. The time is O(size of the definition × log covered positions).
-std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const CoveredPositions &places);
+/// ran has none, since constants and conditions may use it. The time is O(size of the definition × log covered
+/// positions).
+std::vector<Coverage::Gap> coverageGapsOf(const ast::Definition &definition, const CoveredPositions &coveredPositions);
 
 /// Adds the names of the processes that a process runs in sequence, as in `P;Q`.
 void collectSequencedProcesses(const ast::ProcessDefinition &process, llvm::StringSet<> &names);

@@ -29,7 +29,7 @@ std::vector<Value> allArgumentsOf(const SystemLeaf &leaf, const Model &model) {
 
 namespace {
 struct UsesByDefinition {
-  std::optional<StringMap<std::vector<DefinitionUse>>> all;
+  std::optional<StringMap<std::vector<DefinitionUse>>> cachedUses;
 };
 } // namespace
 
@@ -39,17 +39,17 @@ static void addUsesIn(const SystemModel &system, StringMap<std::vector<Definitio
       known.push_back(std::move(use));
   };
   for (const SystemLeaf &leaf : system.leaves) {
-    if (leaf.parent || leaf.definition != system.name)
-      add(leaf.definition, {system.name, allArgumentsOf(leaf, model), leaf.parent.has_value()});
+    if (leaf.parentLeafIndex || leaf.definition != system.name)
+      add(leaf.definition, {system.name, allArgumentsOf(leaf, model), leaf.parentLeafIndex.has_value()});
     for (const LabelOperation *border : leaf.operations)
-      if (border->kind == LabelOperation::Kind::Enclose)
+      if (border->kind == LabelOperation::Kind::CompositeBoundary)
         add(border->composite->name.text,
             {system.name, ArrayRef(border->environment).take_front(border->composite->parameters.size())});
   }
 }
 
 ArrayRef<DefinitionUse> usesOfDefinition(StringRef definition, Lowering &lowering) {
-  std::optional<StringMap<std::vector<DefinitionUse>>> &all = lowering.memo<UsesByDefinition>().all;
+  std::optional<StringMap<std::vector<DefinitionUse>>> &all = lowering.memo<UsesByDefinition>().cachedUses;
   if (all)
     return (*all)[definition];
   all.emplace();
@@ -69,7 +69,7 @@ ArrayRef<DefinitionUse> usesOfDefinition(StringRef definition, Lowering &lowerin
   return (*all)[definition];
 }
 
-std::vector<const SystemModel *> systemsOfFile(Lowering &lowering) {
+std::vector<const SystemModel *> topLevelAndGoalSystems(Lowering &lowering) {
   const Model &model = lowering.theModel();
   SetVector<const SystemModel *, std::vector<const SystemModel *>> systems;
   for (const Goal &goal : model.goals)

@@ -12,8 +12,8 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns how much of a run to store. A repair needs the whole counterexample, since it replays every step.
-Run::Detail Checker::detailFor(const Question &question) const {
-  return question.aim == Goal::Kind::Repair ? Run::Detail::Whole : detail;
+Run::Detail Checker::runDetailFor(const Question &question) const {
+  return question.goalKind == Goal::Kind::Repair ? Run::Detail::AllSteps : runDetail;
 }
 
 void Checker::announceViolation(const Question &question, CheckKind kind, StringRef property) const {
@@ -32,13 +32,15 @@ void Checker::announceViolation(const Question &question, CheckKind kind, String
 /// Whether a run to ERROR also counts as a violation of the invariant. True only if a goal asks for just this
 /// invariant.
 static bool countsErrorAgainstInvariant(const Question &question) {
-  return question.goal && question.goal->kind == Goal::Kind::Satisfies && !question.leavesErrorToSafety();
+  return question.goal && question.goal->kind == Goal::Kind::Satisfies && !question.isErrorCheckedSeparately();
 }
 
-void Checker::announceFault(const Question &question, bool isDeadlock) const {
+void Checker::announceDeadlockOrError(const Question &question, bool isDeadlock) const {
   if (!onViolation)
     return;
-  CheckKind kind = question.aim ? placeholderFor(question).kind : isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
+  CheckKind kind = question.goalKind ? placeholderFor(question).kind
+                   : isDeadlock      ? CheckKind::Deadlock
+                                     : CheckKind::Safety;
   // For other kinds, only the run tells whether the goal has failed or the system has reached ERROR.
   bool isOwnFault = countsErrorAgainstInvariant(question) || errorFreeSystems.contains(question.system);
   if (is_contained({CheckKind::Deadlock, CheckKind::Safety, CheckKind::Race}, kind) ||
@@ -47,14 +49,14 @@ void Checker::announceFault(const Question &question, bool isDeadlock) const {
 }
 
 void Checker::setViolationCallback(Task &task) const {
-  if (!onViolation || task.question->aim == Goal::Kind::Repair)
+  if (!onViolation || task.question->goalKind == Goal::Kind::Repair)
     return;
   // Engines pass on copies of the task with abstractions or products of the programs. Ignore violations of those.
-  task.safety().onViolation = [this, &question = *task.question, programs = task.programs,
-                               isDeadlock = task.safety().wantDeadlock](const ProgramSystem &violated) {
+  task.safetyAim().onViolation = [this, &question = *task.question, programs = task.programs,
+                                  isDeadlock = task.safetyAim().wantDeadlock](const ProgramSystem &violated) {
     if (&violated != programs)
       return false;
-    announceFault(question, isDeadlock);
+    announceDeadlockOrError(question, isDeadlock);
     return placeholderFor(question).kind != CheckKind::Invariant || countsErrorAgainstInvariant(question) ||
            errorFreeSystems.contains(question.system);
   };

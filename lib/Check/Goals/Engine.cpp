@@ -12,19 +12,19 @@ using namespace llvm;
 namespace tenon {
 
 const Claim *Finding::claim() const {
-  if (const auto *programs = std::get_if<ProgramEvidence>(&found))
+  if (const auto *programs = std::get_if<ProgramEvidence>(&result))
     return programs;
-  if (const auto *rule = std::get_if<RuleEvidence>(&found))
+  if (const auto *rule = std::get_if<AssumeGuaranteeEvidence>(&result))
     return rule;
-  return std::get_if<InterfaceEvidence>(&found);
+  return std::get_if<InterfaceEvidence>(&result);
 }
 
 Verdict Finding::verdict() const {
   if (const Claim *own = claim())
     return own->verdict;
-  const auto *safety = std::get_if<SafetySearch>(&found);
-  const auto *progress = std::get_if<ProgressSearch>(&found);
-  const auto *formula = std::get_if<AcceptanceSearch>(&found);
+  const auto *safety = std::get_if<SafetySearch>(&result);
+  const auto *progress = std::get_if<ProgressSearch>(&result);
+  const auto *formula = std::get_if<AcceptanceSearch>(&result);
   if ((safety && (safety->error || safety->deadlock)) || (progress && !progress->sets.empty()) ||
       (formula && formula->found))
     return Verdict::Violated;
@@ -44,7 +44,7 @@ std::string Engine::whyUnsupported(const Task &task, bool isInSchedule) const {
   return why.empty() ? whyDeclined(featuresOf(task, input), features(task)) : why;
 }
 
-Expected<Finding> Engine::attempt(const Task &task, const Budget &budget) const {
+Expected<Finding> Engine::runIfSupported(const Task &task, const Budget &budget) const {
   Activity activity("searching");
   if (std::string why = whyUnsupported(task); !why.empty())
     return problem(why);
@@ -54,7 +54,7 @@ Expected<Finding> Engine::attempt(const Task &task, const Budget &budget) const 
   return finding;
 }
 
-std::string Engine::refusal(Error obstacle) const {
+std::string Engine::refusalMessage(Error obstacle) const {
   return ("the " + name + " method does not apply: " + toString(std::move(obstacle))).str();
 }
 
@@ -62,7 +62,7 @@ char InternalError::ID = 0;
 char UnsuitableSystem::ID = 0;
 
 Error Engine::replayError() const {
-  return make_error<InternalError>(("internal error: the trace that the engine '" + title() +
+  return make_error<InternalError>(("internal error: the trace that the engine '" + displayName() +
                                     "' has found is no run of the system; this is a fault in Tenon, and another "
                                     "--method may still answer")
                                        .str());
@@ -72,9 +72,9 @@ bool isConfirmedByReplay(const ProgramRun &run, bool isDeadlock) {
   return !run.replay.problem && (isDeadlock || run.replay.isViolation);
 }
 
-void EngineTable::add(std::unique_ptr<const Engine> engine, std::optional<Turn> turn) {
+void EngineTable::add(std::unique_ptr<const Engine> engine, std::optional<TurnPolicy> turn) {
   if (turn)
-    plan.turns.emplace_back(*turn).engine = engine.get();
+    autoSchedule.turnPolicies.emplace_back(*turn).engine = engine.get();
   allEngines.push_back(std::move(engine));
 }
 
@@ -88,7 +88,7 @@ std::optional<Method> EngineTable::findMethod(StringRef name) const {
     return Method{.isExplicitAuto = true};
   for (const Engine &engine : engines())
     if (!name.empty() && engine.name == name)
-      return Method{.engine = &engine, .isRequired = true};
+      return Method{.engine = &engine, .isEngineRequired = true};
   return std::nullopt;
 }
 

@@ -18,15 +18,15 @@ EngineRun::~EngineRun() {
 }
 
 void EngineRun::resume(Work share, std::unique_lock<std::mutex> &lock) {
-  allowance += share;
-  if (hasEnded() || allowance == 0 || allowance < (thread.empty() ? 2 * spent : spent))
+  totalWorkAllowed += share;
+  if (hasEnded() || totalWorkAllowed == 0 || totalWorkAllowed < (thread.empty() ? 2 * totalWorkSpent : totalWorkSpent))
     return;
-  if (prepare)
-    std::exchange(prepare, nullptr)();
+  if (beforeFirstTurn)
+    std::exchange(beforeFirstTurn, nullptr)();
   state = State::Running;
-  sinceResumed = {};
+  turnStopwatch = {};
   if (thread.empty()) {
-    spent = 0;
+    totalWorkSpent = 0;
     thread = startThreads(2, [this](unsigned) { run(/*canWait=*/true); });
   }
   turnSync.stateChanged.notify_all();
@@ -39,16 +39,16 @@ void EngineRun::resume(Work share, std::unique_lock<std::mutex> &lock) {
 
 bool EngineRun::spend(Work work, bool canWait) {
   std::unique_lock lock(turnSync.mutex);
-  spent += work;
-  if (spent > allowance && canWait) {
+  totalWorkSpent += work;
+  if (totalWorkSpent > totalWorkAllowed && canWait) {
     state = State::Waiting;
-    seconds += sinceResumed.seconds();
+    seconds += turnStopwatch.seconds();
     --turnSync.runningCount;
     turnSync.stateChanged.notify_all();
     turnSync.stateChanged.wait(lock, [this] { return isRunning() || isCancelled; });
     ++turnSync.runningCount;
   }
-  return spent <= allowance && !isCancelled;
+  return totalWorkSpent <= totalWorkAllowed && !isCancelled;
 }
 
 /// Forks a worker once all other engines are paused. Otherwise the child could wait forever for a lock that another
@@ -66,7 +66,7 @@ void EngineRun::run(bool canWait) {
   ++turnSync.runningCount;
   lock.unlock();
   Task own = task;
-  if (turn.engine->needsProcess() && hasWorkers())
+  if (policy.engine->needsWorkerProcess() && hasWorkers())
     own.scheduling.startWorker = [this](function_ref<std::string()> work) { return startWorker(work); };
   Budget budget;
   budget.inherit(parentBudget, memoryShare);
@@ -80,19 +80,20 @@ void EngineRun::run(bool canWait) {
   std::string mistake, hindrance;
   runCatchingExceptions([&] {
     handleAllErrors(
-        turn.engine->attempt(own, budget).moveInto(result),
+        policy.engine->runIfSupported(own, budget).moveInto(result),
         [&](const InternalError &error) { mistake = error.message(); },
         [&](const ErrorInfoBase &error) { hindrance = error.message(); });
   });
   if (result) {
-    result->notes.clear(); // Drop the notes of a secondary engine, since they describe a technique that the user has not asked for.
-    result->input = input;
+    result->notes.clear(); // Drop the notes of a secondary engine, since they describe a technique that the user has
+                           // not asked for.
+    result->searchedSystem = ownedSystem;
   }
   lock.lock();
   --turnSync.runningCount;
-  seconds += sinceResumed.seconds();
+  seconds += turnStopwatch.seconds();
   // If the engine has exceeded its allowed work, discard the result. The engine is restarted in a later turn.
-  state = spent > allowance ? State::Waiting : State::Ended;
+  state = totalWorkSpent > totalWorkAllowed ? State::Waiting : State::Ended;
   if (hasEnded()) {
     finding = std::move(result);
     obstacle = std::move(hindrance);

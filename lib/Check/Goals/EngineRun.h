@@ -20,13 +20,14 @@ struct TurnSync {
   unsigned runningCount = 0;        ///< The number of engines that are running and not paused.
 };
 
-/// One execution of an engine, divided into turns. Between turns, the engine's thread waits inside Budget::spend(), and so
-/// keeps its state. If no thread can be started, the engine instead restarts whenever its total allowed work has doubled.
+/// One execution of an engine, divided into turns. Between turns, the engine's thread waits inside Budget::spend(), and
+/// so keeps its state. If no thread can be started, the engine instead restarts whenever its total allowed work has
+/// doubled.
 class EngineRun {
 public:
   /// The engine stops with Limit::Memory when the whole process uses more than `share` of the memory.
-  EngineRun(const Turn &given, Task own, const Budget &budget, double share, TurnSync &shared)
-      : turn(given), task(std::move(own)), memoryShare(share), turnSync(shared) {
+  EngineRun(const TurnPolicy &given, Task own, const Budget &budget, double share, TurnSync &shared)
+      : policy(given), task(std::move(own)), memoryShare(share), turnSync(shared) {
     parentBudget.inherit(budget);
     parentBudget.isConcurrent = true;
   }
@@ -39,18 +40,18 @@ public:
   void resume(Work share, std::unique_lock<std::mutex> &lock);
   bool isRunning() const { return state == State::Running; }
   bool hasEnded() const { return state == State::Ended; }
-  Work workSpent() const { return spent; }
-  Work workAllowed() const { return allowance; }
+  Work workSpent() const { return totalWorkSpent; }
+  Work workAllowed() const { return totalWorkAllowed; }
 
-  const Turn turn;
+  const TurnPolicy policy;
   const Task task;
   /// Owns the system that `task` points to, if the scheduler has built or copied that system for this engine.
-  Finding::DerivedSystem input;
-  std::function<void()> prepare; ///< If set, resume() calls this before the first turn.
+  Finding::DerivedSystem ownedSystem;
+  std::function<void()> beforeFirstTurn; ///< If set, resume() calls this before the first turn.
   SearchProgress progress;
   double seconds = 0;             ///< The total time of the engine's turns, for the log.
   std::optional<Finding> finding; ///< Set when the engine ends, unless it has declined the task.
-  std::string obstacle; ///< Why the engine has declined the task while running. Empty if it has not.
+  std::string obstacle;           ///< Why the engine has declined the task while running. Empty if it has not.
   std::string internalError;      ///< The message of the engine's InternalError, if any.
 
 private:
@@ -62,11 +63,11 @@ private:
 
   Budget parentBudget; ///< The parent of the engine's budget. Cancelling it also stops a solver that does not call
                        ///< spend().
-  Stopwatch sinceResumed;
+  Stopwatch turnStopwatch;
   double memoryShare;
   TurnSync &turnSync;
   State state = State::Waiting;
-  Work allowance = 0, spent = 0;
+  Work totalWorkAllowed = 0, totalWorkSpent = 0;
   bool isCancelled = false;
   std::vector<Thread> thread;
 };

@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Moves the members that all kinds of evidence share into a new answer.
-static Answer takeClaim(Claim &claim, StringRef system, StringRef property) {
+static Answer moveClaimIntoAnswer(Claim &claim, StringRef system, StringRef property) {
   Answer answer;
   answer.system = system;
   answer.property = property;
@@ -21,12 +21,12 @@ static Answer takeClaim(Claim &claim, StringRef system, StringRef property) {
 }
 
 Answer answerFrom(ProgramEvidence evidence) {
-  Answer answer = takeClaim(evidence, "", "");
+  Answer answer = moveClaimIntoAnswer(evidence, "", "");
   answer.engine = evidence.prover;
   if (evidence.invariant)
     answer.evidence = std::move(*evidence.invariant);
   answer.statistics = evidence.statistics;
-  answer.searched = evidence.searched;
+  answer.hasStatistics = evidence.hasStatistics;
   answer.verboseNotes = std::move(evidence.verboseNotes);
   answer.reachesError = evidence.reachesError;
   answer.hitsBound = evidence.hitsBound;
@@ -35,11 +35,11 @@ Answer answerFrom(ProgramEvidence evidence) {
   return answer;
 }
 
-Answer answerFrom(RuleEvidence evidence, StringRef system, StringRef property) {
-  Answer answer = takeClaim(evidence, system, property);
+Answer answerFrom(AssumeGuaranteeEvidence evidence, StringRef system, StringRef property) {
+  Answer answer = moveClaimIntoAnswer(evidence, system, property);
   answer.kind = evidence.isSimulation ? CheckKind::Simulation : CheckKind::Safety;
   answer.method = evidence.rule;
-  answer.tree = std::move(evidence.tree);
+  answer.counterexampleTree = std::move(evidence.counterexampleTree);
   answer.assumptions = std::move(evidence.assumptions);
   answer.iterations = evidence.iterations;
   answer.membershipQueries = evidence.membershipQueries;
@@ -52,7 +52,7 @@ Answer answerFrom(RuleEvidence evidence, StringRef system, StringRef property) {
 }
 
 Answer answerFrom(InterfaceEvidence evidence, StringRef system, StringRef property) {
-  Answer answer = takeClaim(evidence, system, property);
+  Answer answer = moveClaimIntoAnswer(evidence, system, property);
   answer.kind = CheckKind::Interface;
   answer.method = evidence.technique;
   if (evidence.report)

@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// Builds the state graph on which a formula about finite data is checked. `conditions` are the state predicates that define
-/// the formula's fluents. For a large system, the result may be only a subgraph that contains a violation, or may carry the
-/// outcome of an on-the-fly search.
+/// Builds the state graph on which a formula about finite data is checked. `conditions` are the state predicates that
+/// define the formula's fluents. For a large system, the result may be only a subgraph that contains a violation, or
+/// may carry the outcome of an on-the-fly search.
 Lowered<LivenessSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
                                         std::vector<ir::ExprRef> conditions, Lowering &lowering,
                                         const CheckOptions &options);

@@ -6,6 +6,7 @@
 #include "tenon/Check/Goals/FormulaOverValues.h"
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -19,7 +20,7 @@ FormulaOverSteps::FormulaOverSteps(const Model &source, const TemporalFormula &w
     model.fluents.resize(std::max<size_t>(model.fluents.size(), number + 1));
     if (!source.fluents[number].condition)
       continue;
-    conditions.push_back(number);
+    conditionFluents.push_back(number);
     model.fluents[number] = Fluent{{"", {addLabel(UnnamedStep)}, {addLabel(UnnamedStep)}}};
   }
   std::vector<LabelId> named;
@@ -33,11 +34,11 @@ FormulaOverSteps::FormulaOverSteps(const Model &source, const TemporalFormula &w
     for (LabelId channel : source.labels->prefixes(label))
       if (abstractLabels.contains(channel))
         addStepKind({label, channel}, combines);
-  auto replace = [this](std::vector<LabelId> &labels) { labels = expand(labels); };
+  auto replace = [this](std::vector<LabelId> &labels) { labels = toAbstractLabels(labels); };
   for (uint32_t number : fluents)
     if (const Fluent &fluent = source.fluents[number]; !fluent.condition)
-      model.fluents[number] = withLabels(fluent, *source.labels, replace);
-  formula = withLabels(&written, replace);
+      model.fluents[number] = withLabelsReplaced(fluent, *source.labels, replace);
+  formula = withLabelsReplaced(&written, replace);
 }
 
 LabelId FormulaOverSteps::addLabel(VisibleStepLabel step) {
@@ -53,23 +54,23 @@ void FormulaOverSteps::addStepKind(VisibleStepLabel step, bool combines) {
   auto [entry, isNew] = labelOfStepKind.try_emplace({step.label, step.channel}, LabelTable::Tau);
   if (isNew && step.label != LabelTable::Tau)
     entry->second = addLabel(step);
-  for (unsigned holding = 0; isNew && combines && holding >> conditions.size() == 0; ++holding) {
+  for (unsigned holding = 0; isNew && combines && holding >> conditionFluents.size() == 0; ++holding) {
     LabelId label = addLabel(step);
-    for (size_t bit = 0; bit < conditions.size(); ++bit) {
-      Fluent &fluent = model.fluents[conditions[bit]];
-      (holding >> bit & 1 ? fluent.starting : fluent.ending).push_back(label);
+    for (size_t bit = 0; bit < conditionFluents.size(); ++bit) {
+      Fluent &fluent = model.fluents[conditionFluents[bit]];
+      (holding >> bit & 1 ? fluent.initiatingLabels : fluent.terminatingLabels).push_back(label);
     }
   }
 }
 
-std::vector<LabelId> FormulaOverSteps::expand(ArrayRef<LabelId> labels) const {
+std::vector<LabelId> FormulaOverSteps::toAbstractLabels(ArrayRef<LabelId> labels) const {
   std::vector<LabelId> all;
   for (LabelId label : labels)
     append_range(all, abstractLabels.lookup(label));
   return all;
 }
 
-LabelId FormulaOverSteps::labelOf(VisibleStepLabel step) const {
+LabelId FormulaOverSteps::abstractLabelOf(VisibleStepLabel step) const {
   for (VisibleStepLabel named :
        {step, VisibleStepLabel{step.label, step.label}, VisibleStepLabel{step.channel, step.channel}})
     if (auto kind = labelOfStepKind.find({named.label, named.channel}); kind != labelOfStepKind.end())
@@ -81,23 +82,22 @@ bool FormulaOverSteps::isSafety() const {
   return tenon::isSafety(model, *formula);
 }
 
-static bool speaksOfSteps(const TemporalFormula *formula) {
+static bool hasActionOrNext(const TemporalFormula *formula) {
   return formula && (formula->op == TemporalFormula::Op::Action || formula->op == TemporalFormula::Op::Next ||
-                     speaksOfSteps(formula->lhs.get()) || speaksOfSteps(formula->rhs.get()));
+                     hasActionOrNext(formula->lhs.get()) || hasActionOrNext(formula->rhs.get()));
 }
 
-bool ignoresOtherSteps(const Model &model, const TemporalFormula &formula, const Budget &budget) {
-  constexpr size_t MaxCombinedConditions = 6;
+bool ignoresUnnamedSteps(const Model &model, const TemporalFormula &formula, const Budget &budget) {
   Budget glance;
   glance.inherit(budget);
   glance.limitWork(Schedule().breakEvenWork);
   return all_of(conjunctsOf(formula), [&](const TemporalFormula &conjunct) {
-    // A formula with state predicates first observes the initial state, so steps that it does not name only repeat a state
-    // (stutter). Stuttering cannot affect a formula without actions or `X`.
-    size_t conditions = FormulaOverSteps(model, conjunct).conditions.size();
-    if (conditions != 0 && !speaksOfSteps(&conjunct))
+    // A formula with state predicates first observes the initial state, so steps that it does not name only repeat a
+    // state (stutter). Stuttering cannot affect a formula without actions or `X`.
+    size_t conditions = FormulaOverSteps(model, conjunct).conditionFluents.size();
+    if (conditions != 0 && !hasActionOrNext(&conjunct))
       return true;
-    if (conditions > MaxCombinedConditions)
+    if (conditions > tuning::MaxPredicatesInStutterTest)
       return false;
     FormulaOverSteps over(model, conjunct, /*combines=*/true);
     std::optional<BuchiAutomaton> bad = buchiAutomaton(over.model, *over.formula, glance, {.negate = true});

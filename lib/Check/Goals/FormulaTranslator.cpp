@@ -6,6 +6,7 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Search/Compositional.h"
 #include "tenon/Core/Search/LazyProduct.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -17,54 +18,53 @@ namespace {
 class ValuationSearch {
 public:
   ValuationSearch(const Network &network, const StepAlphabet &steps, const Budget &budget)
-      : steps(steps), product(network, budget), letters{OtherLetter} {
+      : stepAlphabet(steps), product(network, budget), letterOfAction{OtherLetter} {
     for (LabelId rule : product.alphabet().labels())
-      letters.push_back(steps.letterOf(network.visible(rule)));
-    reach(0, numberOf(steps.initialValues()));
+      letterOfAction.push_back(steps.letterOf(network.visibleLabelOf(rule)));
+    enqueueIfNew(0, internValuation(steps.initialValues()));
   }
 
   /// Continues for about this much work. Returns the valuations once all pairs have been visited, and otherwise null.
   std::unique_ptr<FluentValuations> advance(Work work);
 
 private:
-  uint32_t numberOf(const BitVector &values) {
-    auto [entry, isNew] = numbers.try_emplace(values, valuations.size());
+  uint32_t internValuation(const BitVector &values) {
+    auto [entry, isNew] = indexOfValuation.try_emplace(values, valuations.size());
     if (isNew)
       valuations.push_back(values);
     return entry->second;
   }
-  void reach(StateId state, uint32_t valuation) {
-    if (state != ErrorState && seen.insert({state, valuation}).second)
-      pending.emplace_back(state, valuation);
+  void enqueueIfNew(StateId state, uint32_t valuation) {
+    if (state != ErrorState && visitedPairs.insert({state, valuation}).second)
+      worklist.emplace_back(state, valuation);
   }
 
-  const StepAlphabet &steps;
+  const StepAlphabet &stepAlphabet;
   LazyProduct product;
-  std::vector<Letter> letters; ///< The formula's letter for each action of the product.
+  std::vector<Letter> letterOfAction; ///< The formula's letter for each action of the product.
   std::vector<BitVector> valuations;
-  DenseMap<BitVector, uint32_t> numbers;
-  DenseSet<std::pair<StateId, uint32_t>> seen;
-  std::vector<std::pair<StateId, uint32_t>> pending;
+  DenseMap<BitVector, uint32_t> indexOfValuation;
+  DenseSet<std::pair<StateId, uint32_t>> visitedPairs;
+  std::vector<std::pair<StateId, uint32_t>> worklist;
   bool lacksMemory = false;
 };
 
 } // namespace
 
 std::unique_ptr<FluentValuations> ValuationSearch::advance(Work work) {
-  constexpr Work WorkOfTransition = 150;
   std::vector<Transition> row;
-  for (Work done = 0; !pending.empty(); done += WorkOfTransition * (row.size() + 1)) {
-    auto [state, valuation] = pending.back();
+  for (Work done = 0; !worklist.empty(); done += tuning::WorkPerValuationTransition * (row.size() + 1)) {
+    auto [state, valuation] = worklist.back();
     if (done > work)
       return nullptr;
     lacksMemory = lacksMemory || !product.expand(state, row);
     if (lacksMemory)
       return nullptr;
-    pending.pop_back();
+    worklist.pop_back();
     for (const Transition &transition : row) {
       BitVector values = valuations[valuation];
-      steps.step(values, letters[transition.action]);
-      reach(transition.target, values == valuations[valuation] ? valuation : numberOf(values));
+      stepAlphabet.step(values, letterOfAction[transition.action]);
+      enqueueIfNew(transition.target, values == valuations[valuation] ? valuation : internValuation(values));
     }
   }
   return std::make_unique<FluentValuations>(valuations);
@@ -92,18 +92,18 @@ static std::unique_ptr<FluentValuations> valuationsOfProjection(const Network &n
   return ValuationSearch(projection.network, steps, budget).advance(work);
 }
 
-/// Calls `translate`, interleaved with a search for the reachable fluent valuations. If the search ends first, aborts the
-/// translation and calls `translate` again, so that it can use the valuations.
+/// Calls `translate`, interleaved with a search for the reachable fluent valuations. If the search ends first, aborts
+/// the translation and calls `translate` again, so that it can use the valuations.
 void FormulaTranslator::raceWithValuationSearch(function_ref<void(const Budget &)> translate) {
-  StepAlphabet steps(model, formula, &occurring);
+  StepAlphabet steps(model, formula, &visibleLabels);
   if (!reachableValuations && steps.trackedCount() > 1 && !network.components.empty()) {
     std::optional<ValuationSearch> search;
-    Work total = 0, nextProjection = 2 * headStart;
+    Work total = 0, nextProjection = 2 * workBeforeValuationSearch;
     Budget share;
     share.inherit(budget);
     share.onWork = [&](Work work) {
       total += work;
-      if (!reachableValuations && total >= headStart)
+      if (!reachableValuations && total >= workBeforeValuationSearch)
         reachableValuations = (search ? *search : search.emplace(network, steps, budget)).advance(work);
       if (!reachableValuations && total >= nextProjection) {
         reachableValuations = valuationsOfProjection(network, steps, total / 2, budget);
@@ -111,7 +111,7 @@ void FormulaTranslator::raceWithValuationSearch(function_ref<void(const Budget &
       }
       return !reachableValuations;
     };
-    if (headStart != 0 || share.onWork(WorkPerMillisecond))
+    if (workBeforeValuationSearch != 0 || share.onWork(WorkPerMillisecond))
       translate(share);
     if (!reachableValuations)
       return;
@@ -122,7 +122,7 @@ void FormulaTranslator::raceWithValuationSearch(function_ref<void(const Budget &
 std::optional<Lts> FormulaTranslator::monitor() {
   std::optional<Lts> result;
   raceWithValuationSearch([&](const Budget &share) {
-    result = safetyMonitor(model, formula, share, &occurring, reachableValuations.get());
+    result = safetyMonitor(model, formula, share, &visibleLabels, reachableValuations.get());
   });
   return result;
 }
@@ -130,7 +130,7 @@ std::optional<Lts> FormulaTranslator::monitor() {
 std::optional<BuchiAutomaton> FormulaTranslator::automaton(bool negate, bool acceptsStrays) {
   std::optional<BuchiAutomaton> result;
   raceWithValuationSearch([&](const Budget &share) {
-    result = buchiAutomaton(model, formula, share, {negate, &occurring}, reachableValuations.get(), acceptsStrays);
+    result = buchiAutomaton(model, formula, share, {negate, &visibleLabels}, reachableValuations.get(), acceptsStrays);
   });
   return result;
 }
@@ -140,14 +140,14 @@ std::optional<BuchiAutomaton> FormulaTranslator::adaptToFairness(std::optional<B
   return bad && !bad->isEmpty() && choice == Choice::Fair ? limitDeterministic(*bad, budget) : std::move(bad);
 }
 
-/// The automaton also accepts runs with unreachable fluent valuations. Otherwise it could be empty for this network alone,
-/// and callers take an empty automaton to mean that the formula holds in every system.
-std::optional<BuchiAutomaton> FormulaTranslator::violations(Choice choice) {
+/// The automaton also accepts runs with unreachable fluent valuations. Otherwise it could be empty for this network
+/// alone, and callers take an empty automaton to mean that the formula holds in every system.
+std::optional<BuchiAutomaton> FormulaTranslator::violationAutomaton(Choice choice) {
   return adaptToFairness(automaton(/*negate=*/true, /*acceptsStrays=*/true), choice);
 }
 
 /// Extends an observer to a larger alphabet. It treats each new action like a silent step.
-static Lts observerOver(const Alphabet &alphabet, const Lts &observer) {
+static Lts extendObserverAlphabet(const Alphabet &alphabet, const Lts &observer) {
   LtsBuilder builder(alphabet);
   builder.reserveStates(observer.stateCount());
   for (Action action = 0; action <= alphabet.size(); ++action) {
@@ -159,19 +159,19 @@ static Lts observerOver(const Alphabet &alphabet, const Lts &observer) {
   return builder.build("", LtsBuilder::Keep::All);
 }
 
-std::optional<FormulaTranslator::Reducible> FormulaTranslator::reducibleViolations(Choice choice) {
+std::optional<FormulaTranslator::AutomatonForReduction> FormulaTranslator::automatonForReduction(Choice choice) {
   std::optional<BuchiAutomaton> bad = adaptToFairness(automaton(/*negate=*/true, /*acceptsStrays=*/false), choice);
   std::optional<BuchiAutomaton> good = automaton(/*negate=*/false, /*acceptsStrays=*/false);
   if (!bad || !good)
     return std::nullopt;
   // Both automata ignore runs with unreachable valuations, so a reduction must keep every step that changes a fluent.
   if (reachableValuations)
-    bad->lts =
-        observerOver(Alphabet(model.labels, labelsOfLetters(StepAlphabet(model, formula, &occurring))), bad->lts);
+    bad->lts = extendObserverAlphabet(
+        Alphabet(model.labels, labelsOfLetters(StepAlphabet(model, formula, &visibleLabels))), bad->lts);
   std::optional<bool> notices = acceptAlike(*bad, *good, budget);
   if (!notices)
     return std::nullopt;
-  return Reducible{std::move(*bad), *notices};
+  return AutomatonForReduction{std::move(*bad), *notices};
 }
 
 } // namespace tenon

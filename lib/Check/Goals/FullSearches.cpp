@@ -7,18 +7,19 @@
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Support/Tuning.h"
 
 namespace tenon {
 
 /// Whether the task is expected to end with a search of all states.
 static bool needsAllStates(const Task &task) {
   return std::holds_alternative<SafetyAim>(task.aim) && (task.network || task.programs) && task.maxStates == 0 &&
-         (task.question->aim == Goal::Kind::Reaches) == (task.question->expectation == Expectation::Violated);
+         (task.question->goalKind == Goal::Kind::Reaches) == (task.question->expectation == Expectation::Violated);
 }
 
-/// Returns a key for the state space of a task: two searches with equal keys store the same states. `withProperty` includes
-/// the property, which can add monitor states or keep more variables live.
-static std::string statesSearchedBy(const Task &task, bool withProperty) {
+/// Returns a key for the state space of a task: two searches with equal keys store the same states. `withProperty`
+/// includes the property, which can add monitor states or keep more variables live.
+static std::string stateSpaceKey(const Task &task, bool withProperty) {
   const Question &question = *task.question;
   if (!task.programs)
     return question.system + "\n" + (withProperty ? question.property : "");
@@ -43,11 +44,11 @@ static Finding decideKeepingViolation(Task task, const EngineTable &engines, con
       return isHeard;
     };
   Finding finding = decide(task, engines, budget, method);
-  auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
+  auto *evidence = std::get_if<ProgramEvidence>(&finding.result);
   if (!isViolated || !evidence || evidence->verdict != Verdict::Unknown)
     return finding;
-  // Keep the verdict Unknown if only a background turn or a short preliminary search has hit its limit, since the check is
-  // then repeated with more work.
+  // Keep the verdict Unknown if only a background turn or a short preliminary search has hit its limit, since the check
+  // is then repeated with more work.
   Budget::Limit limit = budget.exceeded();
   if (limit == Budget::Limit::States || (limit == Budget::Limit::None && task.maxStates != 0))
     return finding;
@@ -61,27 +62,26 @@ static Finding decideKeepingViolation(Task task, const EngineTable &engines, con
 }
 
 Finding Checker::decide(const Task &task, const Engine *method) const {
-  constexpr uint64_t PartOfShortSearch = 8;
   const Budget &budget = lowering.theBudget();
   if (!task.question || !needsAllStates(task))
     return decideKeepingViolation(task, *options.engines, budget, method);
-  FullSearch full;
+  OutOfMemorySearch full;
   for (bool withProperty : {true, false})
-    if (!fullSearches.empty() && full.states == 0)
-      full = fullSearches[{statesSearchedBy(task, withProperty), method}];
+    if (!outOfMemorySearches.empty() && full.stateCount == 0)
+      full = outOfMemorySearches[{stateSpaceKey(task, withProperty), method}];
   Task limited = task;
-  limited.maxStatesOfPrimary = full.states / PartOfShortSearch;
+  limited.maxStatesOfPrimary = full.stateCount / tuning::OutOfMemoryRetryDivisor;
   Finding finding = decideKeepingViolation(limited, *options.engines, budget, method);
-  if (finding.cost.statesInMemory == 0)
+  if (finding.cost.statesAtMemoryLimit == 0)
     return finding;
   if (limited.maxStatesOfPrimary == 0) {
-    fullSearches[{statesSearchedBy(task, /*withProperty=*/true), method}] = {finding.cost.statesInMemory,
-                                                                             budget.describe(Budget::Limit::Memory)};
+    outOfMemorySearches[{stateSpaceKey(task, /*withProperty=*/true), method}] = {
+        finding.cost.statesAtMemoryLimit, budget.describe(Budget::Limit::Memory)};
   } else if (finding.verdict() == Verdict::Unknown) {
     finding.reason = full.reason;
-    if (auto *evidence = std::get_if<ProgramEvidence>(&finding.found))
+    if (auto *evidence = std::get_if<ProgramEvidence>(&finding.result))
       evidence->reason = full.reason;
-    finding.notes.push_back("an earlier search has filled the memory with " + std::to_string(full.states) +
+    finding.notes.push_back("an earlier search has filled the memory with " + std::to_string(full.stateCount) +
                             " states of this system, so only its beginning was repeated");
   }
   return finding;

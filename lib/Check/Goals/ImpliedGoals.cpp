@@ -22,12 +22,12 @@ bool impliesErrorCheck(const Question &question, Lowering &lowering) {
     return systemOf(*goal) == question.system && (goal->every || !hasSizes);
   });
   bool isFirst = question.goal ? !goals.empty() && *goals.begin() == question.goal : question.replacesGoals;
-  if (!isFirst || !question.aim || asksForSafety(*question.aim, question.property, model) ||
+  if (!isFirst || !question.goalKind || asksForSafety(*question.goalKind, question.property, model) ||
       diagnostics.allows(Warning::UncheckedError, {}))
     return false;
   return none_of(goals, [&](const Goal *goal) {
-    // If the user's question replaces the file's goals, they are not answered. One of them then suppresses the implicit check only if it expects a violation
-    // that ERROR can cause, as in `refines`.
+    // If the user's question replaces the file's goals, they are not answered. One of them then suppresses the implicit
+    // check only if it expects a violation that ERROR can cause, as in `refines`.
     bool isToFail = goal->expectation == Goal::Expectation::Violated;
     return ((question.goal || isToFail) && asksForSafety(goal->kind, goal->property.text, model)) ||
            (isToFail && goal->kind == Goal::Kind::Refines) ||

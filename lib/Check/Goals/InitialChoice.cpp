@@ -10,9 +10,9 @@ using namespace llvm;
 
 namespace tenon {
 
-bool noticesInitialChoice(const TemporalFormula &formula, const Network &network, const Lowering &lowering) {
+bool dependsOnInitialChoice(const TemporalFormula &formula, const Network &network, const Lowering &lowering) {
   return any_of(network.components, hasInitialChoice) &&
-         !ignoresOtherSteps(lowering.theModel(), formula, lowering.theBudget());
+         !ignoresUnnamedSteps(lowering.theModel(), formula, lowering.theBudget());
 }
 
 TemporalFormula afterInitialChoice(const TemporalFormula &formula) {

@@ -14,7 +14,7 @@
 namespace tenon {
 
 /// Whether some component begins with a step that chooses initial values, and that step may affect the formula.
-bool noticesInitialChoice(const TemporalFormula &formula, const Network &network, const Lowering &lowering);
+bool dependsOnInitialChoice(const TemporalFormula &formula, const Network &network, const Lowering &lowering);
 
 /// Returns `X formula`, which skips the initial choice.
 TemporalFormula afterInitialChoice(const TemporalFormula &formula);

@@ -8,14 +8,15 @@
 #include "tenon/Check/Goals/Checker.h"
 
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Tuning.h"
 
 namespace tenon {
 
 namespace {
 
 /// A budget for one turn: the outer limits, plus a limit on work.
-struct ShortBudget : Budget {
-  ShortBudget(const Budget &outer, Work work) {
+struct WorkLimitedBudget : Budget {
+  WorkLimitedBudget(const Budget &outer, Work work) {
     inherit(outer);
     onProgress = outer.onProgress;
     limitWork(work);
@@ -27,24 +28,24 @@ struct ShortBudget : Budget {
 /// Runs the explicit-state search from a sample of the initial states, and returns the violation if it finds one.
 static std::optional<Finding> violationFromSample(Task task, const EngineTable &engines, const Budget &budget,
                                                   Work turn) {
-  constexpr Work PartOfSampling = 4, WorkOfSample = 10 * WorkPerMillisecond;
   const Engine *search = engines.explicitStateEngine();
   ProgramSystem sampled = *task.programs;
   if (!search || !search->whyUnsupported(task).empty())
     return std::nullopt;
-  sampled.initialRows = sampleInitialRows(sampled, turn / WorkOfSample, ShortBudget(budget, turn / PartOfSampling));
+  sampled.initialRows = sampleInitialRows(sampled, turn / tuning::WorkPerSampledInitialState,
+                                          WorkLimitedBudget(budget, turn / tuning::InitialSamplingWorkDivisor));
   if (!sampled.initialRows)
     return std::nullopt;
 
   task.programs = &sampled;
-  task.safety().impliedByProperties.reset();
+  task.safetyAim().impliedByProperties.reset();
   task.engines = &engines;
-  std::optional<Finding> finding = llvm::expectedToStdOptional(search->attempt(task, ShortBudget(budget, turn)));
+  std::optional<Finding> finding =
+      llvm::expectedToStdOptional(search->runIfSupported(task, WorkLimitedBudget(budget, turn)));
   return finding && finding->verdict() == Verdict::Violated ? finding : std::nullopt;
 }
 
 std::optional<Finding> Checker::decideBeforeEnumerating(const Task &given, ProgramSystem &programs) {
-  constexpr Work FirstTurn = 500 * WorkPerMillisecond, Growth = 4;
   const SystemModel &system = *lowering.theModel().findSystem(given.question->system);
   const Budget &budget = lowering.theBudget();
   const Engine *named = given.question->method.engine;
@@ -56,11 +57,11 @@ std::optional<Finding> Checker::decideBeforeEnumerating(const Task &given, Progr
   Task task = given;
   task.jobs = 1;
   for (Work turn = 0; !listInitialRows(programs, system, lowering, turn);) {
-    turn = std::max(FirstTurn, Growth * turn);
+    turn = std::max(tuning::FirstInitialStatesTurnWork, tuning::InitialStatesTurnGrowth * turn);
     if (std::optional<Finding> violation = violationFromSample(task, *options.engines, budget, turn))
       return violation;
 
-    ShortBudget share(budget, turn);
+    WorkLimitedBudget share(budget, turn);
     Finding finding = tenon::decide(task, *options.engines, share, named);
     if ((finding.verdict() != Verdict::Unknown && share.exceeded() == Budget::Limit::None) ||
         budget.exceeded() != Budget::Limit::None)

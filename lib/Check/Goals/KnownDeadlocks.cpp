@@ -21,7 +21,7 @@ void cacheDeadlock(const Answer &result, Lowering &lowering) {
     lowering.memo<KnownDeadlocks>().bySystem.try_emplace(result.system, result);
 }
 
-std::optional<Answer> stuckInKnownDeadlock(const SystemModel &system, Lowering &lowering) {
+std::optional<Answer> stuckAnswerFromDeadlock(const SystemModel &system, Lowering &lowering) {
   const StringMap<Answer> &all = lowering.memo<KnownDeadlocks>().bySystem;
   auto known = all.find(system.name);
   if (known == all.end())
@@ -37,11 +37,11 @@ std::optional<Answer> stuckInKnownDeadlock(const SystemModel &system, Lowering &
   BitVector passive = passiveComponents(*run.programs, system.leaves, lowering.theModel());
   for (unsigned number : passive.flip().set_bits())
     threads.insert(run.programs->components[number].name);
-  erase_if(run.leaves, [&](const Run::Leaf &leaf) {
-    return !threads.contains(leaf.name) || leaf.standing == Run::Leaf::Standing::Ended ||
-           leaf.standing == Run::Leaf::Standing::Idle;
+  erase_if(run.componentStatuses, [&](const Run::ComponentStatus &leaf) {
+    return !threads.contains(leaf.name) || leaf.kind == Run::ComponentStatus::Kind::Ended ||
+           leaf.kind == Run::ComponentStatus::Kind::Idle;
   });
-  return run.leaves.empty() ? std::nullopt : std::optional(std::move(result));
+  return run.componentStatuses.empty() ? std::nullopt : std::optional(std::move(result));
 }
 
 } // namespace tenon

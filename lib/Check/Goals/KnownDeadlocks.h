@@ -16,7 +16,7 @@ namespace tenon {
 void cacheDeadlock(const Answer &result, Lowering &lowering);
 
 /// Returns the violation of `stuckfree` that a cached deadlock of the system shows, if there is one.
-std::optional<Answer> stuckInKnownDeadlock(const SystemModel &system, Lowering &lowering);
+std::optional<Answer> stuckAnswerFromDeadlock(const SystemModel &system, Lowering &lowering);
 
 } // namespace tenon
 

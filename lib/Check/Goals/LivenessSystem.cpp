@@ -5,35 +5,36 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
 void LivenessSystem::identifyThreads(const Model &model) {
-  unseparatedNetwork = network;
+  networkBeforeThreadSplit = network;
   threads = separateThreads(network, [&](const Component &part) { return isDeclaredProperty(*part.lts, model); });
 }
 
 Alphabet LivenessSystem::actions() const {
   Alphabet visible = network.visibleAlphabet();
-  if (!threads.beyond)
+  if (!threads.beyondBoundLabel)
     return visible;
   std::vector<LabelId> labels = visible.labels();
-  llvm::erase(labels, *threads.beyond);
+  llvm::erase(labels, *threads.beyondBoundLabel);
   return {network.table, std::move(labels)};
 }
 
-Run LivenessSystem::runAlong(Lasso lasso, Run::Detail detail, const BitVector &stuck) const {
+Run LivenessSystem::runFromLasso(Lasso lasso, Run::Detail detail, const BitVector &stuck) const {
   for (Step &step : concat<Step>(lasso.prefix.steps, lasso.cycle))
-    if (graph && step.visibleLabel == graph->rest)
+    if (graph && step.visibleLabel == graph->stutterRule)
       step = {};
-    else if (unseparatedNetwork && step.label == LabelTable::Tau && network.hiddenName(step.visibleLabel).empty())
+    else if (networkBeforeThreadSplit && step.label == LabelTable::Tau && network.hiddenName(step.visibleLabel).empty())
       step.visibleLabel = LabelTable::Tau;
   std::vector<std::string> names;
   for (unsigned thread : stuck.set_bits())
     names.push_back(threads.names[thread]);
-  const Network &source = unseparatedNetwork ? *unseparatedNetwork : network;
+  const Network &source = networkBeforeThreadSplit ? *networkBeforeThreadSplit : network;
   return names.empty() ? runOf(source, lasso.prefix.steps, lasso.cycle, detail)
                        : stuckRunOf(source, lasso, names, detail);
 }
@@ -48,16 +49,16 @@ void LivenessSystem::removeArtificialSteps(Run &run) const {
     run.network = nullptr;
 }
 
-void LivenessSystem::noteReduction(Answer &answer) const {
-  if (graph && !isPart())
-    answer.hitsBound = threads.beyond.has_value();
+void LivenessSystem::recordReductionInAnswer(Answer &answer) const {
+  if (graph && !isPartialGraph())
+    answer.hitsBound = threads.beyondBoundLabel.has_value();
   if (isReduced() || isSearchReduced)
     answer.method = ReducedMethod;
-  else if (!refusal.empty())
-    answer.notes.push_back(refusal);
+  else if (!whyNotReduced.empty())
+    answer.notes.push_back(whyNotReduced);
 }
 
-void LivenessSystem::qualifyCertificate(Answer &answer) const {
+void LivenessSystem::addNoteIfCertifiedOnReduced(Answer &answer) const {
   if (isReduced() && answer.verdict == Verdict::Holds && answer.certified == true && answer.trustsTranslation)
     answer.notes.emplace_back("the whole graph is too large, so the certificate trusts the reductions");
 }
@@ -66,7 +67,7 @@ std::string boundExceededReason(StringRef system) {
   return ("every fair run of " + system + " passes the bound").str();
 }
 
-std::vector<std::string> sortedTexts(const LabelTable &table, ArrayRef<LabelId> labels) {
+std::vector<std::string> sortedLabelTexts(const LabelTable &table, ArrayRef<LabelId> labels) {
   std::vector<LabelId> sorted = labels;
   llvm::sort(sorted, [&](LabelId a, LabelId b) {
     return (a == LabelTable::Tau) != (b == LabelTable::Tau) ? a == LabelTable::Tau : table.isBefore(a, b);
@@ -93,22 +94,21 @@ const Engine *methodFor(const LivenessSystem &system, const Question &question, 
 }
 
 bool usesComponentLts(const Question &question, Lowering &lowering, const CheckOptions &options) {
-  constexpr uint64_t TransitionsOfState = 4;
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   const Engine *named = question.method.engine;
   bool isDirect = named == &options.engines->direct();
-  if (data && data->hasBound()) // Only a state graph records the steps that the bound cuts off.
+  if (data && data->hasBoundRestriction()) // Only a state graph records the steps that the bound cuts off.
     return false;
   if (!data || (named && !isDirect && !asksForReduction(question)))
     return true;
-  if (!isDirect && staysWhole(question.system, lowering, options.engines->schedule().smallSystemStates))
+  if (!isDirect && isBetterSearchedWhole(question.system, lowering, options.engines->schedule().smallSystemStates))
     return false;
   // Finding out that the components are too large takes about a second, so first try whether the whole graph is small.
-  constexpr uint64_t Few = uint64_t(1) << 14;
-  uint64_t most = TransitionsOfState * options.engines->schedule().smallSystemStates;
-  return lowering.hasSmallParts(*data, std::min(Few, most)) ||
+  uint64_t most = tuning::AssumedTransitionsPerState * options.engines->schedule().smallSystemStates;
+  return lowering.hasSmallParts(*data, std::min(tuning::MaxQuickComponentTransitions, most)) ||
          (!(!isDirect && whyNotExplicit(*data).empty() &&
-            lowering.graph(*data, {.maxStates = Few / TransitionsOfState})) &&
+            lowering.graph(*data,
+                           {.maxStates = tuning::MaxQuickComponentTransitions / tuning::AssumedTransitionsPerState})) &&
           lowering.hasSmallParts(*data, most));
 }
 
@@ -125,13 +125,14 @@ Lowered<LivenessSystem> graphWithOptions(const Question &question, const GraphOp
   return LivenessSystem(std::move(*graph));
 }
 
-Lowered<LivenessSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering,
-                                 const CheckOptions &options, function_ref<bool(const LivenessSystem &)> isViolated,
-                                 function_ref<bool(const LivenessSystem &)> acceptsSubgraph,
-                                 function_ref<bool()> isSettled) {
+Lowered<LivenessSystem> buildLivenessGraph(const Question &question, GraphOptions view, Lowering &lowering,
+                                           const CheckOptions &options,
+                                           function_ref<bool(const LivenessSystem &)> isViolated,
+                                           function_ref<bool(const LivenessSystem &)> acceptsSubgraph,
+                                           function_ref<bool()> isSettled) {
   auto build = [&](StepPasses passes, uint64_t maxStates) {
     GraphOptions own = view;
-    own.passes = passes;
+    own.reductions = passes;
     own.maxStates = std::min(maxStates, view.maxStates);
     own.jobs = options.jobs;
     return graphWithOptions(question, own, lowering);
@@ -148,15 +149,15 @@ Lowered<LivenessSystem> graphFor(const Question &question, GraphOptions view, Lo
   auto unreduced = [&](const char *obstacle, uint64_t maxStates = UINT64_MAX) {
     Lowered<LivenessSystem> whole = build({}, maxStates);
     if (whole && asksForReduction(question))
-      whole->refusal = question.method.engine->refusal(createStringError(obstacle));
+      whole->whyNotReduced = question.method.engine->refusalMessage(createStringError(obstacle));
     return whole;
   };
   if (asksForReduction(question) && !options.engines->allowsPartialOrder)
     return unreduced("partial order is off");
   if (!question.method.engine || options.certify)
-    if (Lowered<LivenessSystem> small = options.certify
-                                            ? unreduced("the certificate is for the whole graph", MaxCertifiedGraph)
-                                            : build({}, opening);
+    if (Lowered<LivenessSystem> small =
+            options.certify ? unreduced("the certificate is for the whole graph", MaxCertifiedGraphStates)
+                            : build({}, opening);
         !small.error_or({}).hasTooManyStates())
       return small;
   auto isSmallIfReduced = [&] {
@@ -170,7 +171,7 @@ Lowered<LivenessSystem> graphFor(const Question &question, GraphOptions view, Lo
   // This scope frees the reduced graph before the unreduced one is built.
   {
     Lowered<LivenessSystem> large = build(StepPasses::all(options.engines->allowsPartialOrder), UINT64_MAX);
-    if (!large || !large->isReduced() || large->isPart())
+    if (!large || !large->isReduced() || large->isPartialGraph())
       return large;
     if (large->network.components.front().lts->hasError())
       obstacle = "the system can reach ERROR";

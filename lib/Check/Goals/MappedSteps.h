@@ -23,31 +23,33 @@ namespace tenon {
 /// larger than the system. A state with the empty set leads to ERROR. Only one thread may search the product.
 class MappedSteps final : public NextState {
 public:
-  /// The mapping equates `values`, terms over the system, with `targets`, terms over the specification. No specification state
-  /// matches a system state in which `mappingDefinedCondition` is false. All arguments except these two lists must outlive this object.
-  MappedSteps(const CompiledSteps &system, llvm::ArrayRef<Term> values, Term isDefined,
+  /// The mapping equates `mappedValues`, terms over the system, with `targets`, terms over the specification. No
+  /// specification state matches a system state in which `mappingDefinedCondition` is false. All arguments except these
+  /// two lists must outlive this object.
+  MappedSteps(const CompiledSteps &system, llvm::ArrayRef<Term> values, Term mappingDefinedCondition,
               const CompiledSteps &specification, llvm::ArrayRef<Term> targets, const Budget &budget);
   ~MappedSteps() override;
 
-  llvm::ArrayRef<uint64_t> endsOfFields() const override { return ends; }
+  llvm::ArrayRef<uint64_t> fieldEndMask() const override { return fieldEnds; }
   std::unique_ptr<Generator> generator() const override;
   bool mayRest(const uint64_t *) const override { return true; }
   Work workOfState() const override { return 4 * system.workOfState(); }
 
-  /// Whether the budget ended while the specification was explored. If so, a violation that the search finds may be spurious.
-  bool isCutShort() const;
-  /// Projects a product path that leads to ERROR onto the system. If the cause is that the specification has no matching step,
-  /// the result ends in an ordinary system state.
-  static StatePath pathOfSystem(StatePath path);
+  /// Whether the budget ended while the specification was explored. If so, a violation that the search finds may be
+  /// spurious.
+  bool hasExhaustedBudget() const;
+  /// Projects a product path that leads to ERROR onto the system. If the cause is that the specification has no
+  /// matching step, the result ends in an ordinary system state.
+  static StatePath projectOntoSystem(StatePath path);
 
 private:
   class SubsetConstruction;
-  class Expander;
+  class ProductGenerator;
 
   const CompiledSteps &system;
-  std::vector<Term> values;
-  Term isDefined;
-  std::vector<uint64_t> ends;
+  std::vector<Term> mappedValues;
+  Term mappingDefinedCondition;
+  std::vector<uint64_t> fieldEnds;
   std::unique_ptr<SubsetConstruction> subsets;
 };
 

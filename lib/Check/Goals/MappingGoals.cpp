@@ -19,85 +19,89 @@ namespace tenon {
 
 namespace {
 
-struct MappedSide {
+struct SystemWithMapping {
   ProgramSystem programs;
-  std::vector<Term> terms = {};                   ///< The mappedTerms() of all mapped variables, concatenated.
-  Term isDefined = programs.terms->boolean(true); ///< The condition that all mapped values are defined.
+  std::vector<Term> terms = {}; ///< The lowerRefinementMappingSide() of all mapped variables, concatenated.
+  Term mappingDefinedCondition = programs.terms->boolean(true); ///< The condition that all mapped values are defined.
 };
 
-/// The compiled steps of the system or the specification, and the scalars of its mapped values. Of a list, only the length and
-/// the first `maxComparedElements` elements are compared. That is exact for lists of up to that length.
-struct CompiledSide {
-  CompiledSide(const MappedSide &side, const Goal &goal, StateRoom room, unsigned places)
+/// The compiled steps of the system or the specification, and the scalars of its mapped values. Of a list, only the
+/// length and the first `maxComparedElements` elements are compared. That is exact for lists of up to that length.
+struct CompiledMappedSystem {
+  CompiledMappedSystem(const SystemWithMapping &side, const Goal &goal, ReservedCapacity room,
+                       unsigned maxComparedElements)
       : steps(side.programs, planOf(side.programs, room), /*stopsAtViolation=*/false), terms(*side.programs.terms),
-        places(places) {
+        maxComparedElements(maxComparedElements) {
     ArrayRef<Term> rest = side.terms;
     for (const Goal::Mapped &one : goal.mapping) {
-      compared.push_back(rest.front());
-      add(one.type, rest.slice(1, one.value->operands.size()));
+      comparedScalars.push_back(rest.front());
+      addComparedScalars(one.type, rest.slice(1, one.value->operands.size()));
       rest = rest.drop_front(1 + one.value->operands.size());
     }
   }
 
-  static StepPlan planOf(const ProgramSystem &programs, StateRoom room) {
+  static StepPlan planOf(const ProgramSystem &programs, ReservedCapacity room) {
     StepPlan plan = planSteps(programs, {});
-    plan.room = room;
+    plan.reservedCapacity = room;
     return plan;
   }
 
-  void add(DataType type, ArrayRef<Term> scalars) {
+  void addComparedScalars(DataType type, ArrayRef<Term> scalars) {
     if (!type.mayHaveUnusedSlots())
-      return append_range(compared, scalars);
+      return append_range(comparedScalars, scalars);
     uint32_t count = type.partCount();
-    if (type.isSequence() && type.size() > places) {
-      compared.push_back(scalars.front());
-      fits = terms.andOf({fits, terms.lessEqual(scalars.front(), terms.integer(places))});
+    if (type.isSequence() && type.size() > maxComparedElements) {
+      comparedScalars.push_back(scalars.front());
+      listsFitCondition =
+          terms.andOf({listsFitCondition, terms.lessEqual(scalars.front(), terms.integer(maxComparedElements))});
       scalars = scalars.drop_front();
       type = type.part(1);
-      count = places;
+      count = maxComparedElements;
     }
     for (uint32_t part = 0; part < count; ++part)
-      add(type.part(part), scalars.slice(type.offsetOf(part), type.part(part).scalarCount()));
+      addComparedScalars(type.part(part), scalars.slice(type.offsetOf(part), type.part(part).scalarCount()));
   }
 
   CompiledSteps steps;
   TermContext &terms;
-  unsigned places;
-  std::vector<Term> compared;
-  Term fits = terms.boolean(true);
+  unsigned maxComparedElements;
+  std::vector<Term> comparedScalars;
+  Term listsFitCondition = terms.boolean(true);
 };
 
-/// A search of the product of system and specification. It also stops if a mapped list has more elements than are compared.
+/// A search of the product of system and specification. It also stops if a mapped list has more elements than are
+/// compared.
 struct MappedSearch {
-  struct Room {
+  struct ListCapacities {
     ListRoom system, specification;
-    unsigned places = system.stateRoom().items;
+    unsigned maxComparedElements = system.reservedCapacity().listItems;
   };
 
-  MappedSearch(const MappedSide &own, const MappedSide &allowed, const Goal &goal, const Room &room,
-               const Budget &budget)
-      : system(own, goal, room.system.stateRoom(), room.places),
-        specification(allowed, goal, room.specification.stateRoom(), room.places),
-        both(system.steps, system.compared, system.terms.andOf({own.isDefined, system.fits}), specification.steps,
-             specification.compared, budget),
-        search(both, {.wantError = true, .wantDeadlock = false}, budget), status(search.advance(UINT64_MAX)),
-        path(status == StateSearch::Status::Found && !both.isCutShort() && !system.steps.isIncomplete() &&
+  MappedSearch(const SystemWithMapping &own, const SystemWithMapping &allowed, const Goal &goal,
+               const ListCapacities &room, const Budget &budget)
+      : system(own, goal, room.system.reservedCapacity(), room.maxComparedElements),
+        specification(allowed, goal, room.specification.reservedCapacity(), room.maxComparedElements),
+        product(system.steps, system.comparedScalars,
+                system.terms.andOf({own.mappingDefinedCondition, system.listsFitCondition}), specification.steps,
+                specification.comparedScalars, budget),
+        search(product, {.wantError = true, .wantDeadlock = false}, budget), status(search.advance(UINT64_MAX)),
+        path(status == StateSearch::Status::Found && !product.hasExhaustedBudget() && !system.steps.isIncomplete() &&
                      !specification.steps.isIncomplete()
                  ? search.path()
                  : std::nullopt) {}
 
   /// If the search may have lacked space for a list, enlarges the capacities in `room` and returns true.
-  bool grows(Room &room) const {
+  bool growCapacitiesIfNeeded(ListCapacities &room) const {
     if (room.system.growIfOutgrown(system.steps) || room.specification.growIfOutgrown(specification.steps))
       return true;
-    if (!path || system.steps.testOf(system.fits)(path->states.back().data()))
+    if (!path || system.steps.compileCondition(system.listsFitCondition)(path->states.back().data()))
       return false;
-    room.places *= 2;
+    room.maxComparedElements *= 2;
     return true;
   }
 
-  CompiledSide system, specification;
-  MappedSteps both;
+  CompiledMappedSystem system, specification;
+  MappedSteps product;
   StateSearch search;
   StateSearch::Status status;
   std::optional<StatePath> path;
@@ -105,27 +109,27 @@ struct MappedSearch {
 
 } // namespace
 
-static Lowered<MappedSide> lowerMappedSide(StringRef name, const Goal &goal, ir::ExprRef Goal::Mapped::*part,
-                                           Lowering &lowering) {
+static Lowered<SystemWithMapping> lowerWithMapping(StringRef name, const Goal &goal, ir::ExprRef Goal::Mapped::*part,
+                                                   Lowering &lowering) {
   // A mapping is only about variables, so labels and acceptance marks have no effect on it.
-  constexpr FeatureSet Mapped = FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
+  constexpr FeatureSet MappableFeatures = FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
   const SystemModel &system = *lowering.theModel().findSystem(name);
-  if (std::string why = whyDeclined(featuresOf(system), Mapped); !why.empty())
+  if (std::string why = whyDeclined(featuresOf(system), MappableFeatures); !why.empty())
     return std::unexpected(LoweringFailure{Budget::Limit::States, why});
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
   if (!programs)
     return std::unexpected(programs.error());
   if (!FiniteStates::canEnumerate(*programs))
     return std::unexpected(LoweringFailure{Budget::Limit::States, whyInfinite(system)});
-  MappedSide side{std::move(*programs)};
+  SystemWithMapping side{std::move(*programs)};
   side.programs.cuts = CutSteps::Vanish;
   for (const Goal::Mapped &one : goal.mapping) {
     std::optional<std::vector<Term>> terms =
-        mappedTerms(*(one.*part), system, side.programs, lowering.theDiagnostics());
+        lowerRefinementMappingSide(*(one.*part), system, side.programs, lowering.theDiagnostics());
     if (!terms)
       return reportedErrors();
     append_range(side.terms, *terms);
-    side.isDefined = side.programs.terms->andOf({side.isDefined, terms->front()});
+    side.mappingDefinedCondition = side.programs.terms->andOf({side.mappingDefinedCondition, terms->front()});
   }
   return side;
 }
@@ -145,7 +149,7 @@ static std::vector<std::optional<std::string>> mappedTexts(const Goal &goal, Arr
   return texts;
 }
 
-static std::string whyNotFollowed(const Question &question, ArrayRef<Term> terms, const ReplayedRun &run) {
+static std::string describeMappingViolation(const Question &question, ArrayRef<Term> terms, const ReplayedRun &run) {
   auto textsIn = [&](const ConcreteState &state) { return mappedTexts(*question.goal, terms, state); };
   size_t length = run.length;
   std::vector<std::string> parts;
@@ -161,21 +165,21 @@ static std::string whyNotFollowed(const Question &question, ArrayRef<Term> terms
          join(parts, ", and ");
 }
 
-void Checker::checkMapping(const Question &question) {
+void Checker::checkRefinementMapping(const Question &question) {
   const SystemModel &source = *lowering.theModel().findSystem(question.system);
   const Budget &budget = lowering.theBudget();
   if (std::string obstacle = whyUnbounded(source, lowering); !obstacle.empty())
     return addUnknown(question, CheckKind::Refinement, "", std::move(obstacle));
-  Lowered<MappedSide> own = lowerMappedSide(question.system, *question.goal, &Goal::Mapped::value, lowering);
-  Lowered<MappedSide> allowed =
-      own ? lowerMappedSide(question.property, *question.goal, &Goal::Mapped::target, lowering) : own;
+  Lowered<SystemWithMapping> own = lowerWithMapping(question.system, *question.goal, &Goal::Mapped::value, lowering);
+  Lowered<SystemWithMapping> allowed =
+      own ? lowerWithMapping(question.property, *question.goal, &Goal::Mapped::target, lowering) : own;
   if (!allowed)
-    return addLimit(question, allowed.error());
-  MappedSearch::Room room;
+    return addLoweringLimitResult(question, allowed.error());
+  MappedSearch::ListCapacities room;
   std::optional<MappedSearch> last;
   do
     last.emplace(*own, *allowed, *question.goal, room, budget);
-  while (last->grows(room));
+  while (last->growCapacitiesIfNeeded(room));
   const CompiledSteps &system = last->system.steps, &specification = last->specification.steps;
 
   Answer result;
@@ -183,12 +187,12 @@ void Checker::checkMapping(const Question &question) {
   result.statistics = last->search.statistics();
   // Do not count the artificial start state, or its steps that choose the initial values.
   result.statistics.states -= std::min<uint64_t>(result.statistics.states, 1);
-  result.statistics.transitions -= std::min(result.statistics.transitions, system.initialCount());
-  result.searched = true;
+  result.statistics.transitions -= std::min(result.statistics.transitions, system.initialValuationCount());
+  result.hasStatistics = true;
   if (const Engine *engine = question.method.engine; engine && engine != &options.engines->direct())
-    result.notes.push_back(engine->refusal(createStringError("it does not follow a mapping of variables")));
+    result.notes.push_back(engine->refusalMessage(createStringError("it does not follow a mapping of variables")));
   std::optional<ProgramRun> run =
-      last->path ? system.runThrough(MappedSteps::pathOfSystem(*last->path), budget) : std::nullopt;
+      last->path ? system.runThroughStates(MappedSteps::projectOntoSystem(*last->path), budget) : std::nullopt;
   if (system.isIncomplete() || specification.isIncomplete()) {
     result.reason = "'" + (system.isIncomplete() ? question.system : question.property) +
                     "' has too many initial states, too many steps in one state, or a number beyond 32 bits";
@@ -200,18 +204,18 @@ void Checker::checkMapping(const Question &question) {
     result.reason = "internal error: the trace that was found is no run of the system: " + *run->replay.problem;
   } else {
     result.verdict = Verdict::Violated;
-    Run &shown = result.counterexample.emplace(runOf(own->programs, *run, detailFor(question)));
+    Run &shown = result.counterexample.emplace(runOf(own->programs, *run, runDetailFor(question)));
     result.reason = run->replay.isViolation ? question.system + " itself reaches ERROR"
-                                            : whyNotFollowed(question, own->terms, run->replay);
-    shown.leaves.clear();
+                                            : describeMappingViolation(question, own->terms, run->replay);
+    shown.componentStatuses.clear();
     if (!run->replay.isViolation)
       shown.ending = Run::Ending::Unfinished;
   }
   if (options.certify && result.verdict != Verdict::Unknown) {
     std::optional<bool> isConfirmed = SourceCertifier(source, question, lowering, options).certifyMapping(result);
-    isConfirmed ? noteSourceCheck(result, isConfirmed) : setCertified(result, std::nullopt);
+    isConfirmed ? recordSourceCertification(result, isConfirmed) : setCertified(result, std::nullopt);
   }
-  add(question, std::move(result));
+  addResult(question, std::move(result));
 }
 
 } // namespace tenon

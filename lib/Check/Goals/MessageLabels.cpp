@@ -20,49 +20,51 @@ std::vector<DataType> typesInLabel(const ChannelModel &channel) {
 }
 
 bool hasFlattenedLabel(DataType type) {
-  return any_of(type.columns(), [](const Column &column) { return column.isInVariant || column.item.isSet(); });
+  return any_of(type.columns(), [](const Column &column) { return column.isInVariant || column.sourceType.isSet(); });
 }
 
-static bool isWordOfValue(StringRef word, DataType type) {
+static bool isEnumMemberOrNone(StringRef word, DataType type) {
   if (type.isScalar())
-    return type.isEnum() && type.find(word);
+    return type.isEnum() && type.findMember(word);
   if (type.isOption() && word == "none")
     return true;
-  return type.hasFields() ? any_of(type.parts(), std::bind_front(isWordOfValue, word))
-                          : isWordOfValue(word, type.element());
+  return type.hasFields() ? any_of(type.parts(), std::bind_front(isEnumMemberOrNone, word))
+                          : isEnumMemberOrNone(word, type.element());
 }
 
 /// Whether the label parts after a channel's name are all values, but do not form a message of the channel.
-static bool areOtherValues(LabelPath parts, const ChannelModel &channel) {
+static bool areValuesButNotMessage(LabelPath parts, const ChannelModel &channel) {
   std::vector<DataType> types = typesInLabel(channel);
   return !channel.messageNamed(parts) && all_of(parts, [&](const PathPart &part) {
     return part.isNumber() || part.text() == "true" || part.text() == "false" ||
-           any_of(types, std::bind_front(isWordOfValue, part.text()));
+           any_of(types, std::bind_front(isEnumMemberOrNone, part.text()));
   });
 }
 
 static bool isMisspeltMessage(LabelPath parts, const ChannelModel &channel) {
-  return any_of(typesInLabel(channel), hasFlattenedLabel) && areOtherValues(parts, channel);
+  return any_of(typesInLabel(channel), hasFlattenedLabel) && areValuesButNotMessage(parts, channel);
 }
 
 /// Whether the parts are too few values for a message, as in `vote[0]` for a step with two arguments.
-static bool isPartOfMessage(LabelPath parts, const ChannelModel &channel) {
-  return channel.message && parts.size() < channel.message->scalars.size() && areOtherValues(parts, channel);
+static bool isIncompleteMessage(LabelPath parts, const ChannelModel &channel) {
+  return channel.message && parts.size() < channel.message->scalarTypes.size() &&
+         areValuesButNotMessage(parts, channel);
 }
 
-/// Returns advice on how a channel's labels are written. The label of its least message is the example, unless that is very long.
+/// Returns advice on how a channel's labels are written. The label of its least message is the example, unless that is
+/// very long.
 static std::string adviceOnLabels(LabelPath name, const ChannelModel &channel) {
-  constexpr size_t MaxShown = 16;
+  constexpr size_t MaxShownScalars = 16;
   std::string advice = "a label has all single values of a message, even those that are not in use";
-  if (channel.message->scalars.size() > MaxShown)
+  if (channel.message->scalarTypes.size() > MaxShownScalars)
     return advice;
   std::string label = sourceName(name), values;
-  for (DataType type : channel.message->scalars) {
-    std::string text = textOf(type, type.leastValue());
+  for (DataType type : channel.message->scalarTypes) {
+    std::string text = textOf(type, type.valueNearestZero());
     label += PathPart(text).isNumber() ? "[" + text + "]" : "." + text;
   }
   for (DataType type : typesInLabel(channel))
-    values += (values.empty() ? "" : ", ") + textOf(type, type.leastValue());
+    values += (values.empty() ? "" : ", ") + textOf(type, type.valueNearestZero());
   return advice + ", as `" + label + "` has for `" + values + "`";
 }
 
@@ -73,8 +75,8 @@ std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const
     if (none_of(steps, isSame))
       steps.emplace_back(step).message = signature;
   };
-  // Walk the IR as it was before the passes, which remove dead code. In that IR only the last word of a step's label is known,
-  // so match steps by that word.
+  // Walk the IR as it was before the passes, which remove dead code. In that IR only the last word of a step's label is
+  // known, so match steps by that word.
   auto note = [&](const ir::Stmt &s) {
     if (s.kind != ir::Stmt::Kind::Action || !s.name || !s.name->signature || s.name->signature->parameters.empty())
       return;
@@ -88,66 +90,66 @@ std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const
   return steps;
 }
 
-/// Whether a property or formula may observe the named steps of components. Named steps do not synchronize, so their labels
-/// matter only in that case.
-static bool watchesSteps(const Question &question, const SystemModel &system, const Model &model) {
+/// Whether a property or formula may observe the named steps of components. Named steps do not synchronize, so their
+/// labels matter only in that case.
+static bool mayObserveNamedSteps(const Question &question, const SystemModel &system, const Model &model) {
   const ObserverModel *observer = model.findObserver(question.property);
-  bool isAboutStates = question.aim && (question.property.empty() || (observer && !observer->conditions.empty()));
+  bool isAboutStates = question.goalKind && (question.property.empty() || (observer && !observer->conditions.empty()));
   return !isAboutStates || any_of(system.leaves, isPropertyOrConstraint);
 }
 
 namespace {
 
-class MessageLabels {
+class MessageLabelChecker {
 public:
-  MessageLabels(const SystemModel &system, Lowering &lowering)
+  MessageLabelChecker(const SystemModel &system, Lowering &lowering)
       : system(system), lowering(lowering), model(lowering.theModel()), channels(lowering.channelsOf(system.name)) {}
 
   bool run(const Question &question) {
     auto isConcerned = [](const ChannelModel *channel) {
       return channel->message &&
-             (channel->message->scalars.size() > 1 || any_of(typesInLabel(*channel), hasFlattenedLabel));
+             (channel->message->scalarTypes.size() > 1 || any_of(typesInLabel(*channel), hasFlattenedLabel));
     };
-    if (watchesSteps(question, system, model))
+    if (mayObserveNamedSteps(question, system, model))
       for (const SystemLeaf &leaf : system.leaves)
         if (leaf.component && !checkSteps(leaf))
           return true;
-    if (stepsWithBareLabels.empty() && none_of(make_second_range(channels.all()), isConcerned))
+    if (stepsWithoutValueLabels.empty() && none_of(make_second_range(channels.all()), isConcerned))
       return false;
     for (const SystemLeaf &leaf : system.leaves)
       if (leaf.component)
         checkComponent(leaf);
-    forEachWatchedLabel(question, system, lowering, std::bind_front(&MessageLabels::check, this));
+    forEachLabelInProperties(question, system, lowering, std::bind_front(&MessageLabelChecker::checkLabel, this));
     checkProcesses(question.system);
     checkProcesses(question.property);
     if (const ContractModel *contract = question.goal ? question.goal->contract.get() : nullptr)
       for (const auto &clause :
            concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees, contract->followed)) {
         if (const AssertionModel *assertion = model.findAssertion(clause.name.text))
-          forEachLabelOf(*assertion, lowering, std::bind_front(&MessageLabels::check, this));
+          forEachLabelOf(*assertion, lowering, std::bind_front(&MessageLabelChecker::checkLabel, this));
         // Skip a clause with arguments, since the process's default arguments may give other labels.
         else if (clause.arguments.empty())
           checkProcesses(clause.name.text);
       }
-    return hasReportedStep || !reported.empty();
+    return hasReportedStep || !reportedChannels.empty();
   }
 
 private:
-  /// Fills `stepsWithoutValueLabels` for one instance. Reports an error and returns false if the system renames or hides a
-  /// single value of a step.
+  /// Fills `stepsWithoutValueLabels` for one instance. Reports an error and returns false if the system renames or
+  /// hides a single value of a step.
   bool checkSteps(const SystemLeaf &leaf) {
     LabelTable &labels = *model.labels;
     for (const ChannelModel &step : stepsAsChannels(*leaf.component, labels)) {
       for (const ExtendedLabel &longer : extendedLabelsOf(step.label, leaf, labels))
-        if (LabelPath path = labels.path(longer.label); step.valuesNamed(longer.parts)) {
+        if (LabelPath path = labels.path(longer.label); step.valuesNamed(longer.suffix)) {
           lowering.theDiagnostics().error(leaf.range, "'" + sourceName(path) + "' is one value of the step '" +
-                                                          sourceName(path.drop_back(longer.parts.size())) +
+                                                          sourceName(path.drop_back(longer.suffix.size())) +
                                                           "'; a system renames and hides only all of them");
           return false;
         }
       for (LabelId name : labelsInSystem(step.label, leaf, labels))
         if (!channels.find(name))
-          stepsWithBareLabels.try_emplace(name, step);
+          stepsWithoutValueLabels.try_emplace(name, step);
     }
     return true;
   }
@@ -155,8 +157,8 @@ private:
   void checkValueOfStep(LabelId label, function_ref<SMRange()> place) {
     const LabelTable &labels = *model.labels;
     for (LabelId name : labels.prefixes(label)) {
-      auto step = stepsWithBareLabels.find(name);
-      if (step == stepsWithBareLabels.end() || actions.contains(label) ||
+      auto step = stepsWithoutValueLabels.find(name);
+      if (step == stepsWithoutValueLabels.end() || plainActions.contains(label) ||
           !step->second.valuesNamed(labels.after(name, label)))
         continue;
       lowering.theDiagnostics()
@@ -165,7 +167,7 @@ private:
           .note(step->second.range, "write such a label in a property, or let `" + sourceName(labels.path(name)) +
                                         "` stand for every value");
       hasReportedStep = true;
-      stepsWithBareLabels.erase(step);
+      stepsWithoutValueLabels.erase(step);
     }
   }
 
@@ -174,13 +176,13 @@ private:
     LabelTable &labels = *model.labels;
     for (LabelId action : leaf.component->alphabet)
       for (LabelId label : labelsInSystem(action, leaf, labels))
-        actions.insert(label);
+        plainActions.insert(label);
     for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes)) {
       const ChannelModel &channel = model.channels[number];
       for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, labels))
-        if (isMisspeltMessage(longer.parts, channel) &&
-            !model.findChannel(labels.extended(channel.label, longer.parts)))
-          report(labels.path(longer.label), longer.parts.size(), channel, leaf.range);
+        if (isMisspeltMessage(longer.suffix, channel) &&
+            !model.findChannel(labels.extended(channel.label, longer.suffix)))
+          reportUnmatchedLabel(labels.path(longer.label), longer.suffix.size(), channel, leaf.range);
     }
   }
 
@@ -189,22 +191,25 @@ private:
       return;
     for (const Participant &participant : participantsOf(definition, lowering))
       if (!participant.leaf.component)
-        for (const Participant::Part &part : participant.parts)
-          for (LabelId label : labelsInSystem(part.written, participant.leaf, *model.labels)) // `part.written` includes the value, as in `c.1`.
-            check(label, [&] { return placeOfAction(participant, part.written, model); });
+        for (const Participant::ParticipantAction &part : participant.actions)
+          for (LabelId label : labelsInSystem(part.labelInDefinition, participant.leaf,
+                                              *model.labels)) // `part.written` includes the value, as in `c.1`.
+            checkLabel(label, [&] { return sourceRangeOfAction(participant, part.labelInDefinition, model); });
   }
 
-  void check(LabelId label, function_ref<SMRange()> place) {
+  void checkLabel(LabelId label, function_ref<SMRange()> place) {
     checkValueOfStep(label, place);
-    if (std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
-        suffix && !actions.contains(label) && !reported.contains(suffix->channel) &&
-        (isMisspeltMessage(suffix->parts, *suffix->channel) || isPartOfMessage(suffix->parts, *suffix->channel)))
-      report(model.labels->path(label), suffix->parts.size(), *suffix->channel, place());
+    if (std::optional<ChannelNames::SplitLabel> suffix = channels.splitAtChannel(label);
+        suffix && !plainActions.contains(label) && !reportedChannels.contains(suffix->channel) &&
+        (isMisspeltMessage(suffix->remainingParts, *suffix->channel) ||
+         isIncompleteMessage(suffix->remainingParts, *suffix->channel)))
+      reportUnmatchedLabel(model.labels->path(label), suffix->remainingParts.size(), *suffix->channel, place());
   }
 
-  /// Reports a label that matches no message of the channel. `values` is the number of label parts after the channel's name.
-  void report(LabelPath label, size_t values, const ChannelModel &channel, SMRange place) {
-    reported.insert(&channel);
+  /// Reports a label that matches no message of the channel. `values` is the number of label parts after the channel's
+  /// name.
+  void reportUnmatchedLabel(LabelPath label, size_t values, const ChannelModel &channel, SMRange place) {
+    reportedChannels.insert(&channel);
     std::string name = sourceName(label.drop_back(values));
     lowering.theDiagnostics()
         .error(place, "'" + sourceName(label) + "' is not the label of a value of '" + name + "'")
@@ -216,10 +221,10 @@ private:
   Lowering &lowering;
   const Model &model;
   const ChannelNames &channels;
-  DenseSet<LabelId> actions;
-  DenseSet<const ChannelModel *> reported;
+  DenseSet<LabelId> plainActions;
+  DenseSet<const ChannelModel *> reportedChannels;
   /// The named steps whose labels omit their arguments (`pay` instead of `pay.1`), keyed by their names in the system.
-  DenseMap<LabelId, ChannelModel> stepsWithBareLabels;
+  DenseMap<LabelId, ChannelModel> stepsWithoutValueLabels;
   bool hasReportedStep = false;
 };
 
@@ -228,7 +233,7 @@ private:
 bool refuseMisspeltMessages(const Question &question, Lowering &lowering) {
   return any_of(ArrayRef<StringRef>({question.system, question.property}), [&](StringRef name) {
     const SystemModel *system = name.empty() ? nullptr : lowering.theModel().findSystem(name);
-    return system && MessageLabels(*system, lowering).run(question);
+    return system && MessageLabelChecker(*system, lowering).run(question);
   });
 }
 

@@ -11,12 +11,12 @@ namespace tenon {
 /// Returns the types of the values in a message's label, in order. The result is empty for a channel of numbers.
 std::vector<DataType> typesInLabel(const ChannelModel &channel);
 
-/// Whether labels write a value of this type as a flat list of its scalars, unlike source code. That holds for options, unions
-/// and sets, for example.
+/// Whether labels write a value of this type as a flat list of its scalars, unlike source code. That holds for options,
+/// unions and sets, for example.
 bool hasFlattenedLabel(DataType type);
 
-/// Returns a component's named steps that have arguments, including those in dead code. Each is described as a channel whose
-/// message is the arguments. A name has one entry for each list of argument types.
+/// Returns a component's named steps that have arguments, including those in dead code. Each is described as a channel
+/// whose message is the arguments. A name has one entry for each list of argument types.
 std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const LabelTable &labels);
 
 /// Reports an error for each channel for which the question or its system names a value in a way that matches no label,

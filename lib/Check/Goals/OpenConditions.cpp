@@ -16,8 +16,8 @@ static void addDefinitionsNamed(StringRef name, const Model &model, std::vector<
       nodes.emplace_back(definition);
 }
 
-/// Returns the names in these syntax nodes and in all functions that they call. The IR of a condition would not do, because
-/// variables that its system lacks have been replaced by constants there.
+/// Returns the names in these syntax nodes and in all functions that they call. The IR of a condition would not do,
+/// because variables that its system lacks have been replaced by constants there.
 static StringSet<> namesReadBy(std::vector<ast::Node> pending, const Model &model) {
   StringSet<> names, called;
   auto note = [&](ast::Node node) {
@@ -46,22 +46,22 @@ StringSet<> namesReadBy(StringRef observer, const Model &model) {
 StringSet<> namesReadByBounds(const SystemModel &system, const Model &model) {
   std::vector<ast::Node> bounds;
   for (const Restriction &restriction : system.restrictions)
-    if (restriction.isBound)
-      bounds.emplace_back(restriction.written->condition);
+    if (restriction.isBoundRestriction)
+      bounds.emplace_back(restriction.sourceDefinition->condition);
   return namesReadBy(std::move(bounds), model);
 }
 
-std::string whyConditionsDependOnOthers(const SystemModel &system, StringRef observer,
-                                        ArrayRef<const VariableModel *> ofOthers, const Model &model) {
+std::string whyConditionsReadForeignData(const SystemModel &system, StringRef observer,
+                                         ArrayRef<const VariableModel *> ofOthers, const Model &model) {
   StringSet<> own;
   for (const SystemLeaf &leaf : system.leaves)
     if (leaf.component)
       for (const VariableModel &column : leaf.component->shared)
-        own.insert(column.written.root);
+        own.insert(column.sourcePath.variableName);
   auto whyOpen = [&](const StringSet<> &names, const std::string &reader) {
     for (const VariableModel *column : ofOthers)
-      if (names.contains(column->written.root) && !own.contains(column->written.root))
-        return reader + " reads '" + column->written.root +
+      if (names.contains(column->sourcePath.variableName) && !own.contains(column->sourcePath.variableName))
+        return reader + " reads '" + column->sourcePath.variableName +
                "', which only other components use; ask about a "
                "composition that has those too";
     return std::string();

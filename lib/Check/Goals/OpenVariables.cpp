@@ -53,41 +53,48 @@ using SharedUses = std::map<std::string, SharedUse>;
 /// A shared variable that components other than the two compared systems can access.
 struct OpenVariable {
   const VariableModel *model;
-  bool isSeen;    ///< True if the variable's values are compared.
-  bool isChanged; ///< True if other components may write the variable.
+  bool isCompared;        ///< True if the variable's values are compared.
+  bool isWrittenByOthers; ///< True if other components may write the variable.
 
-  ProgramVariable declared() const { return variableOf(model->name, model->type); }
+  ProgramVariable asProgramVariable() const { return programVariableOfType(model->name, model->type); }
 };
 
-/// One step of the environment. It is enabled if the variables have the `requiredValues`, and it writes the `storedValues`.
-struct OutsideStep {
+/// One step of the environment. It is enabled if the variables have the `requiredValues`, and it writes the
+/// `storedValues`.
+struct EnvironmentStep {
   using Values = std::vector<std::pair<const OpenVariable *, DataValue>>;
-  Values before, after;
+  Values requiredValues, storedValues;
 };
 
-/// An `initially` or `bound` condition of one compared system that reads only variables which other components can access. It
-/// does not apply to the other compared system if that does not use the variables.
+/// An `initially` or `bound` condition of one compared system that reads only variables which other components can
+/// access. It does not apply to the other compared system if that does not use the variables.
 struct OpenRestriction {
   const Restriction *source;
-  Term isFalse; ///< Over the variables of the system that has the restriction.
-  std::vector<VariableId> ids = {};
+  Term negatedCondition; ///< Over the variables of the system that has the restriction.
+  std::vector<VariableId> variableIds = {};
   std::vector<const OpenVariable *> variables = {}; ///< The variable for each of the `variableIds`.
 };
 
-/// The restrictions (`initially` or `bound`) of one compared system that read variables which the other system does not use.
-struct LackingRestrictions {
-  std::vector<OpenRestriction> ofTypes; ///< Implicit restrictions, which only keep an initial value within its type.
-  const Restriction *partly = nullptr; ///< A user-written restriction of whose variables the other system uses only some, or null.
-  const Restriction *wholly = nullptr; ///< A user-written restriction of whose variables the other system uses none, or null.
+/// The restrictions (`initially` or `bound`) of one compared system that read variables which the other system does not
+/// use.
+struct OneSidedRestrictions {
+  std::vector<OpenRestriction>
+      typeRestrictions; ///< Implicit restrictions, which only keep an initial value within its type.
+  const Restriction *withSomeVariablesUnused =
+      nullptr; ///< A user-written restriction of whose variables the other system uses only some, or null.
+  const Restriction *withAllVariablesUnused =
+      nullptr; ///< A user-written restriction of whose variables the other system uses none, or null.
 };
 
-/// How the two compared systems (index 0 and 1), and the components that run in parallel with them, use shared variables.
-struct Surroundings {
+/// How the two compared systems (index 0 and 1), and the components that run in parallel with them, use shared
+/// variables.
+struct ComparisonSharedUses {
   std::vector<const SystemLeaf *> threads[2];
-  SharedUses own[2], beside[2];
-  SharedUses elsewhere; ///< The result of usesOfOtherComponents(). Empty unless each compared system is a single thread.
+  SharedUses usesBySide[2], usesByNeighbors[2];
+  SharedUses
+      usesByAllOthers; ///< The result of usesOfOtherComponents(). Empty unless each compared system is a single thread.
 
-  bool areSingle() const { return threads[0].size() == 1 && threads[1].size() == 1; }
+  bool areBothSingleThreaded() const { return threads[0].size() == 1 && threads[1].size() == 1; }
 };
 
 } // namespace
@@ -108,7 +115,7 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
   if (component.shared.empty())
     return;
   for (const VariableModel &variable : component.shared)
-    if (!variable.linksThreads && !isMirror(variable))
+    if (!variable.isThreadLink && !isBufferMirrorColumn(variable))
       uses[variable.name].variable = &variable;
   TermContext terms;
   Program program = lowerAsPartner(component, model, terms);
@@ -138,13 +145,15 @@ static SharedUses sharedUsesOf(const ComponentSet &components, const Model &mode
 
 /// Returns an identifier of the outermost copy of `definition` that contains or has spawned this instance, or null if
 /// there is none.
-static const void *copyAround(const SystemLeaf &leaf, StringRef definition, const SystemModel &system) {
+static const void *enclosingInstanceOf(const SystemLeaf &leaf, StringRef definition, const SystemModel &system) {
   if (leaf.isProperty)
     return nullptr;
   for (const LabelOperation *level : reverse(leaf.operations))
-    if (level->kind == LabelOperation::Kind::Enclose && level->composite->name.text == definition)
+    if (level->kind == LabelOperation::Kind::CompositeBoundary && level->composite->name.text == definition)
       return level;
-  if (const void *outer = leaf.parent ? copyAround(system.leaves[*leaf.parent], definition, system) : nullptr)
+  if (const void *outer = leaf.parentLeafIndex
+                              ? enclosingInstanceOf(system.leaves[*leaf.parentLeafIndex], definition, system)
+                              : nullptr)
     return outer;
   return leaf.definition == definition ? &leaf : nullptr;
 }
@@ -160,33 +169,36 @@ std::vector<const SystemModel *> compositionsOf(const Model &model) {
   return systems;
 }
 
-/// Returns the components that a composite or a spawning parent runs in parallel with a definition, including the definition's
-/// own further instances. `own` lists the definition's threads.
+/// Returns the components that a composite or a spawning parent runs in parallel with a definition, including the
+/// definition's own further instances. `own` lists the definition's threads.
 static ComponentSet neighborsOf(StringRef definition, ArrayRef<const SystemLeaf *> own, const Model &model) {
   ComponentSet others;
   for (const SystemModel *system : compositionsOf(model)) {
     std::vector<const SystemLeaf *> threads = threadsOf(system);
     SmallPtrSet<const void *, 4> copies;
     for (const SystemLeaf *leaf : threads)
-      if (const void *copy = copyAround(*leaf, definition, *system))
+      if (const void *copy = enclosingInstanceOf(*leaf, definition, *system))
         copies.insert(copy);
-    // If the definition has several instances, treat the first with the same arguments as the compared one, and the others as its
-    // neighbors.
+    // If the definition has several instances, treat the first with the same arguments as the compared one, and the
+    // others as its neighbors.
     auto self = find_if(threads, [&](const SystemLeaf *leaf) {
-      return own.size() == 1 && leaf->component == own.front()->component && copyAround(*leaf, definition, *system);
+      return own.size() == 1 && leaf->component == own.front()->component &&
+             enclosingInstanceOf(*leaf, definition, *system);
     });
     for (const SystemLeaf *leaf : threads)
-      if (copies.size() > (copyAround(*leaf, definition, *system) ? 1 : 0) && (self == threads.end() || leaf != *self))
+      if (copies.size() > (enclosingInstanceOf(*leaf, definition, *system) ? 1 : 0) &&
+          (self == threads.end() || leaf != *self))
         others.insert(leaf->component);
   }
   return others;
 }
 
-/// Returns the components that run in parallel with an FSP process, except the `watched` threads with which it is compared.
+/// Returns the components that run in parallel with an FSP process, except the `watched` threads with which it is
+/// compared.
 static ComponentSet neighborsOfProcess(StringRef process, ArrayRef<const SystemLeaf *> watched, const Model &model) {
   ComponentSet others;
   for (const SystemModel *system : compositionsOf(model)) {
-    if (none_of(system->leaves, [&](const SystemLeaf &leaf) { return copyAround(leaf, process, *system); }))
+    if (none_of(system->leaves, [&](const SystemLeaf &leaf) { return enclosingInstanceOf(leaf, process, *system); }))
       continue;
     auto countIn = [](ArrayRef<const SystemLeaf *> leaves) {
       StringMap<size_t> copies;
@@ -203,8 +215,8 @@ static ComponentSet neighborsOfProcess(StringRef process, ArrayRef<const SystemL
   return others;
 }
 
-/// Returns how all components other than the compared ones use shared variables. A compared single thread is not a whole
-/// system, so any other component may be meant to run in parallel with it.
+/// Returns how all components other than the compared ones use shared variables. A compared single thread is not a
+/// whole system, so any other component may be meant to run in parallel with it.
 static SharedUses usesOfOtherComponents(ArrayRef<const ComparedSystem *> sides, ArrayRef<const SystemLeaf *> compared) {
   SharedUses uses;
   for (const ComparedSystem *side : sides)
@@ -214,8 +226,8 @@ static SharedUses usesOfOtherComponents(ArrayRef<const ComparedSystem *> sides, 
   return uses;
 }
 
-std::vector<const ComponentModel *> componentsBeside(StringRef definition, const SystemModel &alone,
-                                                     const Model &model) {
+std::vector<const ComponentModel *> componentsInParallelWith(StringRef definition, const SystemModel &alone,
+                                                             const Model &model) {
   std::vector<const SystemLeaf *> own = threadsOf(&alone);
   ComponentSet others = neighborsOf(definition, own, model);
   if (own.size() == 1)
@@ -225,9 +237,9 @@ std::vector<const ComponentModel *> componentsBeside(StringRef definition, const
   return {others.begin(), others.end()};
 }
 
-static Surroundings surroundingsOf(const ComparedSystem &left, const ComparedSystem &right) {
+static ComparisonSharedUses collectComparisonUses(const ComparedSystem &left, const ComparedSystem &right) {
   const ComparedSystem *sides[] = {&left, &right};
-  Surroundings around;
+  ComparisonSharedUses around;
   auto &[threads, own, beside, elsewhere] = around;
   bool isRestricted = false;
   for (size_t i : {0, 1}) {
@@ -239,30 +251,31 @@ static Surroundings surroundingsOf(const ComparedSystem &left, const ComparedSys
   }
   if (own[0].empty() && own[1].empty() && !isRestricted)
     return around;
-  // An FSP process that is composed with the threads of the other compared system only observes them. So those threads do not
-  // count as its environment.
+  // An FSP process that is composed with the threads of the other compared system only observes them. So those threads
+  // do not count as its environment.
   for (size_t i : {0, 1}) {
     const Model &model = sides[i]->lowering.theModel();
     beside[i] = sharedUsesOf(threads[i].empty() ? neighborsOfProcess(sides[i]->name, threads[1 - i], model)
                                                 : neighborsOf(sides[i]->name, threads[i], model),
                              model);
   }
-  if (around.areSingle())
+  if (around.areBothSingleThreaded())
     elsewhere = usesOfOtherComponents(sides, {threads[0][0], threads[1][0]});
   return around;
 }
 
-/// Returns any of the scalars or arrays (columns) into which the source variable `root` is split, or null if `uses` has none.
+/// Returns any of the scalars or arrays (columns) into which the source variable `root` is split, or null if `uses` has
+/// none.
 static const VariableModel *findColumnOf(StringRef root, const SharedUses &uses) {
   for (const SharedUse &use : make_second_range(uses))
-    if (use.variable && use.variable->written.root == root)
+    if (use.variable && use.variable->sourcePath.variableName == root)
       return use.variable;
   return nullptr;
 }
 
-static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, bool isSymmetric = false) {
+static std::vector<OpenVariable> openVariablesOf(const ComparisonSharedUses &around, bool isSymmetric = false) {
   const auto &[threads, own, beside, elsewhere] = around;
-  bool areSingle = around.areSingle();
+  bool areSingle = around.areBothSingleThreaded();
   SharedUses all = own[0];
   all.insert(own[1].begin(), own[1].end());
 
@@ -274,8 +287,8 @@ static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, boo
         hasOthers = true;
         isChanged |= found->second.isWritten;
       }
-    bool isCommon = use.variable && findColumnOf(use.variable->written.root, own[0]) &&
-                    findColumnOf(use.variable->written.root, own[1]);
+    bool isCommon = use.variable && findColumnOf(use.variable->sourcePath.variableName, own[0]) &&
+                    findColumnOf(use.variable->sourcePath.variableName, own[1]);
     // As with actions, compare a variable only if it is relevant to both compared systems.
     bool concernsLeft = own[0].contains(name) || beside[0].contains(name);
     bool concernsRight = own[1].contains(name) || beside[1].contains(name);
@@ -293,10 +306,10 @@ static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, boo
 static bool haveSameValues(DataType a, DataType b) {
   if (a == b)
     return true;
-  if (a.kind() != b.kind() || a.is(DataType::Kind::Queue) || a.members() != b.members() || a.size() != b.size())
+  if (a.kind() != b.kind() || a.is(DataType::Kind::Queue) || a.memberNames() != b.memberNames() || a.size() != b.size())
     return false;
   if (a.isScalar())
-    return a.low() == b.low() && a.high() == b.high() && a.numbers() == b.numbers();
+    return a.low() == b.low() && a.high() == b.high() && a.enumeratorNumbers() == b.enumeratorNumbers();
   if (a.isSet())
     return haveSameValues(a.element(), b.element());
   return (!a.isArray() || haveSameValues(a.index(), b.index())) &&
@@ -304,54 +317,59 @@ static bool haveSameValues(DataType a, DataType b) {
          std::ranges::equal(a.alternatives(), b.alternatives(), haveSameValues);
 }
 
-/// Describes a shared variable that other components can access and that two files declare with different types, or returns an
-/// empty string. The comparison sees only the variable's scalars, which would have different meanings.
-static std::string whyTypesDiffer(const Surroundings &around) {
-  const SharedUses *others[] = {&around.beside[0], &around.beside[1], &around.elsewhere};
+/// Describes a shared variable that other components can access and that two files declare with different types, or
+/// returns an empty string. The comparison sees only the variable's scalars, which would have different meanings.
+static std::string whyTypesDiffer(const ComparisonSharedUses &around) {
+  const SharedUses *others[] = {&around.usesByNeighbors[0], &around.usesByNeighbors[1], &around.usesByAllOthers};
   for (size_t i : {0, 1})
-    for (const SharedUse &use : make_second_range(around.own[i])) {
+    for (const SharedUse &use : make_second_range(around.usesBySide[i])) {
       if (!use.variable)
         continue;
-      const ColumnPath &own = use.variable->written;
-      auto hasIt = [&](const SharedUses *uses) { return findColumnOf(own.root, *uses) != nullptr; };
+      const ColumnPath &own = use.variable->sourcePath;
+      auto hasIt = [&](const SharedUses *uses) { return findColumnOf(own.variableName, *uses) != nullptr; };
       auto differs = [&](const SharedUses *uses) {
-        const VariableModel *theirs = findColumnOf(own.root, *uses);
-        return theirs && !haveSameValues(own.type, theirs->written.type);
+        const VariableModel *theirs = findColumnOf(own.variableName, *uses);
+        return theirs && !haveSameValues(own.variableType, theirs->sourcePath.variableType);
       };
-      if ((around.areSingle() || any_of(others, hasIt)) && (differs(&around.own[1 - i]) || any_of(others, differs)))
-        return "other components may use '" + own.root + "', but it has another type in each file; give it one type";
+      if ((around.areBothSingleThreaded() || any_of(others, hasIt)) &&
+          (differs(&around.usesBySide[1 - i]) || any_of(others, differs)))
+        return "other components may use '" + own.variableName +
+               "', but it has another type in each file; give it one type";
     }
   return {};
 }
 
-/// Describes a `bound` that reads a variable which only other components change, so that the compared system treats the variable
-/// as a constant. Returns an empty string if there is none.
-static std::string whyBoundsMove(const ComparedSystem &left, const ComparedSystem &right, const Surroundings &around) {
+/// Describes a `bound` that reads a variable which only other components change, so that the compared system treats the
+/// variable as a constant. Returns an empty string if there is none.
+static std::string whyBoundsReadForeignData(const ComparedSystem &left, const ComparedSystem &right,
+                                            const ComparisonSharedUses &around) {
   std::vector<const VariableModel *> changed;
-  for (const SharedUses *others : {&around.beside[0], &around.beside[1], &around.elsewhere})
+  for (const SharedUses *others : {&around.usesByNeighbors[0], &around.usesByNeighbors[1], &around.usesByAllOthers})
     for (const SharedUse &use : make_second_range(*others))
       if (use.isWritten && use.variable)
         changed.push_back(use.variable);
   for (const ComparedSystem *side : {&left, &right}) {
     const Model &model = side->lowering.theModel();
     if (const SystemModel *system = model.findSystem(side->name))
-      if (std::string why = whyConditionsDependOnOthers(*system, "", changed, model); !why.empty())
+      if (std::string why = whyConditionsReadForeignData(*system, "", changed, model); !why.empty())
         return why;
   }
   return {};
 }
 
-/// Describes a channel that both compared systems use, but whose messages are not compared, because it is treated as shared
-/// without being declared `shared`. Returns an empty string if there is none.
-static std::string whyMessagesAreLost(const Model &model, const Surroundings &around, ArrayRef<OpenVariable> open) {
+/// Describes a channel that both compared systems use, but whose messages are not compared, because it is treated as
+/// shared without being declared `shared`. Returns an empty string if there is none.
+static std::string whyMessagesAreNotCompared(const Model &model, const ComparisonSharedUses &around,
+                                             ArrayRef<OpenVariable> open) {
   auto isSeen = [&](StringRef name) {
-    return any_of(open, [&](const OpenVariable &one) { return one.isSeen && one.model->written.root == name; });
+    return any_of(
+        open, [&](const OpenVariable &one) { return one.isCompared && one.model->sourcePath.variableName == name; });
   };
   for (const ast::Definition *definition : model.source.queues)
     if (const auto *channel = cast<ast::ChannelDefinition>(definition); !channel->isShared)
       for (const ast::LabelElement *label : channel->names)
         if (StringRef name = label->parts.front().name;
-            findColumnOf(name, around.own[0]) && findColumnOf(name, around.own[1]) && !isSeen(name))
+            findColumnOf(name, around.usesBySide[0]) && findColumnOf(name, around.usesBySide[1]) && !isSeen(name))
           return ("the messages on '" + name +
                   "' are not compared, because its use makes it a shared channel; write `shared channel` if that is "
                   "meant")
@@ -363,23 +381,23 @@ static std::string whyMessagesAreLost(const Model &model, const Surroundings &ar
 // The steps of the environment
 //===----------------------------------------------------------------------===//
 
-static constexpr size_t MaxOutsideSteps = 4096;
+static constexpr size_t MaxEnvironmentSteps = 4096;
 
 /// Returns all valuations of these variables, or nullopt if there are more than `most`.
-static std::optional<std::vector<OutsideStep::Values>> valuationsOf(ArrayRef<const OpenVariable *> variables,
-                                                                    size_t most) {
+static std::optional<std::vector<EnvironmentStep::Values>> valuationsOf(ArrayRef<const OpenVariable *> variables,
+                                                                        size_t most) {
   TermContext terms;
   std::vector<StepInput> fields;
   for (const OpenVariable *open : variables) {
-    ProgramVariable variable = open->declared();
+    ProgramVariable variable = open->asProgramVariable();
     fields.push_back({terms.variable(FirstInput + static_cast<VariableId>(fields.size()), variable.sort), variable.low,
                       variable.high});
   }
   if (countValues(fields) > most)
     return std::nullopt;
-  std::vector<OutsideStep::Values> all;
+  std::vector<EnvironmentStep::Values> all;
   forEachValue(fields, [&](ArrayRef<DataValue> values) {
-    OutsideStep::Values &valuation = all.emplace_back();
+    EnvironmentStep::Values &valuation = all.emplace_back();
     for (auto [variable, value] : zip(variables, values))
       valuation.emplace_back(variable, value);
   });
@@ -387,20 +405,20 @@ static std::optional<std::vector<OutsideStep::Values>> valuationsOf(ArrayRef<con
 }
 
 static bool isLeastValue(DataType type, ArrayRef<Rational> scalars) {
-  return equal(type.leastValue(), scalars.take_front(type.scalarCount()));
+  return equal(type.valueNearestZero(), scalars.take_front(type.scalarCount()));
 }
 
-/// Whether the leading scalars encode a value of the type canonically: unused slots have their least value, and the elements of
-/// a sorted set ascend.
-static bool isValueOf(DataType type, ArrayRef<Rational> scalars) {
+/// Whether the leading scalars encode a value of the type canonically: unused slots have their least value, and the
+/// elements of a sorted set ascend.
+static bool isCanonicalValue(DataType type, ArrayRef<Rational> scalars) {
   if (type.isFlat() || type.isSet())
     return true;
   auto variant = [&] { return static_cast<uint32_t>(int64_t(scalars.front().numerator)); };
   auto slotAt = [&](uint32_t slot) { return scalars.slice(type.offsetOfSlot(slot), type.slot(slot).scalarCount()); };
   for (uint32_t slot = 0; slot < type.slotCount(); ++slot) {
-    if (!type.hasSlot(variant(), slot) && !isLeastValue(type.slot(slot), slotAt(slot)))
+    if (!type.variantUsesSlot(variant(), slot) && !isLeastValue(type.slot(slot), slotAt(slot)))
       return false;
-    if (type.isSortedSet() && slot > 0 && type.hasSlot(variant(), slot) &&
+    if (type.isSortedSet() && slot > 0 && type.variantUsesSlot(variant(), slot) &&
         !std::ranges::lexicographical_compare(slotAt(slot - 1), slotAt(slot), std::less(), &Rational::numerator,
                                               &Rational::numerator))
       return false;
@@ -411,101 +429,105 @@ static bool isValueOf(DataType type, ArrayRef<Rational> scalars) {
           !isLeastValue(row.element(), scalars.drop_front(type.offsetOf(field) + row.offsetOf(place))))
         return false;
   for (uint32_t part = 0; part < type.partCount(); ++part)
-    if (!isValueOf(type.part(part), scalars.drop_front(type.offsetOf(part))))
+    if (!isCanonicalValue(type.part(part), scalars.drop_front(type.offsetOf(part))))
       return false;
   return true;
 }
 
-/// Whether each structured variable has a canonical value, the only kind that code can store. Skips a variable unless `values`
-/// has all of its parts (columns).
-static bool areValues(const OutsideStep::Values &values) {
-  StringMap<std::vector<const OutsideStep::Values::value_type *>> byVariable;
+/// Whether each structured variable has a canonical value, the only kind that code can store. Skips a variable unless
+/// `values` has all of its parts (columns).
+static bool areCanonicalValues(const EnvironmentStep::Values &values) {
+  StringMap<std::vector<const EnvironmentStep::Values::value_type *>> byVariable;
   for (const auto &entry : values)
-    byVariable[entry.first->model->written.root].push_back(&entry);
+    byVariable[entry.first->model->sourcePath.variableName].push_back(&entry);
   return all_of(byVariable, [](const auto &variable) {
-    DataType type = variable.getValue().front()->first->model->written.type;
+    DataType type = variable.getValue().front()->first->model->sourcePath.variableType;
     if (type.isFlat() || variable.getValue().size() != type.columns().size())
       return true;
     std::vector<std::vector<uint32_t>> positions = scalarsByColumn(type);
     std::vector<Rational> scalars(type.scalarCount());
     for (const auto *entry : variable.getValue())
-      for (auto [position, element] : zip_equal(positions[entry->first->model->written.column], entry->second.elements))
+      for (auto [position, element] :
+           zip_equal(positions[entry->first->model->sourcePath.column], entry->second.elements))
         scalars[position] = element;
-    return isValueOf(type, scalars);
+    return isCanonicalValue(type, scalars);
   });
 }
 
-static OutsideStep::Values valuesAfter(const OutsideStep &step) {
-  OutsideStep::Values values = step.before;
+static EnvironmentStep::Values valuesAfter(const EnvironmentStep &step) {
+  EnvironmentStep::Values values = step.requiredValues;
   for (auto &[variable, value] : values)
-    if (auto stored = std::ranges::find(step.after, variable, &OutsideStep::Values::value_type::first);
-        stored != step.after.end())
+    if (auto stored = std::ranges::find(step.storedValues, variable, &EnvironmentStep::Values::value_type::first);
+        stored != step.storedValues.end())
       value = stored->second;
   return values;
 }
 
-/// Adds the environment steps that write one variable whose value is not compared. `columns` are the variable's parts. If it has
-/// too many values, each step writes one part, which overapproximates the values. Returns false if there are still too many steps.
-static bool addUnseenStores(ArrayRef<const OpenVariable *> columns, size_t most, std::vector<OutsideStep> &steps) {
-  DataType type = columns.front()->model->written.type;
+/// Adds the environment steps that write one variable whose value is not compared. `columns` are the variable's parts.
+/// If it has too many values, each step writes one part, which overapproximates the values. Returns false if there are
+/// still too many steps.
+static bool addUncomparedStores(ArrayRef<const OpenVariable *> columns, size_t most,
+                                std::vector<EnvironmentStep> &steps) {
+  DataType type = columns.front()->model->sourcePath.variableType;
   bool changesWhole = columns.size() == 1 || type.mayHaveUnusedSlots() || type.is(DataType::Kind::Queue);
   auto values = changesWhole ? valuationsOf(columns, most - steps.size()) : std::nullopt;
   if (!values)
     return columns.size() > 1 &&
-           all_of(columns, [&](const OpenVariable *column) { return addUnseenStores(column, most, steps); });
-  for (const OutsideStep::Values &after : make_filter_range(*values, areValues))
+           all_of(columns, [&](const OpenVariable *column) { return addUncomparedStores(column, most, steps); });
+  for (const EnvironmentStep::Values &after : make_filter_range(*values, areCanonicalValues))
     steps.push_back({{}, after});
   return true;
 }
 
 /// Returns all steps of the environment, or nullopt if there are too many. An `atomic` block can read and write all
 /// variables at once, so a step relates whole valuations.
-static std::optional<std::vector<OutsideStep>> outsideSteps(ArrayRef<OpenVariable> open) {
+static std::optional<std::vector<EnvironmentStep>> allEnvironmentSteps(ArrayRef<OpenVariable> open) {
   std::vector<const OpenVariable *> seen, changed;
   std::map<std::string, std::vector<const OpenVariable *>> unseen;
   for (const OpenVariable &variable : open) {
-    (variable.isSeen ? seen : unseen[variable.model->written.root]).push_back(&variable);
-    if (variable.isSeen && variable.isChanged)
+    (variable.isCompared ? seen : unseen[variable.model->sourcePath.variableName]).push_back(&variable);
+    if (variable.isCompared && variable.isWrittenByOthers)
       changed.push_back(&variable);
   }
-  std::vector<OutsideStep> steps;
+  std::vector<EnvironmentStep> steps;
   for (const std::vector<const OpenVariable *> &columns : make_second_range(unseen))
-    if (!addUnseenStores(columns, MaxOutsideSteps, steps))
+    if (!addUncomparedStores(columns, MaxEnvironmentSteps, steps))
       return std::nullopt;
   if (seen.empty())
     return steps;
-  auto befores = valuationsOf(seen, MaxOutsideSteps);
-  auto afters = befores ? valuationsOf(changed, MaxOutsideSteps / befores->size()) : std::nullopt;
+  auto befores = valuationsOf(seen, MaxEnvironmentSteps);
+  auto afters = befores ? valuationsOf(changed, MaxEnvironmentSteps / befores->size()) : std::nullopt;
   if (!afters)
     return std::nullopt;
-  for (const OutsideStep::Values &before : make_filter_range(*befores, areValues))
-    for (OutsideStep::Values after : *afters) {
+  for (const EnvironmentStep::Values &before : make_filter_range(*befores, areCanonicalValues))
+    for (EnvironmentStep::Values after : *afters) {
       erase_if(after, [&](const auto &stored) { return is_contained(before, stored); });
-      if (OutsideStep step{before, std::move(after)}; areValues(valuesAfter(step)))
+      if (EnvironmentStep step{before, std::move(after)}; areCanonicalValues(valuesAfter(step)))
         steps.push_back(std::move(step));
     }
   return steps;
 }
 
 /// Describes a step of the environment, as in `others see n = 1 and set n = 2`.
-static std::string describeOutsideStep(const OutsideStep &step) {
-  auto describe = [](const OutsideStep::Values &values) {
+static std::string describeEnvironmentStep(const EnvironmentStep &step) {
+  auto describe = [](const EnvironmentStep::Values &values) {
     return join(map_range(values,
                           [](const auto &entry) {
                             const VariableModel &variable = *entry.first->model;
-                            return variable.name + " = " + printValue(entry.second, variable.item);
+                            return variable.name + " = " + printValue(entry.second, variable.sourceType);
                           }),
                 ", ");
   };
-  if (step.before.empty())
-    return "others set " + describe(step.after);
-  return "others see " + describe(step.before) + (step.after.empty() ? "" : " and set " + describe(step.after));
+  if (step.requiredValues.empty())
+    return "others set " + describe(step.storedValues);
+  return "others see " + describe(step.requiredValues) +
+         (step.storedValues.empty() ? "" : " and set " + describe(step.storedValues));
 }
 
-/// Returns the ID of a shared variable in a system. If the system does not use the variable, adds it, together with a passive
-/// component (its *provider*) that holds it.
-static Expected<VariableId> provide(const OpenVariable &open, ProgramSystem &system) {
-  ProgramVariable variable = open.declared();
+/// Returns the ID of a shared variable in a system. If the system does not use the variable, adds it, together with a
+/// passive component (its *provider*) that holds it.
+static Expected<VariableId> findOrAddSharedVariable(const OpenVariable &open, ProgramSystem &system) {
+  ProgramVariable variable = open.asProgramVariable();
   for (auto [id, known] : enumerate(system.variables)) {
     if (!system.components[known.component].isShared || known.name != variable.name)
       continue;
@@ -529,24 +551,24 @@ static Expected<VariableId> provide(const OpenVariable &open, ProgramSystem &sys
 }
 
 /// Adds each step of the environment as an action of the passive components that hold the step's variables.
-static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps) {
+static Error addEnvironmentSteps(ProgramSystem &system, ArrayRef<OpenVariable> open, ArrayRef<EnvironmentStep> steps) {
   TermContext &terms = *system.terms;
   DenseMap<const OpenVariable *, VariableId> ids;
   for (const OpenVariable &variable : open)
-    if (Error error = provide(variable, system).moveInto(ids[&variable]))
+    if (Error error = findOrAddSharedVariable(variable, system).moveInto(ids[&variable]))
       return error;
-  for (const OutsideStep &step : steps) {
+  for (const EnvironmentStep &step : steps) {
     std::map<uint32_t, ProgramAction> parts;
-    for (const auto &[variable, value] : step.before) {
+    for (const auto &[variable, value] : step.requiredValues) {
       VariableId id = ids[variable];
       Term &guard = parts[system.variables[id].component].guard;
       Term test = terms.equal(terms.variable(id, value.sort), constantOf(terms, value));
       guard = guard ? terms.andOf({guard, test}) : test;
     }
-    for (const auto &[variable, value] : step.after)
+    for (const auto &[variable, value] : step.storedValues)
       parts[system.variables[ids[variable]].component].stores.push_back(
           {ids[variable], nullptr, constantOf(terms, value)});
-    LabelId label = system.labels->intern(PathPart(describeOutsideStep(step)));
+    LabelId label = system.labels->intern(PathPart(describeEnvironmentStep(step)));
     for (auto &[number, action] : parts) {
       action.label = label;
       action.isCompound = true;
@@ -559,7 +581,7 @@ static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open,
   return Error::success();
 }
 
-static Error problemOf(const LoweringFailure &failure) {
+static Error loweringFailureToError(const LoweringFailure &failure) {
   return problem(failure.isLimit() ? failure.reason : "the model has errors");
 }
 
@@ -581,55 +603,56 @@ static Lowered<ProgramSystem> programsOfSide(const ComparedSystem &side, const C
   return system;
 }
 
-/// Returns the `initially` and `bound` conditions of a compared system that read only variables in `open`. Their terms belong to
-/// `programs`, which must come from programsOfSide().
+/// Returns the `initially` and `bound` conditions of a compared system that read only variables in `open`. Their terms
+/// belong to `programs`, which must come from programsOfSide().
 static Lowered<std::vector<OpenRestriction>>
 openRestrictionsOf(const ComparedSystem &side, const ProgramSystem &programs, ArrayRef<OpenVariable> open) {
   const SystemModel *system = open.empty() ? nullptr : side.lowering.theModel().findSystem(side.name);
   std::vector<OpenRestriction> all;
   for (const Restriction &restriction : system ? ArrayRef(system->restrictions) : ArrayRef<Restriction>()) {
-    Lowered<Term> isFalse = clauseTerm(*ir::negation(restriction.condition), *system, programs, side.lowering);
+    Lowered<Term> isFalse =
+        lowerContractCondition(*ir::negation(restriction.condition), *system, programs, side.lowering);
     if (isFalse)
-      isFalse = expandClauseTerm(*isFalse, programs.variables, *programs.terms, side.lowering.theBudget());
+      isFalse = expandContractCondition(*isFalse, programs.variables, *programs.terms, side.lowering.theBudget());
     if (!isFalse)
       return std::unexpected(isFalse.error());
     OpenRestriction found{&restriction, *isFalse, variablesOf(*isFalse)};
-    for (VariableId id : found.ids)
+    for (VariableId id : found.variableIds)
       for (const OpenVariable &variable : open)
         if (const ProgramVariable &own = programs.variables[id];
             programs.components[own.component].isShared && own.name == variable.model->name)
           found.variables.push_back(&variable);
-    if (!found.ids.empty() && found.variables.size() == found.ids.size())
+    if (!found.variableIds.empty() && found.variables.size() == found.variableIds.size())
       all.push_back(std::move(found));
   }
   return all;
 }
 
 /// Whether `values` assigns all variables of a restriction, and makes the restriction false.
-static bool rulesOut(const OpenRestriction &restriction, const OutsideStep::Values &values) {
+static bool violatesRestriction(const OpenRestriction &restriction, const EnvironmentStep::Values &values) {
   DenseMap<VariableId, const DataValue *> known;
-  for (auto [id, variable] : zip_equal(restriction.ids, restriction.variables))
-    if (auto entry = std::ranges::find(values, variable, &OutsideStep::Values::value_type::first);
+  for (auto [id, variable] : zip_equal(restriction.variableIds, restriction.variables))
+    if (auto entry = std::ranges::find(values, variable, &EnvironmentStep::Values::value_type::first);
         entry != values.end())
       known[id] = &entry->second;
-  return known.size() == restriction.ids.size() &&
-         isTrue(evaluate(restriction.isFalse, [&](VariableId id) { return *known.at(id); }).scalar());
+  return known.size() == restriction.variableIds.size() &&
+         isTrue(evaluate(restriction.negatedCondition, [&](VariableId id) { return *known.at(id); }).scalar());
 }
 
 /// Removes the initial states that violate a restriction. The system must already contain the restriction's variables.
-static Error restrictStarts(ProgramSystem &system, const OpenRestriction &restriction) {
-  std::optional<std::vector<OutsideStep::Values>> all = valuationsOf(restriction.variables, MaxOutsideSteps);
+static Error restrictInitialStates(ProgramSystem &system, const OpenRestriction &restriction) {
+  std::optional<std::vector<EnvironmentStep::Values>> all = valuationsOf(restriction.variables, MaxEnvironmentSteps);
   if (!all)
     return problem("there are too many values to try what those can do");
   TermContext &terms = *system.terms;
   std::vector<Term> starts, excluded;
   for (const OpenVariable *variable : restriction.variables) {
-    VariableId id = cantFail(provide(*variable, system));
+    VariableId id = cantFail(findOrAddSharedVariable(*variable, system));
     const ProgramVariable &declared = system.variables[id];
     starts.push_back(declared.initial ? declared.initial : terms.variable(id, declared.sort));
   }
-  for (const OutsideStep::Values &values : *all) {
-    if (!rulesOut(restriction, values))
+  for (const EnvironmentStep::Values &values : *all) {
+    if (!violatesRestriction(restriction, values))
       continue;
     std::vector<Term> equations;
     for (auto [start, entry] : zip_equal(starts, values))
@@ -649,34 +672,36 @@ static bool hasVariable(const ProgramSystem &system, const OpenVariable *open) {
   });
 }
 
-/// Classifies the restrictions of the other compared system that read a variable which `system` does not use. User-written ones
-/// are not applied to `system`, because the other system may read a constant where `system` has a variable.
-static LackingRestrictions restrictionsBeyond(const ProgramSystem &system, ArrayRef<OpenRestriction> ofOther) {
-  LackingRestrictions lacking;
+/// Classifies the restrictions of the other compared system that read a variable which `system` does not use.
+/// User-written ones are not applied to `system`, because the other system may read a constant where `system` has a
+/// variable.
+static OneSidedRestrictions findOneSidedRestrictions(const ProgramSystem &system, ArrayRef<OpenRestriction> ofOther) {
+  OneSidedRestrictions lacking;
   auto isUsed = [&](const OpenVariable *open) { return hasVariable(system, open); };
   for (const OpenRestriction &restriction : ofOther) {
     if (all_of(restriction.variables, isUsed))
       continue;
-    if (!restriction.source->written)
-      lacking.ofTypes.push_back(restriction);
+    if (!restriction.source->sourceDefinition)
+      lacking.typeRestrictions.push_back(restriction);
     else
-      (any_of(restriction.variables, isUsed) ? lacking.partly : lacking.wholly) = restriction.source;
+      (any_of(restriction.variables, isUsed) ? lacking.withSomeVariablesUnused : lacking.withAllVariablesUnused) =
+          restriction.source;
   }
   return lacking;
 }
 
-static Error problemOfLacking(const Restriction &restriction, const ComparedSystem &side) {
-  return problem("`" + restriction.written->word() + "` does not apply to '" + side.name +
+static Error oneSidedRestrictionError(const Restriction &restriction, const ComparedSystem &side) {
+  return problem("`" + restriction.sourceDefinition->word() + "` does not apply to '" + side.name +
                  "', which lacks a variable of it; compose each side with the other components");
 }
 
-static Expected<Lts> besideOthers(ProgramSystem &system, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps,
-                                  ArrayRef<OpenRestriction> ofTypes, const DenseSet<LabelId> &spelled,
-                                  const Budget &budget) {
-  if (Error error = addOutsideSteps(system, open, steps))
+static Expected<Lts> lowerWithEnvironment(ProgramSystem &system, ArrayRef<OpenVariable> open,
+                                          ArrayRef<EnvironmentStep> steps, ArrayRef<OpenRestriction> ofTypes,
+                                          const DenseSet<LabelId> &spelled, const Budget &budget) {
+  if (Error error = addEnvironmentSteps(system, open, steps))
     return error;
   for (const OpenRestriction &restriction : ofTypes)
-    if (Error error = restrictStarts(system, restriction))
+    if (Error error = restrictInitialStates(system, restriction))
       return error;
   addArgumentsToLabels(system, spelled);
   if (!FiniteStates::canEnumerate(system))
@@ -684,65 +709,71 @@ static Expected<Lts> besideOthers(ProgramSystem &system, ArrayRef<OpenVariable> 
   return lowerToLts(system, budget);
 }
 
-static Expected<Answer> compareBesideOthers(const ComparedSystem &left, const ComparedSystem &right,
-                                            ArrayRef<OpenVariable> open, const Lowered<ComparedSteps> &named,
-                                            function_ref<Expected<Answer>(LtsRef, LtsRef)> compare,
-                                            ComparisonKind kind) {
+static Expected<Answer> compareWithEnvironmentSteps(const ComparedSystem &left, const ComparedSystem &right,
+                                                    ArrayRef<OpenVariable> open, const Lowered<ComparedSteps> &named,
+                                                    function_ref<Expected<Answer>(LtsRef, LtsRef)> compare,
+                                                    ComparisonKind kind) {
   if (!named)
-    return problemOf(named.error());
-  std::optional<std::vector<OutsideStep>> steps = outsideSteps(open);
+    return loweringFailureToError(named.error());
+  std::optional<std::vector<EnvironmentStep>> steps = allEnvironmentSteps(open);
   if (!steps)
     return problem("there are too many values to try what those can do");
   const ChannelNames &channels = left.lowering.channelsOf(left.name);
   Lowered<ProgramSystem> ofLeft = programsOfSide(left, channels);
   Lowered<ProgramSystem> ofRight = ofLeft ? programsOfSide(right, channels) : ofLeft;
   if (!ofRight)
-    return problemOf(ofRight.error());
+    return loweringFailureToError(ofRight.error());
   Lowered<std::vector<OpenRestriction>> onLeft = openRestrictionsOf(left, *ofLeft, open);
   Lowered<std::vector<OpenRestriction>> onRight = onLeft ? openRestrictionsOf(right, *ofRight, open) : onLeft;
   if (!onRight)
-    return problemOf(onRight.error());
-  LackingRestrictions leftLacks = restrictionsBeyond(*ofLeft, *onRight);
-  LackingRestrictions rightLacks = restrictionsBeyond(*ofRight, *onLeft);
-  if (leftLacks.partly || rightLacks.partly)
-    return leftLacks.partly ? problemOfLacking(*leftLacks.partly, left) : problemOfLacking(*rightLacks.partly, right);
-  Expected<Lts> one = besideOthers(*ofLeft, open, *steps, leftLacks.ofTypes, named->left, left.lowering.theBudget());
+    return loweringFailureToError(onRight.error());
+  OneSidedRestrictions leftLacks = findOneSidedRestrictions(*ofLeft, *onRight);
+  OneSidedRestrictions rightLacks = findOneSidedRestrictions(*ofRight, *onLeft);
+  if (leftLacks.withSomeVariablesUnused || rightLacks.withSomeVariablesUnused)
+    return leftLacks.withSomeVariablesUnused ? oneSidedRestrictionError(*leftLacks.withSomeVariablesUnused, left)
+                                             : oneSidedRestrictionError(*rightLacks.withSomeVariablesUnused, right);
+  Expected<Lts> one = lowerWithEnvironment(*ofLeft, open, *steps, leftLacks.typeRestrictions, named->stepsToExtendLeft,
+                                           left.lowering.theBudget());
   if (!one)
     return one.takeError();
-  Expected<Lts> other =
-      besideOthers(*ofRight, open, *steps, rightLacks.ofTypes, named->right, right.lowering.theBudget());
+  Expected<Lts> other = lowerWithEnvironment(*ofRight, open, *steps, rightLacks.typeRestrictions,
+                                             named->stepsToExtendRight, right.lowering.theBudget());
   if (!other)
     return other.takeError();
   LtsRef system = std::make_shared<const Lts>(named->withoutArguments(std::move(*one), named->stepsToStripLeft));
   Lts behavior = named->withoutArguments(std::move(*other), named->stepsToStripRight).renamed(right.name.str());
   Lowered<LtsRef> watcher = kind == ComparisonKind::Specification
-                           ? asSpecification(named->withValuesInAlphabet(std::move(behavior), system->alphabet()),
-                                             right.name, channels, system->alphabet(), right.lowering)
-                           : Lowered<LtsRef>(std::make_shared<const Lts>(std::move(behavior)));
+                                ? asSpecification(named->withValuesInAlphabet(std::move(behavior), system->alphabet()),
+                                                  right.name, channels, system->alphabet(), right.lowering)
+                                : Lowered<LtsRef>(std::make_shared<const Lts>(std::move(behavior)));
   if (!watcher)
     return problem(watcher.error().reason);
   Expected<Answer> answer = compare(system, *watcher);
   bool isSymmetric = kind == ComparisonKind::Equivalence;
-  // The violation may be spurious: a system that lacks the other's restriction lets the environment see impossible values.
-  if (answer && answer->verdict == Verdict::Violated && (leftLacks.wholly || (isSymmetric && rightLacks.wholly)))
-    return leftLacks.wholly ? problemOfLacking(*leftLacks.wholly, left) : problemOfLacking(*rightLacks.wholly, right);
+  // The violation may be spurious: a system that lacks the other's restriction lets the environment see impossible
+  // values.
+  if (answer && answer->verdict == Verdict::Violated &&
+      (leftLacks.withAllVariablesUnused || (isSymmetric && rightLacks.withAllVariablesUnused)))
+    return leftLacks.withAllVariablesUnused ? oneSidedRestrictionError(*leftLacks.withAllVariablesUnused, left)
+                                            : oneSidedRestrictionError(*rightLacks.withAllVariablesUnused, right);
   return answer;
 }
 
 bool areVariablesCompared(const ComparedSystem &left, const ComparedSystem &right, bool isSymmetric) {
-  return any_of(openVariablesOf(surroundingsOf(left, right), isSymmetric), std::mem_fn(&OpenVariable::isSeen));
+  return any_of(openVariablesOf(collectComparisonUses(left, right), isSymmetric),
+                std::mem_fn(&OpenVariable::isCompared));
 }
 
-bool areChangedByOthers(const ComparedSystem &left, const ComparedSystem &right) {
-  return any_of(openVariablesOf(surroundingsOf(left, right)), std::mem_fn(&OpenVariable::isChanged));
+bool environmentWritesVariables(const ComparedSystem &left, const ComparedSystem &right) {
+  return any_of(openVariablesOf(collectComparisonUses(left, right)), std::mem_fn(&OpenVariable::isWrittenByOthers));
 }
 
-static void leaveUndecided(Answer &result, std::string reason) {
+static void markUnknown(Answer &result, std::string reason) {
   result.verdict = Verdict::Unknown;
   result.certified.reset();
   result.counterexample.reset();
-  result.tree.reset();
-  result.searched = false;
+  result.counterexampleTree.reset();
+  result.hasStatistics = false;
   result.reason = std::move(reason);
 }
 
@@ -752,34 +783,34 @@ void compareInEnvironment(Answer &result, const ComparedSystem &left, const Comp
     return;
   Lowered<ComparedSteps> named = comparedSteps(left, right, kind);
   auto compareAgain = [&](ArrayRef<OpenVariable> open, const std::string &whyInexact) {
-    Error error = compareBesideOthers(left, right, open, named, compare, kind).moveInto(result);
+    Error error = compareWithEnvironmentSteps(left, right, open, named, compare, kind).moveInto(result);
     if (!error)
       return true;
-    leaveUndecided(result, whyInexact + ", but " + toString(std::move(error)));
+    markUnknown(result, whyInexact + ", but " + toString(std::move(error)));
     return false;
   };
-  // Adding arguments to labels usually only tells more steps apart. But it can also make a step match an action or message of the
-  // other system, which can turn Violated into Holds.
-  bool mayMatchMore =
-      named && (named->left != named->right || !named->stepsToStripLeft.empty() || !named->stepsToStripRight.empty());
+  // Adding arguments to labels usually only tells more steps apart. But it can also make a step match an action or
+  // message of the other system, which can turn Violated into Holds.
+  bool mayMatchMore = named && (named->stepsToExtendLeft != named->stepsToExtendRight ||
+                                !named->stepsToStripLeft.empty() || !named->stepsToStripRight.empty());
   const std::string valuesCount = "the values of steps and messages count";
   if (result.verdict == Verdict::Holds ? !named || !named->empty() : mayMatchMore)
     compareAgain({}, valuesCount);
   if (result.verdict != Verdict::Holds)
     return;
   if (!named->whyInexact.empty())
-    return leaveUndecided(result, valuesCount + ", but " + named->whyInexact);
-  Surroundings around = surroundingsOf(left, right);
+    return markUnknown(result, valuesCount + ", but " + named->whyInexact);
+  ComparisonSharedUses around = collectComparisonUses(left, right);
   std::vector<OpenVariable> open = openVariablesOf(around, kind == ComparisonKind::Equivalence);
-  for (const std::string &why : {whyTypesDiffer(around), whyBoundsMove(left, right, around)})
+  for (const std::string &why : {whyTypesDiffer(around), whyBoundsReadForeignData(left, right, around)})
     if (!why.empty())
-      return leaveUndecided(result, why);
+      return markUnknown(result, why);
   std::string names = join(map_range(open, [](const OpenVariable &variable) { return variable.model->name; }), ", ");
   if (!open.empty() && compareAgain(open, "it holds as long as no other component uses " + names))
     result.reason += (result.reason.empty() ? "also" : ",") + (" where other components use " + names);
   if (result.verdict == Verdict::Holds)
-    if (std::string why = whyMessagesAreLost(left.lowering.theModel(), around, open); !why.empty())
-      leaveUndecided(result, std::move(why));
+    if (std::string why = whyMessagesAreNotCompared(left.lowering.theModel(), around, open); !why.empty())
+      markUnknown(result, std::move(why));
 }
 
 } // namespace tenon

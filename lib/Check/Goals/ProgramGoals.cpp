@@ -5,12 +5,13 @@
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Ranges/InferredRanges.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-bool isProtocol(const Model &model, StringRef system) {
+bool usesProtocolFeatures(const Model &model, StringRef system) {
   const SystemModel *data = model.findSystem(system);
   return data && (data->hasProvidersOrBuffers || any_of(data->leaves, [](const SystemLeaf &leaf) {
                     return leaf.component && leaf.component->extended.isValid();
@@ -18,16 +19,15 @@ bool isProtocol(const Model &model, StringRef system) {
 }
 
 namespace {
-struct OutgrownParts {
+struct OversizedComponentCache {
   StringMap<bool> bySystem;
 };
 } // namespace
 
-/// Whether searching the whole system is cheaper than building the LTS of each component, which in isolation must accept every
-/// input value. Tries both alternately with growing limits, until one finishes.
-static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
-  constexpr uint64_t FirstTransitions = 100'000, Growth = 4, SpeedOfSearch = 8;
-  bool areSmall = data.leaves.size() < 2 || lowering.hasSmallParts(data, FirstTransitions);
+/// Whether searching the whole system is cheaper than building the LTS of each component, which in isolation must
+/// accept every input value. Tries both alternately with growing limits, until one finishes.
+static bool areComponentsLargerThanSystem(const SystemModel &data, Lowering &lowering) {
+  bool areSmall = data.leaves.size() < 2 || lowering.hasSmallParts(data, tuning::FirstComponentSizeLimit);
   if (!lowering.whyIndivisible(data.name).empty())
     return true;
   if (areSmall)
@@ -38,24 +38,25 @@ static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
   CompiledSteps steps(*system, planWithExpansion(*system, StepPasses::all(), lowering.theBudget()),
                       /*stopsAtViolation=*/false);
   StateSearch whole(steps, {.wantError = false, .wantDeadlock = false}, lowering.theBudget());
-  for (uint64_t most = FirstTransitions; whole.advance(SpeedOfSearch * most) == StateSearch::Status::Paused;)
-    if (lowering.hasSmallParts(data, most *= Growth))
+  for (uint64_t most = tuning::FirstComponentSizeLimit;
+       whole.advance(tuning::SearchToLoweringSpeedRatio * most) == StateSearch::Status::Paused;)
+    if (lowering.hasSmallParts(data, most *= tuning::ComponentSizeLimitGrowth))
       return false;
   return true;
 }
 
 bool hasOversizedComponent(StringRef system, Lowering &lowering) {
-  return lowering.memo<OutgrownParts>().bySystem.lookup(system);
+  return lowering.memo<OversizedComponentCache>().bySystem.lookup(system);
 }
 
-static bool getsNetwork(const Engine &engine, const SystemModel &data, Lowering &lowering) {
-  if (engine.input != Engine::Input::Network || !whyNotFiniteParts(data, lowering).empty())
+static bool shouldGiveNetworkTo(const Engine &engine, const SystemModel &data, Lowering &lowering) {
+  if (engine.input != Engine::Input::Network || !whyPartsAreNotFinite(data, lowering).empty())
     return false;
   if (!engine.needsComponentLts())
     return lowering.hasQuickParts(data, MaxComponentLtsWork);
-  auto [known, isNew] = lowering.memo<OutgrownParts>().bySystem.try_emplace(data.name);
+  auto [known, isNew] = lowering.memo<OversizedComponentCache>().bySystem.try_emplace(data.name);
   if (isNew)
-    known->second = partsOutgrowWhole(data, lowering);
+    known->second = areComponentsLargerThanSystem(data, lowering);
   return !known->second;
 }
 
@@ -67,10 +68,10 @@ bool shouldUsePrograms(const Question &question, Lowering &lowering) {
   if (const Engine *engine = question.method.engine;
       engine && engine->input != Engine::Input::Source && !engine->alsoReadsPrograms())
     if (bool wantsPrograms = engine->input == Engine::Input::Programs;
-        wantsPrograms || getsNetwork(*engine, *data, lowering))
+        wantsPrograms || shouldGiveNetworkTo(*engine, *data, lowering))
       return wantsPrograms;
-  // Use a network if the property names a value that a buffer or operation lacks. The command `verify` allows such a property,
-  // but addMonitor() would reject it.
+  // Use a network if the property names a value that a buffer or operation lacks. The command `verify` allows such a
+  // property, but addMonitor() would reject it.
   std::optional<DefinitionRef> property = model.findDefinition(question.property);
   if (!property || !question.method.isExplicitAuto || !data->hasProvidersOrBuffers || !whyNotExplicit(*data).empty())
     return true;
@@ -78,14 +79,14 @@ bool shouldUsePrograms(const Question &question, Lowering &lowering) {
   return !watcher || !namesMissingValue(*watcher, *data, model);
 }
 
-Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering, bool isHasty) {
+Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering, bool defersInitialStates) {
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
   Lowered<ProgramSystem> system =
-      lowerSystem(data, lowering, {.keepsChoices = true, .isClosed = true, .isHasty = isHasty});
+      lowerSystem(data, lowering, {.keepsChoices = true, .isClosed = true, .isHasty = defersInitialStates});
   if (!system)
     return system;
-  system->reading = question.meaning.reading;
-  if (question.aim && question.aim != Goal::Kind::DeadlockFree)
+  system->reading = question.semantics.constraintSemantics;
+  if (question.goalKind && question.goalKind != Goal::Kind::DeadlockFree)
     system->cuts = CutSteps::Vanish;
   if (!question.property.empty())
     if (Lowered<void> watched = addMonitor(*system, data, question.property, question.observer(), lowering); !watched)
@@ -93,8 +94,8 @@ Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowerin
   return system;
 }
 
-const SourceMgr *sourcesOf(const Task &task) {
-  return task.lowering && !task.runsBesideOthers() ? &task.lowering->theDiagnostics().sourceManager() : nullptr;
+const SourceMgr *sourceManagerOf(const Task &task) {
+  return task.lowering && !task.isSecondaryEngine() ? &task.lowering->theDiagnostics().sourceManager() : nullptr;
 }
 
 } // namespace tenon

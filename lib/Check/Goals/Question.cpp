@@ -18,9 +18,9 @@ Question::Question(const CheckOptions &options, const Goal &source)
     method = options.engines->findMethod(source.method.text).value_or(method);
   expectation = static_cast<Expectation>(source.expectation);
   if (source.fairness != Goal::Fairness::Default)
-    meaning.fair = source.fairness == Goal::Fairness::On     ? Choice::Fair
-                   : source.fairness == Goal::Fairness::Weak ? Choice::Weak
-                                                             : Choice::Arbitrary;
+    semantics.fairness = source.fairness == Goal::Fairness::On     ? Choice::Fair
+                         : source.fairness == Goal::Fairness::Weak ? Choice::Weak
+                                                                   : Choice::Arbitrary;
   goal = &source;
 }
 

@@ -24,27 +24,28 @@ static Answer holdsWithoutSearch(std::string reason) {
 void Checker::checkRaces(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (!data)
-    return add(question, holdsWithoutSearch("it has no shared variables"));
+    return addResult(question, holdsWithoutSearch("it has no shared variables"));
   if (const Engine *engine = question.method.engine; engine && engine->input == Engine::Input::Source)
-    return fallBack(question, definition, engine->refusal(createStringError("a race is about the whole system")));
+    return fallBackToAuto(question, definition,
+                          engine->refusalMessage(createStringError("a race is about the whole system")));
   Lowered<ProgramSystem> lowered = lowerWithAccesses(*data, lowering);
   if (!lowered)
-    return addLimit(question, lowered.error());
+    return addLoweringLimitResult(question, lowered.error());
   auto programs = std::make_shared<const ProgramSystem>(std::move(*lowered));
-  RaceSystem probed = raceSystemOf(*programs);
-  if (!probed.hasClaims && !options.certify)
-    return add(question, holdsWithoutSearch("no two accesses conflict"));
+  RaceSystem probed = instrumentForRaces(*programs);
+  if (!probed.hasConflictingAccesses && !options.certify)
+    return addResult(question, holdsWithoutSearch("no two accesses conflict"));
   Task task = taskFor(question, SafetyAim());
   task.programs = &probed.programs;
   setViolationCallback(task);
   task.engines = options.engines.get();
-  Answer result = safetyResult(task, decide(task), /*isDeadlock=*/false);
+  Answer result = makeSafetyAnswer(task, decide(task), /*isDeadlock=*/false);
   result.kind = CheckKind::Race;
   result.property.clear();
   result.evidence = {}; // Drop the invariant, which would mention the variables of the instrumentation.
   if (result.counterexample)
     result.counterexample = runToRace(*result.counterexample, std::move(probed), programs, lowering);
-  add(question, std::move(result));
+  addResult(question, std::move(result));
 }
 
 } // namespace tenon

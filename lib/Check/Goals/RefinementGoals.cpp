@@ -16,6 +16,7 @@
 #include "tenon/Lower/Finite/ComparedSystems.h"
 #include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 using namespace llvm;
@@ -40,20 +41,20 @@ static Answer refinementAnswer(const ComparisonResult &comparison, const Questio
   return result;
 }
 
-static std::vector<std::string> wordOf(const Run &run) {
+static std::vector<std::string> actionNamesOfRun(const Run &run) {
   std::vector<std::string> word;
   append_range(word, map_range(run.trace, std::mem_fn(&Run::Step::action)));
   return word;
 }
 
-/// Replaces the counterexample `word`, which has only labels, by `run`, a run of the system with the same trace. Does nothing
-/// without a `run`.
-static void replaceWord(Run &word, std::optional<Run> run) {
+/// Replaces the counterexample `word`, which has only labels, by `run`, a run of the system with the same trace. Does
+/// nothing without a `run`.
+static void replaceTraceWithRun(Run &word, std::optional<Run> run) {
   if (!run)
     return;
-  run->word = wordOf(word);
+  run->visibleLabels = actionNamesOfRun(word);
   // The last action is the violation, so do not report that the system is blocked after it.
-  run->leaves.clear();
+  run->componentStatuses.clear();
   if (run->ending != Run::Ending::Error)
     run->ending = Run::Ending::Unfinished;
   word = std::move(*run);
@@ -61,19 +62,18 @@ static void replaceWord(Run &word, std::optional<Run> run) {
 
 /// Determinizes a specification into a safety property that allows exactly its traces. Returns null if that takes more
 /// than the `most` work, or if the specification has ERROR, which would allow the system to fail.
-static LtsRef propertyOfTraces(const LtsRef &specification, Work most, const Budget &budget) {
-  constexpr Work WorkOfMember = 20;
+static LtsRef safetyPropertyFromTraces(const LtsRef &specification, Work most, const Budget &budget) {
   if (!specification || specification->hasError())
     return nullptr;
-  WorkMeter meter(budget, {.most = most});
+  WorkMeter meter(budget, {.maxUnits = most});
   Subsets sets(*specification, Subsets::OnError::Keep);
   LtsBuilder builder(specification->alphabet());
   for (Subsets::Id set = sets.initial(); set < sets.size(); ++set) {
     builder.addState();
     for (Action action = 1; action <= specification->alphabet().size(); ++action) {
-      Subsets::Id next = sets.after(set, action);
+      Subsets::Id next = sets.successorSet(set, action);
       builder.addAction(set, action, sets[next].empty() ? ErrorState : next);
-      if (!meter.spend(WorkOfMember * (1 + sets[set].size() + sets[next].size())))
+      if (!meter.spend(tuning::WorkPerSpecSubsetMember * (1 + sets[set].size() + sets[next].size())))
         return nullptr;
     }
   }
@@ -82,14 +82,14 @@ static LtsRef propertyOfTraces(const LtsRef &specification, Work most, const Bud
 
 /// Lowers a system with data to programs, with the traces of the specification as their monitor. Returns nullopt if
 /// that is impossible, as when the specification has data.
-static std::optional<ProgramSystem> watchedByTraces(const Question &question, Work most, Lowering &lowering) {
+static std::optional<ProgramSystem> lowerWithTraceMonitor(const Question &question, Work most, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   if (!data || model.hasData(question.property))
     return std::nullopt;
-  LtsRef property =
-      propertyOfTraces(lowering.lts(*model.findDefinition(question.property), lowering.channelsOf(question.system)).value_or(nullptr),
-                       most, lowering.theBudget());
+  LtsRef property = safetyPropertyFromTraces(
+      lowering.lts(*model.findDefinition(question.property), lowering.channelsOf(question.system)).value_or(nullptr),
+      most, lowering.theBudget());
   if (!property || namesMissingValue(*property, *data, model))
     return std::nullopt;
   Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
@@ -109,13 +109,13 @@ static Run runOfSystem(const Finding &finding, const Network *watched) {
   }
   Network system = *watched;
   system.components.erase(system.components.begin());
-  return runWithoutMonitor(runOf(*watched, std::get<SafetySearch>(finding.found).error->trace.steps),
+  return runWithoutMonitor(runOf(*watched, std::get<SafetySearch>(finding.result).error->trace.steps),
                            std::move(system));
 }
 
-/// Builds the refinement answer for a violating run that an engine has found. Compares that single run with the specification, so
-/// that the reason has the same wording as for a small system.
-static Answer answerAboutRun(Run run, const Question &question, Lowering &lowering) {
+/// Builds the refinement answer for a violating run that an engine has found. Compares that single run with the
+/// specification, so that the reason has the same wording as for a small system.
+static Answer answerForViolatingRun(Run run, const Question &question, Lowering &lowering) {
   LtsBuilder builder(lowering.theModel().labels);
   StateId last = builder.addState();
   for (LabelId label : visibleLabelsOf(run)) {
@@ -126,7 +126,7 @@ static Answer answerAboutRun(Run run, const Question &question, Lowering &loweri
     builder.add(last, LabelTable::Tau, ErrorState);
   Lts line = builder.build(question.system);
   Lowered<LtsRef> specification = lowerSpecification(*lowering.theModel().findDefinition(question.property),
-                                                lowering.channelsOf(question.system), line.alphabet(), lowering);
+                                                     lowering.channelsOf(question.system), line.alphabet(), lowering);
   Answer result;
   if (!specification) {
     result.reason = specification.error().reason;
@@ -135,7 +135,7 @@ static Answer answerAboutRun(Run run, const Question &question, Lowering &loweri
   // This comparison is cheap, since the specification has been determinized within a small limit before.
   result = refinementAnswer(cantFail(refinesTraces(line, **specification, Budget())), question);
   assert(result.verdict == Verdict::Violated && "the property allows just the traces of the specification");
-  replaceWord(*result.counterexample, std::move(run));
+  replaceTraceWithRun(*result.counterexample, std::move(run));
   return result;
 }
 
@@ -144,24 +144,24 @@ static Answer refinementAnswer(const Finding &finding, const Network *watched, c
   Answer result;
   result.verdict = finding.verdict();
   if (result.verdict == Verdict::Violated)
-    result = answerAboutRun(runOfSystem(finding, watched), question, lowering);
+    result = answerForViolatingRun(runOfSystem(finding, watched), question, lowering);
   result.kind = CheckKind::Refinement;
-  result.engine = finding.engine->title();
+  result.engine = finding.engine->displayName();
   result.work = finding.cost.work;
   if (finding.verdict() == Verdict::Unknown) {
     result.reason = finding.reason.empty() ? lowering.theBudget().describe(finding.limit) : finding.reason;
-    result.attempts = finding.attempts;
+    result.engineProgress = finding.engineProgress;
   }
   return result;
 }
 
-std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
+std::optional<Answer> Checker::decideRefinesAsSafety(const Question &question) {
   Work most = options.engines->schedule().headStartWork;
-  if (std::optional<ProgramSystem> programs = watchedByTraces(question, most, lowering)) {
+  if (std::optional<ProgramSystem> programs = lowerWithTraceMonitor(question, most, lowering)) {
     // A counterexample should consist of labels, so take it from the network if that is small enough to build.
     bool hasNetwork = lowering.hasSmallParts(*lowering.theModel().findSystem(question.system),
                                              options.engines->schedule().smallSystemStates);
-    SafetyAim aim{.wantedRun = hasNetwork ? WantedRun::None : WantedRun::Short};
+    SafetyAim aim{.wantedCounterexample = hasNetwork ? WantedCounterexample::None : WantedCounterexample::Short};
     Finding finding = decide({.aim = std::move(aim), .programs = &*programs, .jobs = options.jobs}, nullptr);
     if (finding.verdict() == Verdict::Holds || (finding.verdict() == Verdict::Violated && !hasNetwork) ||
         (finding.verdict() == Verdict::Unknown && lowering.theBudget().exceeded() != Budget::Limit::None))
@@ -171,25 +171,28 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   Lowered<Network> network = lowering.networkNamed(question.system);
   if (!network || !specification)
     return std::nullopt;
-  LtsRef property = propertyOfTraces(
-      lowerSpecification(*specification, lowering.channelsOf(question.system), network->visibleAlphabet(), lowering).value_or(nullptr),
+  LtsRef property = safetyPropertyFromTraces(
+      lowerSpecification(*specification, lowering.channelsOf(question.system), network->visibleAlphabet(), lowering)
+          .value_or(nullptr),
       most, lowering.theBudget());
   if (!property)
     return std::nullopt;
   network->components.insert(network->components.begin(),
-                             {question.property, network->restrictToVisible(*network->overRules(property))});
+                             {question.property, network->restrictToVisible(*network->relabelledToRules(property))});
   Finding finding = decide({.aim = SafetyAim(), .network = &*network, .jobs = options.jobs}, nullptr);
   return refinementAnswer(finding, &*network, question, lowering);
 }
 
-std::optional<Answer> Checker::refinesOnTheFly(const Question &question) {
+std::optional<Answer> Checker::decideRefinesOnTheFly(const Question &question) {
   uint64_t few = options.engines->schedule().smallSystemStates;
-  auto isLarge = [&](StringRef side) { return !staysWhole(side, lowering, few) && isLargeSide({lowering, side}, few); };
+  auto isLarge = [&](StringRef side) {
+    return !isBetterSearchedWhole(side, lowering, few) && isLargeComparedSystem({lowering, side}, few);
+  };
   bool isSystemLarge = isLarge(question.system);
   if (isSystemLarge == isLarge(question.property))
     return std::nullopt;
   if (isSystemLarge)
-    return refinesAsSafety(question);
+    return decideRefinesAsSafety(question);
   LtsRef system = lowerRefiningSystem(question.system, lowering, few).value_or(nullptr);
   std::optional<Lts> part =
       system ? specificationReachedBy({lowering, question.property}, *system, lowering.channelsOf(question.system), few)
@@ -217,26 +220,30 @@ void Checker::checkRefines(const Question &question) {
   };
   unsigned errors = lowering.theDiagnostics().errorCount();
   // Certification needs both sides composed.
-  std::optional<Answer> result = options.certify ? std::nullopt : refinesOnTheFly(question);
+  std::optional<Answer> result = options.certify ? std::nullopt : decideRefinesOnTheFly(question);
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
   if (!result) {
-    Lowered<LtsRef> left = lowerRefiningSystem(question.system, lowering, options.engines->schedule().smallSystemStates);
-    Lowered<LtsRef> right = left ? lowerSpecification(*lowering.theModel().findDefinition(question.property),
-                                                 lowering.channelsOf(question.system), (*left)->alphabet(), lowering)
-                            : left;
+    Lowered<LtsRef> left =
+        lowerRefiningSystem(question.system, lowering, options.engines->schedule().smallSystemStates);
+    Lowered<LtsRef> right =
+        left ? lowerSpecification(*lowering.theModel().findDefinition(question.property),
+                                  lowering.channelsOf(question.system), (*left)->alphabet(), lowering)
+             : left;
     if (!right)
-      return addLimit(question, right.error());
+      return addLoweringLimitResult(question, right.error());
     if (Error error = compare(*left, *right).moveInto(result))
       return addUnknown(question, CheckKind::Refinement, "", toString(std::move(error)));
   }
-  // Look for a run with the counterexample's trace only if a user will see the answer. Internal checks, such as those of repair
-  // candidates, need none.
-  if (std::optional<Run> &run = result->counterexample; options.review && run && !run->network && !run->programs)
-    replaceWord(*run, findRunWithTrace(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
+  // Look for a run with the counterexample's trace only if a user will see the answer. Internal checks, such as those
+  // of repair candidates, need none.
+  if (std::optional<Run> &run = result->counterexample;
+      options.reviewsResults && run && !run->network && !run->programs)
+    replaceTraceWithRun(
+        *run, findRunWithTrace(actionNamesOfRun(*run), run->ending == Run::Ending::Error, question.system, lowering));
   compareInEnvironment(*result, {lowering, question.system}, {lowering, question.property}, compare,
                        ComparisonKind::Specification);
-  add(question, std::move(*result));
+  addResult(question, std::move(*result));
 }
 
 } // namespace tenon

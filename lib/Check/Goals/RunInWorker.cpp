@@ -4,6 +4,7 @@
 
 #include "tenon/Support/Host/Worker.h"
 #include "tenon/Support/Parcel.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -12,30 +13,29 @@ namespace tenon {
 namespace {
 
 /// The message that a worker process sends to its parent at regular intervals of work.
-struct WorkerNews {
-  Work counted = 0; ///< The total work that the worker has counted so far.
+struct WorkerProgressReport {
+  Work totalWork = 0; ///< The total work that the worker has counted so far.
   std::string progress;
 };
 
-void serializeMembers(Parcel &parcel, WorkerNews &news) {
-  parcel.serialize(news.counted, news.progress);
+void serializeMembers(Parcel &parcel, WorkerProgressReport &news) {
+  parcel.serialize(news.totalWork, news.progress);
 }
 
 } // namespace
 
 static std::string workAndReport(function_ref<std::string(const Budget &, bool)> work, const Budget &outer,
                                  double memoryShare) {
-  constexpr Work Portion = 2 * WorkPerMillisecond;
-  WorkerNews news;
+  WorkerProgressReport news;
   Work reported = 0;
   Budget budget;
   budget.inherit(outer, memoryShare);
   budget.detach();
   budget.onProgress = [&](const SearchProgress &now) { news.progress = now.text; };
   budget.onWork = [&](Work more) {
-    news.counted += more;
-    if (news.counted >= reported + Portion) {
-      reported = news.counted;
+    news.totalWork += more;
+    if (news.totalWork >= reported + tuning::WorkBetweenWorkerReports) {
+      reported = news.totalWork;
       Worker::report(packParcel(news));
     }
     return true;
@@ -46,8 +46,6 @@ static std::string workAndReport(function_ref<std::string(const Budget &, bool)>
 }
 
 static std::string superviseWorker(Worker &worker, const Budget &budget) {
-  constexpr int PollMilliseconds = 10;
-  constexpr Work FreeStart = 50 * WorkPerMillisecond;
   Work counted = 0, charged = 0;
   double seconds = 0;
   auto chargeUpTo = [&](Work total) {
@@ -55,22 +53,22 @@ static std::string superviseWorker(Worker &worker, const Budget &budget) {
     return budget.spend(charged - before) == Budget::Limit::None;
   };
   for (;;) {
-    bool hasEnded = Worker::waitForAny(&worker, PollMilliseconds).has_value() || worker.answer();
+    bool hasEnded = Worker::waitForAny(&worker, tuning::EngineWorkerPollMilliseconds).has_value() || worker.answer();
     worker.setPaused(true);
     double secondsBefore = std::exchange(seconds, std::max(seconds, worker.processorSeconds()));
     Budget::addWorkerSeconds(seconds - secondsBefore);
     auto used = static_cast<Work>(seconds * 1000 * WorkPerMillisecond);
     for (const std::string &report : worker.takeReports()) {
-      WorkerNews news = unpackParcel<WorkerNews>(report).value_or(WorkerNews());
+      WorkerProgressReport news = unpackParcel<WorkerProgressReport>(report).value_or(WorkerProgressReport());
       if (!news.progress.empty())
         budget.progress({.text = news.progress});
-      counted = news.counted;
+      counted = news.totalWork;
       if (!chargeUpTo(counted))
         return "";
     }
     if (hasEnded)
       return worker.answer().value_or("");
-    if (!chargeUpTo(used - std::min(used, 2 * counted + FreeStart)))
+    if (!chargeUpTo(used - std::min(used, 2 * counted + tuning::UnchargedWorkerStartupWork)))
       return "";
     worker.setPaused(false);
   }
@@ -78,11 +76,10 @@ static std::string superviseWorker(Worker &worker, const Budget &budget) {
 
 std::string runInWorker(const Task &task, const Budget &budget, function_ref<std::string(const Budget &, bool)> work) {
   // Limit a worker's memory if several engines may have one, since each process sees only its own usage.
-  constexpr double ShareOfRival = 0.6;
   std::unique_ptr<Worker> worker;
   if (task.scheduling.startWorker)
     worker = task.scheduling.startWorker(
-        [&] { return workAndReport(work, budget, task.runsBesideOthers() ? ShareOfRival : 1); });
+        [&] { return workAndReport(work, budget, task.isSecondaryEngine() ? tuning::SecondaryWorkerMemoryShare : 1); });
   return worker ? superviseWorker(*worker, budget) : work(budget, false);
 }
 

@@ -17,7 +17,7 @@ static std::string describeSubject(const Task &task) {
   return question.property.empty() ? question.system : question.system + " with " + question.property;
 }
 
-static std::string describeForm(const Task &task) {
+static std::string describeSystemForm(const Task &task) {
   if (task.network)
     return formatv("a network of {0}", task.network->components.size());
   if (task.programs)
@@ -29,20 +29,20 @@ static std::string describeForm(const Task &task) {
 ScheduleLog::ScheduleLog(const Task &task) {
   static std::atomic<unsigned> tasks = 0;
   if (isLogged(LogTopic::Schedule))
-    number = ++tasks;
+    taskNumber = ++tasks;
   write([&] {
-    std::string line = formatv("{0}: {1} in {2}", describeSubject(task), describeAim(task), describeForm(task));
+    std::string line = formatv("{0}: {1} in {2}", describeSubject(task), describeAim(task), describeSystemForm(task));
     if (task.maxStates != 0)
       line += formatv(", up to {0} states", task.maxStates);
-    if (task.maxSets != 0)
-      line += formatv(", up to {0} sets of states", task.maxSets);
-    return task.certifies() ? line + ", to be certified" : line;
+    if (task.maxSymbolicStates != 0)
+      line += formatv(", up to {0} sets of states", task.maxSymbolicStates);
+    return task.wantsCertification() ? line + ", to be certified" : line;
   });
 }
 
 void ScheduleLog::write(function_ref<std::string()> line) const {
-  if (number != 0)
-    writeLog(LogTopic::Schedule, "task " + Twine(number) + ": " + line());
+  if (taskNumber != 0)
+    writeLog(LogTopic::Schedule, "task " + Twine(taskNumber) + ": " + line());
 }
 
 std::string describeWork(double work) {
@@ -50,7 +50,7 @@ std::string describeWork(double work) {
 }
 
 std::string describeAim(const Task &task) {
-  if (task.question && task.question->aim == Goal::Kind::Interface)
+  if (task.question && task.question->goalKind == Goal::Kind::Interface)
     return "an interface";
   if (const auto *formula = std::get_if<FormulaAim>(&task.aim))
     return formula->monitor ? "a formula about prefixes" : "a formula about infinite runs";

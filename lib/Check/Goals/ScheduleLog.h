@@ -18,7 +18,7 @@ public:
   void write(llvm::function_ref<std::string()> line) const;
 
 private:
-  unsigned number = 0; ///< The task's number, or 0 if the log is off.
+  unsigned taskNumber = 0; ///< The task's number, or 0 if the log is off.
 };
 
 /// Formats work in milliseconds, as in `12.5 ms`.

@@ -11,33 +11,36 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-static constexpr const char *NoticesOthers = "the formula notices steps that it does not name";
+static constexpr const char *DependsOnUnnamedStepsReason = "the formula notices steps that it does not name";
 
 template <typename Search> static bool isConclusive(const Search &search) {
   return search.limit == Budget::Limit::None && !search.reachesError;
 }
 
 /// Adds the counts of a search or projection to `total`. Returns false if it has reached a limit.
-template <typename Search, typename Part> static bool goesOnAfter(Search &total, const Part &part) {
+template <typename Search, typename Part> static bool addStatisticsAndCheckLimit(Search &total, const Part &part) {
   total.statistics.states += part.statistics.states;
   total.statistics.transitions += part.statistics.transitions;
   total.limit = part.limit;
   return total.limit == Budget::Limit::None;
 }
 
-/// Projects the network onto the labels `seen`. Several projections share the limit `maxStates`, and `total` has the states used so far.
-/// On failure, returns nullopt and records the reason in `total`.
+/// Projects the network onto the labels `seen`. Several projections share the limit `maxStates`, and `total` has the
+/// states used so far. On failure, returns nullopt and records the reason in `total`.
 template <typename Search>
-static std::optional<ProjectedNetwork> projectFor(Search &total, const Network &network, ArrayRef<LabelId> seen,
-                                                  uint64_t maxStates, const Budget &budget) {
+static std::optional<ProjectedNetwork> projectWithinStateLimit(Search &total, const Network &network,
+                                                               ArrayRef<LabelId> seen, uint64_t maxStates,
+                                                               const Budget &budget) {
   uint64_t left = maxStates == 0 ? 0 : maxStates - std::min(maxStates - 1, total.statistics.states);
   ProjectedNetwork projection = project(network, seen, left, budget);
-  total.reachesError = goesOnAfter(total, projection) && projection.network.components.front().lts->hasError();
+  total.reachesError =
+      addStatisticsAndCheckLimit(total, projection) && projection.network.components.front().lts->hasError();
   return isConclusive(total) ? std::optional(std::move(projection)) : std::nullopt;
 }
 
@@ -47,21 +50,23 @@ static std::optional<ProjectedNetwork> projectFor(Search &total, const Network &
 
 /// Returns the network with these initial states. `numbers` receives the original number of each state of each
 /// component.
-static Network startingAt(Network network, ArrayRef<StateId> states, std::vector<std::vector<StateId>> &numbers) {
+static Network withInitialStates(Network network, ArrayRef<StateId> states,
+                                 std::vector<std::vector<StateId>> &numbers) {
   for (auto [component, start] : zip(network.components, states))
     component.lts = std::make_shared<const Lts>(Lts(*component.lts).reachableFrom(start, numbers.emplace_back()));
   return network;
 }
 
-/// Records a terminal set of a reduced or projected system as a progress violation. `set.run` must be a run of the original network,
-/// and `seen` has the labels that the search looked for. If few states are reachable after that run, records a complete terminal set
-/// of the original network instead.
-static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<LabelId> seen, const Network &network,
-                          const ProgressRequirement &requirement, const Budget &budget) {
-  constexpr uint64_t QuickStates = uint64_t(1) << 16;
-  static_assert(QuickStates > MaxCertifiedConfigurations, "certificates are about whole sets");
+/// Records a terminal set of a reduced or projected system as a progress violation. `set.run` must be a run of the
+/// original network, and `seen` has the labels that the search looked for. If few states are reachable after that run,
+/// records a complete terminal set of the original network instead.
+static void recordProgressViolation(ProgressSearch &result, TerminalSet set, ArrayRef<LabelId> seen,
+                                    const Network &network, const ProgressRequirement &requirement,
+                                    const Budget &budget) {
+  static_assert(tuning::MaxStatesToExpandTerminalSet > MaxCertifiedConfigurations, "certificates are about whole sets");
   std::vector<std::vector<StateId>> numbers;
-  ProgressSearch rest = searchProgress(startingAt(network, set.run.entry, numbers), requirement, budget, {QuickStates});
+  ProgressSearch rest = searchProgress(withInitialStates(network, set.run.entry, numbers), requirement, budget,
+                                       {tuning::MaxStatesToExpandTerminalSet});
   if (rest.limit == Budget::Limit::None) {
     Trace prefix = std::move(set.run.prefix);
     set = std::move(rest.sets.front());
@@ -82,9 +87,10 @@ static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<Labe
   result.sets.push_back(std::move(set));
 }
 
-/// Splits a requirement that all labels recur into several, since a projection onto all labels would hide nothing. Each label goes to
-/// the group of the component with the smallest alphabet that contains it.
-static std::vector<ProgressRequirement> partsOf(const ProgressRequirement &requirement, const Network &network) {
+/// Splits a requirement that all labels recur into several, since a projection onto all labels would hide nothing. Each
+/// label goes to the group of the component with the smallest alphabet that contains it.
+static std::vector<ProgressRequirement> splitRequirementByComponent(const ProgressRequirement &requirement,
+                                                                    const Network &network) {
   if (!requirement.every || requirement.labels.empty())
     return {requirement};
   std::vector<ProgressRequirement> parts(network.components.size(), {false, {}, {}, true, requirement.mayStop});
@@ -103,19 +109,20 @@ static ProgressSearch projectedProgress(const Network &network, ArrayRef<Progres
   ProgressSearch result;
   for (const ProgressRequirement &requirement : requirements) {
     result.violations.emplace_back();
-    for (const ProgressRequirement &part : partsOf(requirement, network)) {
+    for (const ProgressRequirement &part : splitRequirementByComponent(requirement, network)) {
       if (!isConclusive(result) || result.violations.back().count != 0)
         break;
       std::vector<LabelId> seen = part.labels;
       append_range(seen, part.condition);
-      std::optional<ProjectedNetwork> projection = projectFor(result, network, seen, maxStates, budget);
+      std::optional<ProjectedNetwork> projection = projectWithinStateLimit(result, network, seen, maxStates, budget);
       if (!projection)
         break;
       ProgressSearch small = searchProgress(projection->network, part, budget);
-      if (!goesOnAfter(result, small) || small.sets.empty())
+      if (!addStatisticsAndCheckLimit(result, small) || small.sets.empty())
         continue;
       if (std::optional<Lasso> run = projection->lift(small.sets.front().run))
-        listViolation(result, {std::move(*run), small.sets.front().actions}, part.labels, network, requirement, budget);
+        recordProgressViolation(result, {std::move(*run), small.sets.front().actions}, part.labels, network,
+                                requirement, budget);
       else
         result.limit = budget.causeOfFailure();
     }
@@ -133,7 +140,8 @@ static ProgressSearch reducedProgress(const Network &network, ArrayRef<ProgressR
   for (auto [requirement, violations] : zip(requirements, search.violations)) {
     result.violations.emplace_back();
     if (violations.count != 0)
-      listViolation(result, search.sets[violations.sets.front()], requirement.labels, network, requirement, budget);
+      recordProgressViolation(result, search.sets[violations.sets.front()], requirement.labels, network, requirement,
+                              budget);
   }
   return result;
 }
@@ -158,8 +166,8 @@ Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
                                            function_ref<SafetySearch(const Network &)> searchError) {
   LtsRef property = asProperty(monitor);
   if (!property)
-    return problem(NoticesOthers);
-  network.components.push_back({"", network.overRules(property)});
+    return problem(DependsOnUnnamedStepsReason);
+  network.components.push_back({"", network.relabelledToRules(property)});
   return badPrefixOf(searchError(network), network.components.size() - 1);
 }
 
@@ -187,19 +195,19 @@ std::vector<TemporalFormula> conjunctsOf(const TemporalFormula &formula) {
 }
 
 bool needsEndComponents(const FormulaQuestion &question) {
-  return question.choice == Choice::Fair && !question.byPrefix && question.threads &&
+  return question.fairness == Choice::Fair && !question.checksOnlyPrefixes && question.threads &&
          question.threads->hasSpuriousSteps();
 }
 
 static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations,
                                         const FormulaQuestion &question, const LivenessOptions &options,
                                         const Budget &budget) {
-  network.observer = {"", std::make_shared<const Lts>(violations.lts), question.choice != Choice::Arbitrary};
+  network.observer = {"", std::make_shared<const Lts>(violations.lts), question.fairness != Choice::Arbitrary};
   if (needsEndComponents(question))
     return searchEndComponent(network, violations.accepting, *question.threads, budget, options);
-  return question.choice == Choice::Weak
+  return question.fairness == Choice::Weak
              ? searchFairCycle(network, violations.accepting, *question.threads, budget, options)
-             : searchAcceptance(network, violations.accepting, question.choice, budget, options);
+             : searchAcceptance(network, violations.accepting, question.fairness, budget, options);
 }
 
 /// Searches for a violation of each conjunct in turn, with stubborn sets if the options say so, and otherwise in a
@@ -207,27 +215,28 @@ static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &v
 static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const FormulaQuestion &question,
                                                   const LivenessOptions &options, const Budget &budget) {
   AcceptanceSearch result;
-  // Search for ERROR separately first. The formula's automaton could end the reduced search before it meets an ERROR that the direct
-  // search would report.
+  // Search for ERROR separately first. The formula's automaton could end the reduced search before it meets an ERROR
+  // that the direct search would report.
   if (options.partialOrder && any_of(network.components, [](const Component &c) { return c.lts->hasError(); })) {
     SafetySearch safety = searchReduced(network, {.wantDeadlock = false, .jobs = options.jobs}, budget);
-    result.reachesError = goesOnAfter(result, safety) && safety.error;
+    result.reachesError = addStatisticsAndCheckLimit(result, safety) && safety.error;
   }
   for (const TemporalFormula &conjunct : conjunctsOf(question.formula)) {
-    auto bad = FormulaTranslator(network, question.model, conjunct, budget).reducibleViolations(question.choice);
+    auto bad = FormulaTranslator(network, question.model, conjunct, budget).automatonForReduction(question.fairness);
     if (!bad)
       return AcceptanceSearch{{}, false, budget.causeOfFailure(), result.statistics};
-    if (bad->dependsOnOtherSteps)
-      return createStringError(NoticesOthers);
+    if (bad->dependsOnUnnamedSteps)
+      return createStringError(DependsOnUnnamedStepsReason);
     std::optional<ProjectedNetwork> projection;
     if (!options.partialOrder)
-      projection = projectFor(result, network, bad->violations.lts.alphabet().labels(), options.maxStates, budget);
+      projection = projectWithinStateLimit(result, network, bad->violationAutomaton.lts.alphabet().labels(),
+                                           options.maxStates, budget);
     if (!isConclusive(result))
       break;
     AcceptanceSearch part =
-        searchViolation(projection ? projection->network : network, bad->violations, question, options, budget);
+        searchViolation(projection ? projection->network : network, bad->violationAutomaton, question, options, budget);
     result.reachesError = part.reachesError;
-    if (goesOnAfter(result, part) && part.found) {
+    if (addStatisticsAndCheckLimit(result, part) && part.found) {
       result.found = projection ? projection->lift(*part.found) : part.found;
       result.limit = result.found ? Budget::Limit::None : budget.causeOfFailure();
     }
@@ -238,7 +247,7 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
 }
 
 /// If a run ends with steps in which only the formula's automaton moves, replaces them by a cycle of one such step.
-static Lasso withoutRests(const Lasso &source) {
+static Lasso collapseFinalStuttering(const Lasso &source) {
   auto isRest = [](const Step &step) { return step.movers.empty(); };
   Lasso run = source;
   if (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()) && run.cycle.empty())
@@ -250,12 +259,13 @@ static Lasso withoutRests(const Lasso &source) {
   return run;
 }
 
-std::optional<bool> dependsOnOtherSteps(const FormulaQuestion &question, const Network &network, const Budget &budget) {
+std::optional<bool> dependsOnUnnamedSteps(const FormulaQuestion &question, const Network &network,
+                                          const Budget &budget) {
   for (const TemporalFormula &conjunct : conjunctsOf(question.formula)) {
-    auto bad = FormulaTranslator(network, question.model, conjunct, budget).reducibleViolations(Choice::Arbitrary);
+    auto bad = FormulaTranslator(network, question.model, conjunct, budget).automatonForReduction(Choice::Arbitrary);
     if (!bad)
       return std::nullopt;
-    if (bad->dependsOnOtherSteps)
+    if (bad->dependsOnUnnamedSteps)
       return true;
   }
   return false;
@@ -265,34 +275,34 @@ static Finding translateAndSearch(const Network &network, const FormulaQuestion 
                                   function_ref<Finding(FormulaAim)> search) {
   FormulaTranslator translator(network, question.model, question.formula, budget);
   FormulaAim aim{question};
-  if (question.byPrefix) {
+  if (question.checksOnlyPrefixes) {
     if (std::optional<Lts> monitor = translator.monitor())
       aim.monitor = std::make_shared<const Lts>(std::move(*monitor));
-  } else if (std::optional<BuchiAutomaton> violations = translator.violations(question.choice)) {
-    aim.violations = std::make_shared<const BuchiAutomaton>(std::move(*violations));
+  } else if (std::optional<BuchiAutomaton> violations = translator.violationAutomaton(question.fairness)) {
+    aim.violationAutomaton = std::make_shared<const BuchiAutomaton>(std::move(*violations));
   }
-  if (!aim.monitor && !aim.violations)
-    return {.found = AcceptanceSearch{{}, false, budget.causeOfFailure(), {}},
+  if (!aim.monitor && !aim.violationAutomaton)
+    return {.result = AcceptanceSearch{{}, false, budget.causeOfFailure(), {}},
             .limit = budget.causeOfFailure(),
-            .attempts = {{"translation of the formula", "not finished"}}};
-  if (aim.monitor ? !aim.monitor->hasError() : aim.violations->isEmpty())
+            .engineProgress = {{"translation of the formula", "not finished"}}};
+  if (aim.monitor ? !aim.monitor->hasError() : aim.violationAutomaton->isEmpty())
     return {AcceptanceSearch()};
   Finding finding = search(aim);
-  if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.found).found)
-    run = withoutRests(*run);
+  if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.result).found)
+    run = collapseFinalStuttering(*run);
   return finding;
 }
 
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
                       function_ref<Finding(FormulaAim)> search) {
-  if (!question.threads || !question.threads->beyond)
+  if (!question.threads || !question.threads->beyondBoundLabel)
     return translateAndSearch(network, question, budget, search);
   Alphabet occurring = network.visibleAlphabet();
-  TruncatedFormula truncated(question.model, question.formula, *question.threads->beyond, occurring);
-  bool byPrefix = question.byPrefix && isSafety(question.model, truncated.formula(), &occurring);
+  TruncatedFormula truncated(question.model, question.formula, *question.threads->beyondBoundLabel, occurring);
+  bool byPrefix = question.checksOnlyPrefixes && isSafety(question.model, truncated.formula(), &occurring);
   Finding finding = translateAndSearch(
-      network, {question.model, truncated.formula(), question.choice, byPrefix, question.threads}, budget, search);
-  if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.found).found)
+      network, {question.model, truncated.formula(), question.fairness, byPrefix, question.threads}, budget, search);
+  if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.result).found)
     run = truncated.truncateAtBound(std::move(*run));
   return finding;
 }
@@ -303,7 +313,7 @@ Finding decideFormula(const Network &network, const FormulaQuestion &question, c
 
 std::string whyNoNetwork(const Task &task) {
   const SystemModel *data = task.question ? task.lowering->theModel().findSystem(task.question->system) : nullptr;
-  std::string why = data ? whyNotFiniteParts(*data, *task.lowering) : "";
+  std::string why = data ? whyPartsAreNotFinite(*data, *task.lowering) : "";
   if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
     return "the property has constraints on data";
   if (why.empty() && data)
@@ -325,7 +335,7 @@ public:
   bool needsComponentLts() const override { return technique == Technique::Compositional; }
   bool usesReductions() const override { return technique == Technique::Reduced; }
   bool alsoReadsPrograms() const override {
-    return technique == Technique::Reduced || (technique == Technique::Direct && options.sharedSteps);
+    return technique == Technique::Reduced || (technique == Technique::Direct && options.distributedProgramSearch);
   }
 
   std::string obstacle(const Task &task) const override {
@@ -335,7 +345,7 @@ public:
     if (technique == Technique::Direct || (technique == Technique::Reduced && isSafety))
       return "";
     if (const auto *aim = std::get_if<FormulaAim>(&task.aim);
-        aim && aim->violations && aim->question.choice == Choice::Weak)
+        aim && aim->violationAutomaton && aim->question.fairness == Choice::Weak)
       return "weak fairness depends on steps that it leaves out";
     if (technique == Technique::Reduced && !options.reductions.partialOrder)
       return "partial order is off";
@@ -362,21 +372,22 @@ public:
     if (!task.network)
       return runOnPrograms(task, budget);
     if (technique == Technique::Compositional && task.maxStates != 0)
-      return runForWorkOfStates(task, budget);
+      return runWithStateLimitAsWork(task, budget);
     const Network &network = *task.network;
     if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
-      return safety(network, *aim, task, budget);
+      return runSafetySearch(network, *aim, task, budget);
     LivenessOptions how{task.maxStates, task.jobs, technique == Technique::Reduced};
     if (const auto *aim = std::get_if<ProgressAim>(&task.aim))
-      return conclude(technique == Technique::Direct    ? searchProgress(network, *aim, budget, how)
-                      : technique == Technique::Reduced ? reducedProgress(network, *aim, how, budget)
-                                                        : projectedProgress(network, *aim, task.maxStates, budget));
+      return makeLivenessFinding(technique == Technique::Direct ? searchProgress(network, *aim, budget, how)
+                                 : technique == Technique::Reduced
+                                     ? reducedProgress(network, *aim, how, budget)
+                                     : projectedProgress(network, *aim, task.maxStates, budget));
     const auto &aim = std::get<FormulaAim>(task.aim);
-    Expected<AcceptanceSearch> search = aim.monitor ? badPrefix(network, aim, task, budget)
-                                        : technique == Technique::Direct
-                                            ? searchViolation(network, *aim.violations, aim.question, how, budget)
-                                            : searchConjuncts(network, aim.question, how, budget);
-    return search ? conclude(std::move(*search)) : search.takeError();
+    Expected<AcceptanceSearch> search =
+        aim.monitor                      ? runBadPrefixSearch(network, aim, task, budget)
+        : technique == Technique::Direct ? searchViolation(network, *aim.violationAutomaton, aim.question, how, budget)
+                                         : searchConjuncts(network, aim.question, how, budget);
+    return search ? makeLivenessFinding(std::move(*search)) : search.takeError();
   }
 
 private:
@@ -388,9 +399,9 @@ private:
 
   Expected<Finding> runOnPrograms(Task task, const Budget &budget) const {
     if (usesReductions())
-      task.safety().reductionStart = ReductionStart::AtOnce;
+      task.safetyAim().reductionStart = ReductionStart::AtOnce;
     Expected<Finding> finding = explicitStateEngine(task)->run(task, budget);
-    if (auto *evidence = finding ? std::get_if<ProgramEvidence>(&finding->found) : nullptr;
+    if (auto *evidence = finding ? std::get_if<ProgramEvidence>(&finding->result) : nullptr;
         evidence && usesReductions() && !evidence->prover.empty())
       evidence->prover = name;
     return finding;
@@ -398,27 +409,27 @@ private:
 
   /// Runs the task with its state limit converted to a work limit, since composing and minimizing a state costs far
   /// more than visiting one.
-  Expected<Finding> runForWorkOfStates(Task task, const Budget &budget) const {
+  Expected<Finding> runWithStateLimitAsWork(Task task, const Budget &budget) const {
     Budget share;
     share.inherit(budget);
     share.onProgress = budget.onProgress;
-    share.limitWork(SaturatingMultiply(std::exchange(task.maxStates, 0), WorkPerLimitState));
+    share.limitWork(SaturatingMultiply(std::exchange(task.maxStates, 0), WorkPerAllowedState));
     return run(task, share);
   }
 
-  /// Wraps the result of a liveness search in a finding. An engine with reductions declines if ERROR is reachable, since it cannot tell
-  /// the steps after ERROR from the steps that are concurrent with it.
-  template <typename Search> Expected<Finding> conclude(Search search) const {
+  /// Wraps the result of a liveness search in a finding. An engine with reductions declines if ERROR is reachable,
+  /// since it cannot tell the steps after ERROR from the steps that are concurrent with it.
+  template <typename Search> Expected<Finding> makeLivenessFinding(Search search) const {
     if (search.reachesError && technique != Technique::Direct)
       return problem("the system can reach ERROR");
     Budget::Limit limit = search.limit;
     return Finding{std::move(search), limit};
   }
 
-  Finding safety(const Network &network, const SafetyAim &aim, const Task &task, const Budget &budget) const {
+  Finding runSafetySearch(const Network &network, const SafetyAim &aim, const Task &task, const Budget &budget) const {
     SafetyOptions how{aim.wantError, aim.wantDeadlock, aim.stopAtFirst, task.maxStates, task.jobs, options.compress};
     Finding finding;
-    auto &search = finding.found.emplace<SafetySearch>();
+    auto &search = finding.result.emplace<SafetySearch>();
     if (technique == Technique::Compositional) {
       search = cantFail(searchCompositional(network, how, budget));
     } else if (technique == Technique::Reduced) {
@@ -426,10 +437,10 @@ private:
       finding.notes = std::move(reduced.notes);
       search = std::move(reduced);
     } else if (options.distributedSearch) {
-      constexpr size_t LivenessFactor = 3;
       search = options.distributedSearch(network, how, budget);
-      finding.cost.exceedsOneProcess =
-          search.limit == Budget::Limit::Memory || !budget.allows(LivenessFactor * search.statistics.storageBytes);
+      finding.cost.livenessExceedsLocalMemory =
+          search.limit == Budget::Limit::Memory ||
+          !budget.allows(tuning::LivenessToSafetyMemoryRatio * search.statistics.storageBytes);
     } else {
       search = searchSafety(network, how, budget);
     }
@@ -437,14 +448,14 @@ private:
     return finding;
   }
 
-  Expected<AcceptanceSearch> badPrefix(Network network, const FormulaAim &aim, const Task &task,
-                                       const Budget &budget) const {
+  Expected<AcceptanceSearch> runBadPrefixSearch(Network network, const FormulaAim &aim, const Task &task,
+                                                const Budget &budget) const {
     auto search = [&](const Network &watched) {
-      return std::get<SafetySearch>(safety(watched, {}, task, budget).found);
+      return std::get<SafetySearch>(runSafetySearch(watched, {}, task, budget).result);
     };
     if (technique != Technique::Direct)
       return searchBadPrefix(std::move(network), *aim.monitor, search);
-    network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
+    network.observer = {"", aim.monitor, aim.question.fairness != Choice::Arbitrary};
     AcceptanceSearch result = badPrefixOf(search(network), network.components.size());
     // If the system reaches ERROR first, a longer run may still violate the formula.
     return result.reachesError ? searchObserverError(network, budget) : result;

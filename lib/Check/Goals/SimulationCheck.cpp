@@ -15,10 +15,10 @@ using namespace llvm;
 namespace tenon {
 
 /// Trees with common subtrees can be far larger than their graphs.
-static constexpr size_t MostLetters = 2000;
+static constexpr size_t MaxShownTreeActions = 2000;
 
 /// Of a chain in a tree that is too large, so many actions are shown at either end.
-static constexpr size_t ChainEnds = 50;
+static constexpr size_t ActionsShownPerChainEnd = 50;
 
 /// The tree at the end of a chain of `length` actions that begins at `root`.
 static TreeId chainEnd(const TreeDag &store, TreeId root, size_t length) {
@@ -31,14 +31,14 @@ static std::vector<ActionTree> unfolded(const SpelledTree &tree, TreeId root, bo
                                         size_t inChain = 0) {
   std::vector<ActionTree> result;
   std::vector<std::pair<TreeLetter, TreeId>> branches = tree.store.branches(root);
-  if (!isWhole && branches.size() == 1 && inChain == ChainEnds) {
+  if (!isWhole && branches.size() == 1 && inChain == ActionsShownPerChainEnd) {
     size_t length = 0;
     for (TreeId t = root; tree.store.branches(t).size() == 1; t = tree.store.branches(t).front().second)
       ++length;
-    if (length > ChainEnds) {
-      root = chainEnd(tree.store, root, length - ChainEnds);
-      result.push_back({"… (" + std::to_string(length - ChainEnds) + " more)", {}});
-      result.back().then = unfolded(tree, root, isWhole, left, inChain + 1);
+    if (length > ActionsShownPerChainEnd) {
+      root = chainEnd(tree.store, root, length - ActionsShownPerChainEnd);
+      result.push_back({"… (" + std::to_string(length - ActionsShownPerChainEnd) + " more)", {}});
+      result.back().children = unfolded(tree, root, isWhole, left, inChain + 1);
       return result;
     }
   }
@@ -50,14 +50,14 @@ static std::vector<ActionTree> unfolded(const SpelledTree &tree, TreeId root, bo
     --left;
     ActionTree &branch = result.emplace_back();
     branch.action = tree.letters[letter];
-    branch.then = unfolded(tree, rest, isWhole, left, branches.size() == 1 ? inChain + 1 : 0);
+    branch.children = unfolded(tree, rest, isWhole, left, branches.size() == 1 ? inChain + 1 : 0);
   }
   return result;
 }
 
 std::vector<ActionTree> unfoldTree(const SpelledTree &tree) {
-  size_t left = MostLetters;
-  bool isWhole = tree.store.letterCount(tree.root) <= MostLetters;
+  size_t left = MaxShownTreeActions;
+  bool isWhole = tree.store.letterCount(tree.root) <= MaxShownTreeActions;
   return unfolded(tree, tree.root, isWhole, left);
 }
 
@@ -98,14 +98,14 @@ std::optional<Answer> checkSimulation(const ComparedSystem &left, const Compared
     if (!specification.error().isLimit())
       return std::nullopt;
     result.reason = specification.error().reason;
-    result.attempts = {{"translation of " + (network ? right.title : left.title), "not finished"}};
+    result.engineProgress = {{"translation of " + (network ? right.title : left.title), "not finished"}};
     return result;
   }
   auto compare = [&, result](const Network &system, const Lts &follower, function_ref<LtsRef()> composed) {
     Answer found = result;
     SimulationSearch search = searchSimulation(system, follower, options, budget);
     found.statistics = search.statistics;
-    found.searched = true;
+    found.hasStatistics = true;
     if (search.limit != Budget::Limit::None) {
       found.reason = budget.describe(search.limit);
       return found;
@@ -113,7 +113,7 @@ std::optional<Answer> checkSimulation(const ComparedSystem &left, const Compared
     found.verdict = search.simulated ? Verdict::Holds : Verdict::Violated;
     if (!search.simulated) {
       found.reason = left.title + " can do this tree, and " + right.title + " cannot";
-      found.tree = unfoldTree(search.tree);
+      found.counterexampleTree = unfoldTree(search.tree);
     }
     found.seconds = watch.seconds();
     if (certify)
@@ -122,7 +122,7 @@ std::optional<Answer> checkSimulation(const ComparedSystem &left, const Compared
   };
   result = compare(*network, **specification, [&] { return left.lowering.ltsNamed(left.name).value_or(nullptr); });
   auto compareWhole = [&](const LtsRef &one, const LtsRef &other) {
-    return compare(networkOfOne(one), *other, [&] { return one; });
+    return compare(singleComponentNetwork(one), *other, [&] { return one; });
   };
   compareInEnvironment(result, left, right, compareWhole,
                        options.ignoreForeign ? ComparisonKind::Specification : ComparisonKind::Preorder);

@@ -21,14 +21,14 @@ public:
   SourceCertifier(const SystemModel &system, const Question &question, Lowering &lowering, const CheckOptions &options);
 
   // Defined in SourceCertificate.cpp.
-  /// Checks an answer about deadlock, safety, races, an invariant or a `reaches` target with the reference interpreter. If the answer
-  /// has a run, replays it in linear time. Otherwise visits all states.
-  std::optional<bool> certifyStates(const Answer &answer) const;
+  /// Checks an answer about deadlock, safety, races, an invariant or a `reaches` target with the reference interpreter.
+  /// If the answer has a run, replays it in linear time. Otherwise visits all states.
+  std::optional<bool> certifyReachability(const Answer &answer) const;
   /// Checks an answer about a refinement mapping, by visiting the states of the system and the specification.
   std::optional<bool> certifyMapping(const Answer &answer) const;
 
-  // Defined in SourceGraph.cpp. The next three functions replay the counterexample, if any, and then decide the question again on the
-  // reference interpreter's state graph. `occurring` has the labels of the translated system.
+  // Defined in SourceGraph.cpp. The next three functions replay the counterexample, if any, and then decide the
+  // question again on the reference interpreter's state graph. `occurring` has the labels of the translated system.
   std::optional<bool> certifyProgress(const Answer &answer, const ProgressRequirement &requirement,
                                       const Alphabet &occurring) const;
   /// Certifies an answer about an assertion, whose formula the interpreter reads from the syntax tree.
@@ -42,7 +42,7 @@ private:
 
   std::optional<ReachabilityTarget> targetOf(const Answer &answer) const;
   std::optional<reference::Replay> replay(const Run &run, reference::SystemOptions options) const;
-  std::optional<bool> isReached(const ReachabilityTarget &sought, bool isSure) const;
+  std::optional<bool> isReached(const ReachabilityTarget &sought, bool ignoresUnspecified) const;
   /// Returns false only if the answer has a run that the interpreter shows to be impossible.
   bool mayBeReplayable(const Answer &answer) const;
   std::optional<Graph> graphOf(const Answer &answer, const Alphabet &occurring,
@@ -55,7 +55,7 @@ private:
 };
 
 /// Records the result of a SourceCertifier in a certified answer about components.
-void noteSourceCheck(Answer &answer, std::optional<bool> isConfirmed);
+void recordSourceCertification(Answer &answer, std::optional<bool> isConfirmed);
 
 } // namespace tenon
 

@@ -12,22 +12,22 @@ namespace tenon {
 
 static_assert(reference::ErrorState == ErrorState);
 
-reference::Words wordsOfLabel(LabelId label, const LabelTable &labels) {
-  reference::Words words;
+reference::LabelWords wordsOfLabel(LabelId label, const LabelTable &labels) {
+  reference::LabelWords words;
   for (const PathPart &part : labels.path(label))
     words.emplace_back(part.text());
   return words;
 }
 
-LabelId labelOfWords(reference::WordsRef words, LabelTable &labels) {
+LabelId labelOfWords(reference::LabelWordsRef words, LabelTable &labels) {
   PathBuffer path;
   for (const std::string &word : words)
     path.emplace_back(word);
   return labels.intern(LabelPath(path));
 }
 
-static reference::Words wordsOfValue(const Value &value, const LabelTable &labels) {
-  return value.isLabel() ? wordsOfLabel(value.label(), labels) : reference::Words{std::to_string(value.number())};
+static reference::LabelWords wordsOfValue(const Value &value, const LabelTable &labels) {
+  return value.isLabel() ? wordsOfLabel(value.label(), labels) : reference::LabelWords{std::to_string(value.number())};
 }
 
 const ast::Definition *definitionAt(SMRange name, const Model &model) {
@@ -37,7 +37,7 @@ const ast::Definition *definitionAt(SMRange name, const Model &model) {
   return nullptr;
 }
 
-static reference::Process sourceProcessOf(const Lts &lts) {
+static reference::Process toInterpreterProcess(const Lts &lts) {
   reference::Process process;
   for (LabelId label : lts.alphabet().labels())
     process.alphabet.push_back(wordsOfLabel(label, *lts.alphabet().table()));
@@ -50,9 +50,10 @@ static reference::Process sourceProcessOf(const Lts &lts) {
   return process;
 }
 
-static std::optional<reference::Process> translateForSource(Lowering &lowering, const ast::Definition &definition,
-                                                            ArrayRef<reference::Words> arguments,
-                                                            const reference::Messages &messages) {
+static std::optional<reference::Process> lowerProcessForInterpreter(Lowering &lowering,
+                                                                    const ast::Definition &definition,
+                                                                    ArrayRef<reference::LabelWords> arguments,
+                                                                    const reference::MessagesByChannel &messages) {
   const Model &model = lowering.theModel();
   LabelTable &labels = *model.labels;
   SystemLeaf leaf;
@@ -64,20 +65,21 @@ static std::optional<reference::Process> translateForSource(Lowering &lowering, 
   for (const CompositeModel &composite : model.composites)
     if (composite.name.range.Start == definition.name.range.Start)
       leaf.definition = composite.name.text;
-  for (const reference::Words &argument : arguments)
+  for (const reference::LabelWords &argument : arguments)
     leaf.arguments.push_back(Value::ofLabel(labelOfWords(argument, labels), labels));
-  ChannelValues values;
+  MessagesByChannel values;
   for (const auto &[channel, named] : messages)
-    for (const reference::Words &message : named)
+    for (const reference::LabelWords &message : named)
       values[labelOfWords(channel, labels)].push_back(labelOfWords(message, labels));
   LtsRef lts = lowering.process(leaf, values).value_or(nullptr);
-  return lts ? std::optional(sourceProcessOf(*lts)) : std::nullopt;
+  return lts ? std::optional(toInterpreterProcess(*lts)) : std::nullopt;
 }
 
-/// Gives the reference interpreter the evaluated default values of parameters. Like constants, they can be overridden with `-D`.
+/// Gives the reference interpreter the evaluated default values of parameters. Like constants, they can be overridden
+/// with `-D`.
 static void addParameterDefaults(const Model &model, reference::Source &source) {
   auto add = [&](SMRange name, const Value &value) {
-    source.defaults[name.Start.getPointer()] = wordsOfValue(value, *model.labels);
+    source.parameterDefaults[name.Start.getPointer()] = wordsOfValue(value, *model.labels);
   };
   auto addResolved = [&](ArrayRef<ParameterModel> parameters) {
     for (const ParameterModel &parameter : parameters)
@@ -105,7 +107,7 @@ static void addParameterDefaults(const Model &model, reference::Source &source) 
 
 static void addThreadPlans(const Model &model, reference::Source &source) {
   auto argumentsOf = [&](const ComponentModel &component) {
-    std::vector<reference::Words> all;
+    std::vector<reference::LabelWords> all;
     for (const Value &value : component.arguments)
       all.push_back(wordsOfValue(value, *model.labels));
     return all;
@@ -113,39 +115,39 @@ static void addThreadPlans(const Model &model, reference::Source &source) {
   for (const ComponentModel &parent : model.components) {
     reference::ThreadPlan plan;
     for (auto [thread, instance] : zip(parent.code->threads, parent.threads)) {
-      plan.threads.push_back({thread.site.Start, thread.component, argumentsOf(*instance)});
-      plan.joins = instance->code->finish != nullptr;
+      plan.threads.push_back({thread.spawnSite.Start, thread.component, argumentsOf(*instance)});
+      plan.joinsThreads = instance->code->finishStep != nullptr;
     }
     if (!plan.threads.empty())
-      source.plans[{parent.declaredName, argumentsOf(parent)}] = std::move(plan);
+      source.threadPlans[{parent.declaredName, argumentsOf(parent)}] = std::move(plan);
   }
   append_range(source.assignedParameters, model.source.assignedParameters);
 }
 
-reference::Source sourceOf(Lowering &lowering) {
+reference::Source buildInterpreterInput(Lowering &lowering) {
   const Model &model = lowering.theModel();
   reference::Source source;
   source.definitions = model.source.definitions;
   for (const auto &[name, value] : model.source.constants)
     source.constants[name] = wordsOfValue(value, *model.labels);
-  source.overridden = model.source.overridden;
+  source.overriddenConstants = model.source.overridden;
   addParameterDefaults(model, source);
   addThreadPlans(model, source);
   source.ranges = model.source.ranges;
   for (const auto &[name, set] : model.source.sets)
-    for (std::vector<reference::Words> &members = source.sets[name]; LabelId member : set)
+    for (std::vector<reference::LabelWords> &members = source.sets[name]; LabelId member : set)
       members.push_back(wordsOfLabel(member, *model.labels));
-  source.queues = model.source.queues;
+  source.sharedBufferedChannels = model.source.queues;
   for (StringRef word : model.source.spelledSteps.keys())
-    source.spelledSteps.insert(word);
-  source.library = model.library;
+    source.stepsWithArgumentLabels.insert(word);
+  source.libraryDefinitionNames = model.library;
   source.hasIdle = model.hasIdle || any_of(model.imports, [](const ImportModel &one) {
                      return StringRef(one.text).contains(IdleStateMark);
                    });
-  source.isLikeLtsa = lowering.language().ltsa;
+  source.isLtsaCompatible = lowering.language().ltsa;
   source.ignoresProperties = lowering.isWithoutProperties();
   source.budget = &lowering.theBudget();
-  source.translate = std::bind_front(translateForSource, std::ref(lowering));
+  source.translate = std::bind_front(lowerProcessForInterpreter, std::ref(lowering));
   return source;
 }
 

@@ -10,13 +10,13 @@ namespace tenon {
 
 /// Builds the reference interpreter's input. The lowering must outlive it. The time is linear in the definitions and
 /// the members of named sets.
-reference::Source sourceOf(Lowering &lowering);
+reference::Source buildInterpreterInput(Lowering &lowering);
 
 /// Returns the definition whose name is at this source range, or null.
 const ast::Definition *definitionAt(llvm::SMRange name, const Model &model);
 
-reference::Words wordsOfLabel(LabelId label, const LabelTable &labels);
-LabelId labelOfWords(reference::WordsRef words, LabelTable &labels);
+reference::LabelWords wordsOfLabel(LabelId label, const LabelTable &labels);
+LabelId labelOfWords(reference::LabelWordsRef words, LabelTable &labels);
 
 } // namespace tenon
 

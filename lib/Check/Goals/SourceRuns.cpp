@@ -8,15 +8,15 @@ using namespace llvm;
 
 namespace tenon {
 
-std::optional<reference::Replay> replayInSource(const SystemModel &system, Lowering &lowering,
-                                                const ProgramSystem &programs, const RawRun &run,
-                                                reference::SystemOptions options,
-                                                function_ref<void(const reference::Step &)> onStep) {
+std::optional<reference::Replay> replayInInterpreter(const SystemModel &system, Lowering &lowering,
+                                                     const ProgramSystem &programs, const RawRun &run,
+                                                     reference::SystemOptions options,
+                                                     function_ref<void(const reference::Step &)> onStep) {
   if (programs.components.size() != system.leaves.size())
     return std::nullopt;
   ConcreteState now{initialPlace(programs), run.initialValues};
   // Each call of a function has its own variables, so one declaration may have several initial values.
-  options.initialValues = [&programs, initial = now.values](const reference::Slot &slot) {
+  options.initialValues = [&programs, initial = now.values](const reference::ScalarSlot &slot) {
     std::vector<Rational> values;
     for (auto [variable, value] : zip(programs.variables, initial))
       if (variable.range.Start == slot.declaration && slot.leaf.value_or(variable.component) == variable.component &&
@@ -32,7 +32,7 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
   std::map<Place, std::vector<SystemStep>> stepsAt;
   auto position = run.moves.begin();
   bool isLost = false;
-  auto next = [&]() -> std::optional<reference::SeenStep> {
+  auto next = [&]() -> std::optional<reference::StepToReplay> {
     while (position != run.moves.end()) {
       const ConcreteMove &move = *position++;
       if (move.movers.empty())
@@ -57,12 +57,13 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
       if (step->isCut)
         continue;
       if (auto mover = move.movers.front();
-          staysUnstarted(programAt(programs, mover.first), transitionAt(programs, mover))) {
+          isStayUnstartedStep(programAt(programs, mover.first), transitionAt(programs, mover))) {
         now = std::move(*after);
         continue;
       }
-      reference::SeenStep seen = seenStepOf(programs, *step, std::exchange(now, std::move(*after)), move.inputs);
-      seen.hasValue = [&](const reference::Slot &slot, const Rational &value) {
+      reference::StepToReplay seen =
+          observableStepOf(programs, *step, std::exchange(now, std::move(*after)), move.inputs);
+      seen.hasValue = [&](const reference::ScalarSlot &slot, const Rational &value) {
         const Rational *own = variables.valueIn(now.values, slot);
         return !own || *own == value;
       };

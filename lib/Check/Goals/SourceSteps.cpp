@@ -16,11 +16,11 @@ Expected<std::unique_ptr<reference::System>> createInterpreter(const SystemModel
   const ast::Definition *definition = definitionAt(system.range, model);
   if (!definition && model.findDefinition(system.name))
     definition = reference::definitionNamed(system.name, model.source.definitions);
-  options.isAlone = system.isAlone;
+  options.isCheckedAlone = system.isDefinitionInIsolation;
   for (const Restriction &restriction : system.restrictions)
-    if (restriction.written)
-      options.restrictions.push_back(restriction.written);
-  return reference::System::create(sourceOf(lowering), definition, std::move(options));
+    if (restriction.sourceDefinition)
+      options.restrictions.push_back(restriction.sourceDefinition);
+  return reference::System::create(buildInterpreterInput(lowering), definition, std::move(options));
 }
 
 const ast::Definition *propertyInSource(StringRef property, const Goal *goal, const Model &model) {
@@ -44,21 +44,21 @@ SourceVariables::SourceVariables(const ProgramSystem &system) {
   }
 }
 
-std::optional<VariableId> SourceVariables::find(const reference::Slot &slot) const {
+std::optional<VariableId> SourceVariables::find(const reference::ScalarSlot &slot) const {
   auto members = byDeclaration.find({slot.leaf, slot.declaration.getPointer()});
   if (members == byDeclaration.end() || slot.member >= members->second.size())
     return std::nullopt;
   return members->second[slot.member];
 }
 
-const Rational *SourceVariables::valueIn(ArrayRef<DataValue> values, const reference::Slot &slot) const {
+const Rational *SourceVariables::valueIn(ArrayRef<DataValue> values, const reference::ScalarSlot &slot) const {
   std::optional<VariableId> id = find(slot);
   return id && slot.element < values[*id].elements.size() ? &values[*id].elements[slot.element] : nullptr;
 }
 
-reference::SeenStep seenStepOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &from,
-                               ArrayRef<DataValue> inputs) {
-  reference::SeenStep seen;
+reference::StepToReplay observableStepOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &from,
+                                         ArrayRef<DataValue> inputs) {
+  reference::StepToReplay seen;
   size_t leaves = system.components.size();
   seen.fails = is_contained(ArrayRef(step.target).take_front(leaves), ErrorLocation);
   for (const DataValue &input : inputs)

@@ -26,9 +26,9 @@ Lts withBlockedLabels(const Lts &lts, ArrayRef<LabelId> labels) {
 
 /// Whether a label is a message on one of the channels, even if one of its numbers is too large for a NamedMessage.
 static bool isOnChannel(LabelId label, const ChannelNames &channels) {
-  std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
-  return suffix && (suffix->message ||
-                    any_of(suffix->parts, [](const PathPart &part) { return part.isNumber() && !part.number(); }));
+  std::optional<ChannelNames::SplitLabel> suffix = channels.splitAtChannel(label);
+  return suffix && (suffix->message || any_of(suffix->remainingParts,
+                                              [](const PathPart &part) { return part.isNumber() && !part.number(); }));
 }
 
 static Alphabet labelsOfPrograms(const ProgramSystem &programs, const ChannelNames &channels,
@@ -38,7 +38,7 @@ static Alphabet labelsOfPrograms(const ProgramSystem &programs, const ChannelNam
   for (const Program &program : programs.components)
     for (LabelId rule : program.channels)
       if (const ChannelModel *channel = channels.find(programs.visible(rule));
-          !channel || (channel->message && channel->message->scalars.empty()))
+          !channel || (channel->message && channel->message->scalarTypes.empty()))
         labels.push_back(programs.visible(rule));
   copy_if(occurring.labels(), std::back_inserter(labels), [&](LabelId label) { return isOnChannel(label, channels); });
   return {programs.labels, std::move(labels)};
@@ -58,7 +58,7 @@ Lowered<Alphabet> specificationAlphabet(StringRef specification, const Alphabet 
 }
 
 Lowered<LtsRef> asSpecification(const Lts &behavior, StringRef specification, const ChannelNames &channels,
-                           const Alphabet &occurring, Lowering &lowering) {
+                                const Alphabet &occurring, Lowering &lowering) {
   Lowered<Alphabet> watched = specificationAlphabet(specification, occurring, lowering);
   if (!watched)
     return std::unexpected(watched.error());
@@ -70,9 +70,9 @@ Lowered<LtsRef> asSpecification(const Lts &behavior, StringRef specification, co
 }
 
 Lowered<LtsRef> lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
-                              const Alphabet &occurring, Lowering &lowering) {
+                                   const Alphabet &occurring, Lowering &lowering) {
   StringRef name = lowering.theModel().definitionName(specification);
-  Lowered<LtsRef> whole = lowerSpecifiedBehavior(specification, channels, lowering);
+  Lowered<LtsRef> whole = lowerSpecificationToLts(specification, channels, lowering);
   if (!whole)
     return whole;
   return asSpecification(**whole, name, channels, occurring, lowering);

@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Returns the actions and fluents that starve in a lasso, sorted by label: a violated subformula requires them eventually, but they never
-/// occur on the cycle. The time is O(length of the run × size of the formula × its depth).
+/// Returns the actions and fluents that starve in a lasso, sorted by label: a violated subformula requires them
+/// eventually, but they never occur on the cycle. The time is O(length of the run × size of the formula × its depth).
 std::vector<std::string> missedEventualities(const Lasso &run, const TemporalFormula &formula, const Model &model);
 
 } // namespace tenon

@@ -19,29 +19,30 @@ namespace tenon {
 
 void Checker::checkQuestion(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
-  const ObserverModel *observer = question.aim == Goal::Kind::Refines ? nullptr : model.findObserver(question.property);
+  const ObserverModel *observer =
+      question.goalKind == Goal::Kind::Refines ? nullptr : model.findObserver(question.property);
   if (observer && question.isAboutClosedSystem() && !model.hasData(question.system)) {
     lowering.theDiagnostics().error(observer->range, "'" + question.system + "' has no components, " +
                                                          (observer->unbound ? "which '" + observer->name + "' needs"
                                                                             : "and so no variables to look at"));
     return;
   }
-  if (question.aim == Goal::Kind::Reaches)
+  if (question.goalKind == Goal::Kind::Reaches)
     return checkReaches(question, definition);
   if (observer && observer->isInvariant && question.isAboutClosedSystem())
     return checkInvariant(question, definition);
   dispatch(question, definition);
-  if (!question.aim) {
+  if (!question.goalKind) {
     checkDefaultInvariants(question, definition);
     checkDefaultStuck(question, definition);
   }
   // A compositional rule checks `errorfree` with an artificial property. Remove that property from its counterexample.
-  if (question.aim == Goal::Kind::ErrorFree && !results.empty() && results.back().counterexample &&
+  if (question.goalKind == Goal::Kind::ErrorFree && !results.empty() && results.back().counterexample &&
       results.back().answeredBy && results.back().answeredBy->input == Engine::Input::Source) {
     Answer &result = results.back();
     if (result.counterexample->network)
       removeMonitor(result, definition);
-    result.property = result.counterexample->culprit;
+    result.property = result.counterexample->failingComponent;
     if (!result.contracts())
       result.reason.clear();
   }
@@ -52,13 +53,14 @@ Answer *Checker::askWithMonitor(const Question &question, std::optional<Definiti
   dispatch(question, definition);
   if (results.size() == before || !results.back().counterexample)
     return results.size() == before ? nullptr : &results.back();
-  // A compositional rule observes variables through extra components (probes), so its counterexample is not a run of the system itself.
+  // A compositional rule observes variables through extra components (probes), so its counterexample is not a run of
+  // the system itself.
   const Model &model = lowering.theModel();
   bool isProbed = results.back().counterexample->network && model.findObserver(question.property);
   if (!isProbed)
     removeMonitor(results.back(), definition);
-  // Find the counterexample again by searching the programs. Unlike a network, they distinguish an action that leads to ERROR from one that
-  // fails before it completes.
+  // Find the counterexample again by searching the programs. Unlike a network, they distinguish an action that leads to
+  // ERROR from one that fails before it completes.
   const Run &run = *results.back().counterexample;
   if (!isProbed && !(run.network && run.ending == Run::Ending::Error && model.hasData(question.system)))
     return &results.back();
@@ -95,7 +97,7 @@ void Checker::removeMonitor(Answer &result, std::optional<DefinitionRef> definit
   }
   if (run.condition)
     result.reason.clear();
-  locate(&run, lowering);
+  addSourceInfo(&run, lowering);
 }
 
 //===----------------------------------------------------------------------===//
@@ -107,7 +109,7 @@ void Checker::checkInvariant(const Question &question, std::optional<DefinitionR
   if (!result || result->kind == CheckKind::Repair)
     return;
   result->kind = CheckKind::Invariant;
-  if (question.leavesErrorToSafety())
+  if (question.isErrorCheckedSeparately())
     recheckIgnoringErrors(question, definition, /*maxStates=*/0);
 }
 
@@ -120,8 +122,8 @@ void Checker::recheckIgnoringErrors(const Question &question, std::optional<Defi
   results.pop_back();
   Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   if (!programs)
-    return addLimit(question, CheckKind::Invariant, "", programs.error());
-  blockFailures(*programs);
+    return addLoweringLimitResult(question, CheckKind::Invariant, "", programs.error());
+  blockStepsToError(*programs);
   // An engine that lowers the source itself would see the failing steps again, so use `auto`.
   Question asked = question;
   if (const Engine *named = asked.method.engine; named && named->input == Engine::Input::Source)
@@ -131,11 +133,13 @@ void Checker::recheckIgnoringErrors(const Question &question, std::optional<Defi
   task.engines = options.engines.get();
   task.maxStates = maxStates;
   std::optional<Finding> early = decideBeforeEnumerating(task, *programs);
-  add(question, safetyResult(task, early ? *early : decideJointly(task, "without failures"), /*isDeadlock=*/false));
+  addResult(question,
+            makeSafetyAnswer(task, early ? *early : decideJointly(task, "without failures"), /*isDeadlock=*/false));
   Answer &result = results.back();
   result.kind = CheckKind::Invariant;
   result.seconds += seconds;
-  if (result.hitsBound == false) // A step that exceeds both a variable's range and the bound was removed with the other steps to ERROR, and so went unnoticed.
+  if (result.hitsBound == false) // A step that exceeds both a variable's range and the bound was removed with the other
+                                 // steps to ERROR, and so went unnoticed.
     result.hitsBound.reset();
   if (result.counterexample)
     removeMonitor(result, definition);
@@ -151,7 +155,7 @@ void Checker::checkDefaultInvariants(const Question &question, std::optional<Def
     if (results.empty())
       return;
     Question asked = question;
-    asked.aim = Goal::Kind::Satisfies;
+    asked.goalKind = Goal::Kind::Satisfies;
     asked.property = invariant->name;
     checkInvariant(asked, definition);
     if (!results.empty())
@@ -166,7 +170,7 @@ void Checker::reportUnusedInvariants(ArrayRef<std::optional<DefinitionRef>> syst
     names.push_back(system ? model.definitionName(*system) : defaultSystemName(model));
   for (const ObserverModel &observer : model.observers)
     if (observer.isInvariant)
-      checkFitsAny(observer, names, model, lowering.theDiagnostics());
+      checkInvariantFitsAnySystem(observer, names, model, lowering.theDiagnostics());
 }
 
 //===----------------------------------------------------------------------===//
@@ -178,7 +182,7 @@ void Checker::checkReaches(const Question &question, std::optional<DefinitionRef
     return;
   Answer &result = results.back();
   result.kind = CheckKind::Reachability;
-  result.property = StringRef(question.property).drop_front(TargetPrefix.size());
+  result.property = StringRef(question.property).drop_front(ReachTargetPrefix.size());
   if (result.verdict == Verdict::Violated) {
     result.verdict = Verdict::Holds;
     if (result.counterexample)
@@ -186,7 +190,7 @@ void Checker::checkReaches(const Question &question, std::optional<DefinitionRef
   } else if (result.verdict == Verdict::Holds) {
     result.verdict = Verdict::Violated;
     result.reason = "no run gets there";
-  } else if (std::optional<Unconfirmed> found = std::exchange(result.unconfirmed, std::nullopt)) {
+  } else if (std::optional<UnconfirmedVerdict> found = std::exchange(result.unconfirmed, std::nullopt)) {
     result.reason = found->reason("no run gets there", "some run gets there");
   }
 }

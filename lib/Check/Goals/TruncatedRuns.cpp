@@ -10,60 +10,62 @@ using namespace llvm;
 
 namespace tenon {
 
-static TemporalFormulaRef applied(TemporalFormula::Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
+static TemporalFormulaRef makeFormula(TemporalFormula::Op op, TemporalFormulaRef lhs,
+                                      TemporalFormulaRef rhs = nullptr) {
   return std::make_shared<const TemporalFormula>(TemporalFormula{op, {}, 0, std::move(lhs), std::move(rhs)});
 }
 
-TruncatedFormula::TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyondLabel,
+TruncatedFormula::TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId boundExceededLabel,
                                    const Alphabet &occurring)
-    : model(model), beyondLabel(beyondLabel), root(weakened(written, /*isWanted=*/true, occurring)) {}
+    : model(model), boundExceededLabel(boundExceededLabel),
+      root(rewriteForWeakView(written, /*isPositive=*/true, occurring)) {}
 
-TemporalFormulaRef TruncatedFormula::weakenedAtom(const TemporalFormula &atom, bool isWanted,
-                                                  const Alphabet &occurring) const {
+TemporalFormulaRef TruncatedFormula::rewriteAtomForWeakView(const TemporalFormula &atom, bool isPositive,
+                                                            const Alphabet &occurring) const {
   using Op = TemporalFormula::Op;
   auto occurs = [&](LabelId label) { return occurring.contains(label); };
   auto same = std::make_shared<TemporalFormula>(atom);
-  if (isWanted && any_of(atom.labels, occurs) && !is_contained(atom.labels, beyondLabel))
-    same->labels.push_back(beyondLabel);
+  if (isPositive && any_of(atom.labels, occurs) && !is_contained(atom.labels, boundExceededLabel))
+    same->labels.push_back(boundExceededLabel);
   if (atom.op != Op::Fluent)
     return same;
   const Fluent &fluent = model.fluents[atom.fluent];
-  if (none_of(fluent.initially ? fluent.ending : fluent.starting, occurs))
+  if (none_of(fluent.initially ? fluent.terminatingLabels : fluent.initiatingLabels, occurs))
     return same;
   auto isBeyond =
-      std::make_shared<const TemporalFormula>(TemporalFormula{Op::Action, {beyondLabel}, 0, nullptr, nullptr});
-  return isWanted ? applied(Op::Or, same, isBeyond) : applied(Op::And, same, applied(Op::Not, isBeyond));
+      std::make_shared<const TemporalFormula>(TemporalFormula{Op::Action, {boundExceededLabel}, 0, nullptr, nullptr});
+  return isPositive ? makeFormula(Op::Or, same, isBeyond) : makeFormula(Op::And, same, makeFormula(Op::Not, isBeyond));
 }
 
-/// Rewrites a subformula so that the unknown part of a run beyond the bound cannot violate the whole formula. `isPositive` is true under an even
-/// number of negations.
-TemporalFormulaRef TruncatedFormula::weakened(const TemporalFormula &formula, bool isWanted,
-                                              const Alphabet &occurring) {
+/// Rewrites a subformula so that the unknown part of a run beyond the bound cannot violate the whole formula.
+/// `isPositive` is true under an even number of negations.
+TemporalFormulaRef TruncatedFormula::rewriteForWeakView(const TemporalFormula &formula, bool isPositive,
+                                                        const Alphabet &occurring) {
   using Op = TemporalFormula::Op;
-  TemporalFormulaRef &result = rewriteCache[{&formula, isWanted}];
+  TemporalFormulaRef &result = rewriteCache[{&formula, isPositive}];
   if (result)
     return result;
   auto part = [&](const TemporalFormulaRef &operand, bool isNegated) {
-    return operand ? weakened(*operand, isWanted != isNegated, occurring) : nullptr;
+    return operand ? rewriteForWeakView(*operand, isPositive != isNegated, occurring) : nullptr;
   };
   if (!formula.lhs)
-    return result = weakenedAtom(formula, isWanted, occurring);
+    return result = rewriteAtomForWeakView(formula, isPositive, occurring);
   if (formula.op == Op::Iff)
-    return result = applied(Op::And, applied(Op::Implies, part(formula.lhs, true), part(formula.rhs, false)),
-                            applied(Op::Implies, part(formula.rhs, true), part(formula.lhs, false)));
+    return result = makeFormula(Op::And, makeFormula(Op::Implies, part(formula.lhs, true), part(formula.rhs, false)),
+                                makeFormula(Op::Implies, part(formula.rhs, true), part(formula.lhs, false)));
   bool negatesLeft = formula.op == Op::Not || formula.op == Op::Implies;
-  return result = applied(formula.op, part(formula.lhs, negatesLeft), part(formula.rhs, false));
+  return result = makeFormula(formula.op, part(formula.lhs, negatesLeft), part(formula.rhs, false));
 }
 
 Lasso TruncatedFormula::truncateAtBound(Lasso run) const {
   std::vector<LabelId> labels;
   append_range(labels, map_range(run.prefix.steps, std::mem_fn(&Step::label)));
-  auto cut = static_cast<size_t>(find(labels, beyondLabel) - labels.begin());
+  auto cut = static_cast<size_t>(find(labels, boundExceededLabel) - labels.begin());
   if (cut == labels.size())
     return run;
   SmallVector<size_t> lengths = to_vector(seq_inclusive<size_t>(0, cut));
   size_t length = *partition_point(lengths, [&](size_t steps) {
-    return steps < cut && satisfies(model, *root, ArrayRef(labels).take_front(steps), beyondLabel);
+    return steps < cut && satisfies(model, *root, ArrayRef(labels).take_front(steps), boundExceededLabel);
   });
   run.prefix.steps.resize(length);
   return {std::move(run.prefix), {}};

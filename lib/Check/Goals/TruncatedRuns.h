@@ -21,20 +21,23 @@ namespace tenon {
 class TruncatedFormula {
 public:
   /// The time is linear in the shared nodes of the formula. The model must outlive this.
-  TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyondLabel, const Alphabet &occurring);
+  TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId boundExceededLabel,
+                   const Alphabet &occurring);
 
-  /// Returns the rewritten formula, which agrees with the original on each run without `boundExceededLabel`. An action that never occurs stays
-  /// false beyond the bound, and a fluent that cannot change keeps its value.
+  /// Returns the rewritten formula, which agrees with the original on each run without `boundExceededLabel`. An action
+  /// that never occurs stays false beyond the bound, and a fluent that cannot change keeps its value.
   const TemporalFormula &formula() const { return *root; }
-  /// Shortens a run that violates formula(). If the run exceeds the bound, returns its shortest violating prefix. Otherwise returns it unchanged.
+  /// Shortens a run that violates formula(). If the run exceeds the bound, returns its shortest violating prefix.
+  /// Otherwise returns it unchanged.
   Lasso truncateAtBound(Lasso run) const;
 
 private:
-  TemporalFormulaRef weakened(const TemporalFormula &formula, bool isWanted, const Alphabet &occurring);
-  TemporalFormulaRef weakenedAtom(const TemporalFormula &atom, bool isWanted, const Alphabet &occurring) const;
+  TemporalFormulaRef rewriteForWeakView(const TemporalFormula &formula, bool isPositive, const Alphabet &occurring);
+  TemporalFormulaRef rewriteAtomForWeakView(const TemporalFormula &atom, bool isPositive,
+                                            const Alphabet &occurring) const;
 
   const Model &model;
-  LabelId beyondLabel;
+  LabelId boundExceededLabel;
   std::map<std::pair<const TemporalFormula *, bool>, TemporalFormulaRef> rewriteCache;
   TemporalFormulaRef root;
 };

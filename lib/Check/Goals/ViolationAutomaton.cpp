@@ -6,71 +6,73 @@ using namespace llvm;
 
 namespace tenon {
 
-ViolationAutomaton::ViolationAutomaton(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak,
+ViolationAutomaton::ViolationAutomaton(const FormulaOverSteps &over, LivenessSteps &steps, bool usesWeakFairness,
                                        const Budget &budget)
-    : over(over), steps(steps), isWeak(isWeak), alphabet(over.model, *over.formula), pool(alphabet),
-      negation(pool.normalize(*over.formula, /*negated=*/true)),
-      tableau(pool, negation, budget, trackedConditions(BitVector(over.conditions.size(), true))) {
+    : abstractFormula(over), steps(steps), usesWeakFairness(usesWeakFairness), alphabet(over.model, *over.formula),
+      pool(alphabet), negatedFormula(pool.normalize(*over.formula, /*negated=*/true)),
+      tableau(pool, negatedFormula, budget, conditionsToTableauBits(BitVector(over.conditionFluents.size(), true))) {
   DenseSet<LtlId> seen;
-  addUntils(negation, seen);
+  assignBitsToUntils(negatedFormula, seen);
 }
 
-/// Converts the truth values of the formula's state predicates to the tableau's vector of fluent bits. Each predicate has labels of its own, so it
-/// gets a separate, non-negated bit.
-BitVector ViolationAutomaton::trackedConditions(const BitVector &conditions) const {
+/// Converts the truth values of the formula's state predicates to the tableau's vector of fluent bits. Each predicate
+/// has labels of its own, so it gets a separate, non-negated bit.
+BitVector ViolationAutomaton::conditionsToTableauBits(const BitVector &conditions) const {
   BitVector tracked(alphabet.trackedCount());
-  for (size_t i = 0; i < over.conditions.size(); ++i)
-    tracked[*alphabet.literalOf(over.conditions[i]).tracked] = conditions[i];
+  for (size_t i = 0; i < abstractFormula.conditionFluents.size(); ++i)
+    tracked[*alphabet.literalOf(abstractFormula.conditionFluents[i]).tracked] = conditions[i];
   return tracked;
 }
 
-Duties ViolationAutomaton::dutiesOf(const BitVector &movers) {
-  Duties duties = 0;
+AcceptanceMask ViolationAutomaton::acceptanceBitsOfThreads(const BitVector &movers) {
+  AcceptanceMask duties = 0;
   for (unsigned thread : movers.set_bits())
-    duties |= Duties(1) << threads.try_emplace(thread, threads.size()).first->second % DutyCount;
+    duties |= AcceptanceMask(1) << bitIndexOfThread.try_emplace(thread, bitIndexOfThread.size()).first->second %
+                                       MaxAcceptanceConditions;
   return duties;
 }
 
 std::optional<RunAutomaton::StepKind> ViolationAutomaton::kindOf(Action action) {
-  const NamedStep &named = steps.compiled->namedSteps()[action];
-  StepKind kind{alphabet.letterOf(over.labelOf(seenAs(steps.system, named)))};
-  if (isWeak) {
-    ThreadRoles::Role role = steps.roleOf(named);
-    kind.served = dutiesOf(role.moves);
-    // At an eager step, the reduction has omitted the steps of the other threads, so any of them may be enabled. Hence leave the acceptance conditions
-    // of all other threads pending, even of threads that appear later.
-    kind.due = named.isEager ? ~dutiesOfUntils : dutiesOf(role.due);
+  const NamedStep &named = steps.compiledSteps->namedSteps()[action];
+  StepKind kind{alphabet.letterOf(abstractFormula.abstractLabelOf(visibleLabelOfStep(steps.system, named)))};
+  if (usesWeakFairness) {
+    ThreadRoles::Role role = steps.threadRolesOf(named);
+    kind.fulfilledDuties = acceptanceBitsOfThreads(role.movingThreads);
+    // At an eager step, the reduction has omitted the steps of the other threads, so any of them may be enabled. Hence
+    // leave the acceptance conditions of all other threads pending, even of threads that appear later.
+    kind.enabledDuties = named.isEager ? ~allUntilBits : acceptanceBitsOfThreads(role.enabledThreads);
   }
-  return hasTooManyDuties() ? std::nullopt : std::optional(kind);
+  return exceedsAcceptanceBits() ? std::nullopt : std::optional(kind);
 }
 
 std::optional<std::vector<RunAutomaton::Move>> ViolationAutomaton::movesOf(uint32_t from, uint32_t letter,
                                                                            uint32_t valuation) {
   BitVector values = tableau.valuesAfter(from, letter);
-  values |= trackedConditions(steps.valuations[valuation]);
+  values |= conditionsToTableauBits(steps.conditionValuations[valuation]);
   std::optional<std::vector<Tableau::Edge>> edges = tableau.edges(from, letter, values);
-  if (!edges || hasTooManyDuties())
+  if (!edges || exceedsAcceptanceBits())
     return std::nullopt;
   std::vector<Move> moves;
   for (Tableau::Edge edge : *edges) {
     Move &move = moves.emplace_back(Move{edge.target, 0});
-    for (LtlId until : tableau.pendingSets()[edge.pending])
-      move.open |= untils.lookup(until);
+    for (LtlId until : tableau.pendingSets()[edge.pendingSetId])
+      move.pendingDuties |= acceptanceBitOfUntil.lookup(until);
   }
   return moves;
 }
 
 /// Assigns an acceptance bit to each until subformula, from the highest bit down.
-void ViolationAutomaton::addUntils(LtlId formula, DenseSet<LtlId> &seen) {
+void ViolationAutomaton::assignBitsToUntils(LtlId formula, DenseSet<LtlId> &seen) {
   if (pool[formula].isSafety || !seen.insert(formula).second)
     return;
   if (pool[formula].kind == LtlPool::Kind::Until) {
-    Duties duty = Duties(1) << (DutyCount - 1 - untils.size() % DutyCount);
-    untils[formula] = duty;
-    dutiesOfUntils |= duty;
+    AcceptanceMask duty = AcceptanceMask(1)
+                          << (MaxAcceptanceConditions - 1 - acceptanceBitOfUntil.size() % MaxAcceptanceConditions);
+    acceptanceBitOfUntil[formula] = duty;
+    allUntilBits |= duty;
   }
   for (LtlId operand : pool[formula].operands)
-    addUntils(operand, seen);
+    assignBitsToUntils(operand, seen);
 }
 
 } // namespace tenon

@@ -7,6 +7,7 @@
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -40,25 +41,25 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    constexpr Work Patience = 3000 * WorkPerMillisecond;
-    WalkOptions how{seed, task.runsBesideOthers() ? UINT64_MAX : Patience, /*stopsWhenStale=*/!task.runsBesideOthers()};
+    WalkOptions how{seed, task.isSecondaryEngine() ? UINT64_MAX : tuning::MaxWorkOfWalksAlone,
+                    /*stopsWhenStale=*/!task.isSecondaryEngine()};
     if (task.maxStates != 0)
-      how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkPerLimitState));
+      how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkPerAllowedState));
     if (task.programs)
       return walkPrograms(task, how, budget);
     const auto *aim = std::get_if<SafetyAim>(&task.aim);
     if (!aim)
-      return badPrefix(*task.network, std::get<FormulaAim>(task.aim), how, budget);
+      return walkForBadPrefix(*task.network, std::get<FormulaAim>(task.aim), how, budget);
     WalkSearch search =
         searchByWalks(*task.network, {aim->wantError, aim->wantDeadlock, aim->stopAtFirst}, how, budget);
-    Finding finding = ending(search.limit, search.counts, how);
+    Finding finding = makeFinding(search.limit, search.counts, how);
     finding.needsShortening = true;
-    finding.found = SafetySearch(std::move(search));
+    finding.result = SafetySearch(std::move(search));
     return finding;
   }
 
 private:
-  static Finding ending(Budget::Limit limit, const WalkCounts &counts, const WalkOptions &how) {
+  static Finding makeFinding(Budget::Limit limit, const WalkCounts &counts, const WalkOptions &how) {
     Finding finding{{}, limit};
     if (how.stopsWhenStale && limit == Budget::Limit::States)
       finding.reason = counts.text() + " found no violation, but walks cannot prove that there is none" +
@@ -66,14 +67,15 @@ private:
     return finding;
   }
 
-  static Finding badPrefix(Network network, const FormulaAim &aim, const WalkOptions &how, const Budget &budget) {
-    network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
+  static Finding walkForBadPrefix(Network network, const FormulaAim &aim, const WalkOptions &how,
+                                  const Budget &budget) {
+    network.observer = {"", aim.monitor, aim.question.fairness != Choice::Arbitrary};
     WalkSearch search = searchByWalks(network, {.wantDeadlock = false}, how, budget);
     // Walks never prove anything, even if they stop at once because no step has a label on which the monitor fails.
     if (!search.error && search.limit == Budget::Limit::None)
       search.limit = Budget::Limit::States;
-    Finding finding = ending(search.limit, search.counts, how);
-    auto &result = finding.found.emplace<AcceptanceSearch>();
+    Finding finding = makeFinding(search.limit, search.counts, how);
+    auto &result = finding.result.emplace<AcceptanceSearch>();
     result.limit = search.limit;
     result.statistics = search.statistics;
     if (search.error)
@@ -83,12 +85,13 @@ private:
 
   Expected<Finding> walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
     const ProgramSystem &system = *task.programs;
-    bool isDeadlock = task.safety().wantDeadlock;
-    // Charge in advance for compiling the system's steps. Both the biased and the steered walks compile them, and one kind does so lazily, which takes
-    // longer.
-    constexpr Work Compilations = 4, Trifle = 50 * WorkPerMillisecond;
-    if (Work compiling = Compilations * workOfCompiling(system); task.runsBesideOthers() && compiling > Trifle)
-      if (Budget::Limit limit = budget.spend(compiling - Trifle); limit != Budget::Limit::None)
+    bool isDeadlock = task.safetyAim().wantDeadlock;
+    // Charge in advance for compiling the system's steps. Both the biased and the steered walks compile them, and one
+    // kind does so lazily, which takes longer.
+    if (Work compiling = tuning::WalkCompileCostFactor * workOfCompiling(system);
+        task.isSecondaryEngine() && compiling > tuning::UnchargedWalkCompileWork)
+      if (Budget::Limit limit = budget.spend(compiling - tuning::UnchargedWalkCompileWork);
+          limit != Budget::Limit::None)
         return problem(budget.describe(limit));
     ProgramWalks walks(system, isDeadlock, seed, budget);
     std::optional<ProgramRun> found = walks.run(how.maxWork, how.stopsWhenStale, task.scheduling.shorteningBudget);
@@ -96,16 +99,16 @@ private:
     result.statistics = walks.counts().statistics();
     if (!found) {
       Budget::Limit limit = budget.exceeded();
-      Finding finding = ending(limit == Budget::Limit::None ? Budget::Limit::States : limit, walks.counts(), how);
+      Finding finding = makeFinding(limit == Budget::Limit::None ? Budget::Limit::States : limit, walks.counts(), how);
       result.reason = finding.reason.empty() ? budget.describe(limit) : finding.reason;
-      finding.found = std::move(result);
+      finding.result = std::move(result);
       return finding;
     }
     if (!isConfirmedByReplay(*found, isDeadlock))
       return replayError();
     result.verdict = Verdict::Violated;
-    result.counterexample = runOf(system, *found, task.safety().detail);
-    if (task.certifies())
+    result.counterexample = runOf(system, *found, task.safetyAim().runDetail);
+    if (task.wantsCertification())
       result.certified = true;
     return Finding{std::move(result)};
   }

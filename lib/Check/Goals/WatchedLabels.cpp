@@ -34,13 +34,15 @@ static void forEachLabelOf(const BoundObserver &observer, LabelVisitor visit) {
 static void forEachLabelOfProperties(StringRef definition, Lowering &lowering, LabelVisitor visit) {
   for (const Participant &participant : participantsOf(definition, lowering))
     if (isPropertyOrConstraint(participant.leaf))
-      for (const Participant::Part &part : participant.parts)
-        visit(part.label, [&] { return placeOfAction(participant, part.written, lowering.theModel()); });
+      for (const Participant::ParticipantAction &part : participant.actions)
+        visit(part.labelInSystem,
+              [&] { return sourceRangeOfAction(participant, part.labelInDefinition, lowering.theModel()); });
 }
 
-void forEachWatchedLabel(const Question &question, const SystemModel &system, Lowering &lowering, LabelVisitor visit) {
+void forEachLabelInProperties(const Question &question, const SystemModel &system, Lowering &lowering,
+                              LabelVisitor visit) {
   const Model &model = lowering.theModel();
-  if (!question.aim) {
+  if (!question.goalKind) {
     for (const AssertionModel &assertion : model.assertions)
       if (!assertion.constraint)
         forEachLabelOf(assertion, lowering, visit);
@@ -51,13 +53,13 @@ void forEachWatchedLabel(const Question &question, const SystemModel &system, Lo
     for (LabelId label : concat<const LabelId>(test.condition, test.labels))
       visit(label, [&] { return test.range; });
   };
-  if (question.aim)
+  if (question.goalKind)
     for_each(make_pointee_range(model.findProgressTests(question.property)), visitTest);
   else
     for_each(model.progressTests, visitTest);
   if (question.observer())
     forEachLabelOf(*question.observer(), visit);
-  else if (question.aim && model.findDefinition(question.property))
+  else if (question.goalKind && model.findDefinition(question.property))
     forEachLabelOfProperties(question.property, lowering, visit);
   if (any_of(system.leaves, isPropertyOrConstraint))
     forEachLabelOfProperties(system.name, lowering, visit);

@@ -15,9 +15,10 @@ inline bool isPropertyOrConstraint(const SystemLeaf &leaf) {
   return leaf.isProperty || leaf.kind == DefinitionKind::Constraint;
 }
 
-/// Visits each label that is named by the formulas, fluents, progress tests and properties of a question, or by the properties within its system.
-/// Composes nothing.
-void forEachWatchedLabel(const Question &question, const SystemModel &system, Lowering &lowering, LabelVisitor visit);
+/// Visits each label that is named by the formulas, fluents, progress tests and properties of a question, or by the
+/// properties within its system. Composes nothing.
+void forEachLabelInProperties(const Question &question, const SystemModel &system, Lowering &lowering,
+                              LabelVisitor visit);
 void forEachLabelOf(const AssertionModel &assertion, Lowering &lowering, LabelVisitor visit);
 
 } // namespace tenon

@@ -11,7 +11,7 @@ namespace tenon {
 /// Reports an error wherever a formula, fluent, progress test or property of the question uses a variable of the system
 /// as an action, and returns true if there is one. A name that is an action of any definition in the model is accepted.
 /// Composes nothing.
-bool refuseWatchedVariables(const Question &question, Lowering &lowering);
+bool rejectVariablesUsedAsActions(const Question &question, Lowering &lowering);
 
 } // namespace tenon
 

@@ -12,42 +12,43 @@ namespace tenon::reference {
 /// ports (the actions and channel ends by which they synchronize). It is built by recursion over the syntax tree.
 struct Assembly {
   struct Part {
-    Port::Owner kind = Port::Owner::Process;
-    Words prefix = {}; ///< The prefixes of all enclosing compositions. For a buffer, its name.
+    Port::OwnerKind kind = Port::OwnerKind::Process;
+    LabelWords prefix = {}; ///< The prefixes of all enclosing compositions. For a buffer, its name.
 
     const ast::ComponentDefinition *component = nullptr;
     Bindings parameters = {};
-    Uses uses = {};
+    MentionedNames mentionedNames = {};
     /// The buffered channels whose contents the part reads, each with its buffer's leaf.
     std::vector<std::pair<const Channel *, uint32_t>> bufferReads = {};
 
     /// For a spawned thread, the index of the leaf that spawns it, and the thread's entry in that leaf's ThreadPlan.
-    uint32_t parent = 0;
+    uint32_t parentLeaf = 0;
     const ThreadPlan::Entry *planEntry = nullptr;
-    bool isJoined = false;
+    bool isJoinedByParent = false;
     const Channel *bufferedChannel = nullptr;
 
     const ast::Definition *definition = nullptr;
-    std::vector<Words> arguments = {};
+    std::vector<LabelWords> arguments = {};
     const Process *process = nullptr;
     /// Set if this leaf is a nested composition with a priority or modifier, which is composed into one LTS beforehand.
     /// That LTS is built later, because it depends on the system's channels.
-    std::shared_ptr<const Assembly> composed = nullptr;
+    std::shared_ptr<const Assembly> nestedAssembly = nullptr;
 
-    std::vector<Words> alphabet() const { return composed ? composed->alphabet() : process->alphabet; }
+    std::vector<LabelWords> alphabet() const { return nestedAssembly ? nestedAssembly->alphabet() : process->alphabet; }
   };
   /// The leaves in source order, with the buffers last.
   std::vector<Part> parts;
   Ports ports;
   /// Maps the scope number of each instantiation of a named composition to the half-open range of its leaves.
-  std::map<uint32_t, std::pair<uint32_t, uint32_t>> scopes;
-  uint32_t ownScope = 0; ///< The scope number of the definition itself, if that is a composition.
-  bool isAlone = false;  ///< True if the environment calls the definition's operations, and answers its calls.
+  std::map<uint32_t, std::pair<uint32_t, uint32_t>> leafRangeOfScope;
+  uint32_t rootScope = 0;      ///< The scope number of the definition itself, if that is a composition.
+  bool isCheckedAlone = false; ///< True if the environment calls the definition's operations, and answers its calls.
 
-  HidingSet low; ///< Matches the labels of low priority. Set only for a nested composition that becomes one leaf.
+  HidingSet lowPriorityLabels; ///< Matches the labels of low priority. Set only for a nested composition that becomes
+                               ///< one leaf.
 
   /// Returns the names of the visible ports, sorted and without duplicates.
-  std::vector<Words> alphabet() const;
+  std::vector<LabelWords> alphabet() const;
 };
 
 /// Flattens a definition, or the system DEFAULT if it is null. A composition's own priority and modifiers are ignored.
@@ -55,10 +56,11 @@ struct Assembly {
 Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &file);
 
 /// Returns a plain FSP process or composition, instantiated with these arguments, as a single leaf of a system.
-Assembly::Part partOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
+Assembly::Part assembleAsSingleLeaf(const ast::Definition &definition, llvm::ArrayRef<LabelWords> arguments,
+                                    Definitions &file);
 
 /// Whether the definition is a composition that the interpreter composes itself, without Source::translate.
-bool isProductOfLeaves(const ast::Definition &definition, const Definitions &file);
+bool isComposedByInterpreter(const ast::Definition &definition, const Definitions &file);
 
 /// Whether any definition of the model has an idle state. Calls Definitions::giveUp() if Source::hasIdle disagrees.
 bool hasIdleStates(Definitions &file);

@@ -10,58 +10,59 @@ namespace tenon::reference {
 /// a deadlock." "`accept` or `reject` can mark a local process."
 void Machine::run(Frame &frame, const ast::LocalProcess &local) {
   frame.isIdle = frame.staysIdle = local.idle;
-  thread.mark = local.mark;
+  thread.acceptanceMark = local.mark;
   push(local.body);
 }
 
 void Machine::run(Frame &frame, const ast::ProcessBody &body) {
   if (const auto *reference = dyn_cast<ast::ReferenceBody>(&body))
-    return goTo(*reference);
+    return jumpToLocalProcess(*reference);
   if (const auto *choice = dyn_cast<ast::ChoiceBody>(&body)) {
-    if (beginsStep())
+    if (tryBeginStep())
       push(choice->alternatives[choose(choice->alternatives.size())]);
     return;
   }
-  // Select the branch of an FSP `if` statically. Its conditions cannot depend on variables, and a missing `else` means STOP.
+  // Select the branch of an FSP `if` statically. Its conditions cannot depend on variables, and a missing `else` means
+  // STOP.
   const auto &conditional = cast<ast::IfBody>(body);
   const auto *taken = find_if(conditional.branches, [&](const ast::IfBody::Branch &branch) {
-    return isTrue(compute(*branch.condition).number);
+    return isTrue(evaluateStatically(*branch.condition).number);
   });
   if (const ast::ProcessBody *next = taken == conditional.branches.end() ? conditional.otherwise : taken->body)
     frame.node = next;
   else
-    stop();
+    runStopProcess();
 }
 
 /// Clears the thread's `accept` or `reject` mark when control leaves a local process. The mark stays if the process
 /// has no action before that point, as in `accept P = STOP`.
 void Machine::clearAcceptMark() {
   if (thread.frames.size() > 2)
-    thread.mark = ast::LocalProcess::Mark::None;
+    thread.acceptanceMark = ast::LocalProcess::Mark::None;
 }
 
-void Machine::stop() {
+void Machine::runStopProcess() {
   clearAcceptMark();
-  if (beginsStep()) {
-    found->hasStopped = true;
+  if (tryBeginStep()) {
+    foundPaths->isAtStop = true;
     status = Status::Blocked;
   }
 }
 
 /// Jumps to a local process such as `Q[e]`, or to ERROR if the index is out of range.
-void Machine::goTo(const ast::ReferenceBody &reference) {
+void Machine::jumpToLocalProcess(const ast::ReferenceBody &reference) {
   StringRef name = reference.target.name;
   if (name == "STOP")
-    return stop();
+    return runStopProcess();
   clearAcceptMark();
   std::vector<Datum> indices;
   for (const ast::Expr *index : reference.indices)
-    indices.push_back(compute(*index));
+    indices.push_back(evaluateStatically(*index));
   while (!thread.frames.empty())
-    drop();
+    popFrame();
   if (name == "END")
     return;
-  for (const ast::LocalProcess &local : instance->locals) {
+  for (const ast::LocalProcess &local : instance->localProcesses) {
     if (local.name.name != name || local.indices.size() != indices.size())
       continue;
     Variables bound;
@@ -72,7 +73,7 @@ void Machine::goTo(const ast::ReferenceBody &reference) {
       auto value = find_if(values, [&](const Datum &one) { return one.text() == text; });
       fits &= value != values.end();
       if (fits && index.variable)
-        bound.push_back({&*index.variable, *value, Variable::Lifetime::Index});
+        bound.push_back({&*index.variable, *value, Variable::Lifetime::FspParameterOrIndex});
     }
     if (!fits)
       continue;
@@ -88,15 +89,15 @@ void Machine::run(Frame &frame, const ast::Alternative &alternative) {
   bool hasDataGuard = frame.count == 0 && alternative.guard && !isPlainFsp(*alternative.guard);
   const ast::Action &first = *alternative.actions.front();
   if (hasDataGuard && !isa_and_nonnull<ast::AtomicStatement>(first.statement) && !constraintOf(first) &&
-      effectsOfCode(&first).callsSteps) {
-    if (!passesGuard(frame, *alternative.guard))
+      effectsOfCode(&first).callsFunctionWithSteps) {
+    if (!evaluateGuard(frame, *alternative.guard))
       return;
   } else if (frame.count == 0 && alternative.guard) {
     if (frame.values.empty()) {
       frame.isAtomic = hasDataGuard;
       return evaluate(*alternative.guard);
     }
-    if (!waitsUntil(frame.values.front()))
+    if (!passOrBlock(frame.values.front()))
       return;
     frame.values.clear();
   }
@@ -136,20 +137,20 @@ ast::SimpleStatement statementOf(const ast::Action &action) {
 void Machine::run(Frame &frame, const ast::Action &action) {
   using Kind = ast::Action::Kind;
   if (action.kind == Kind::Statement) {
-    if (frame.count == 0 && !beginsStep())
+    if (frame.count == 0 && !tryBeginStep())
       return;
     // Each action of an alternative takes at least one step, so end the step even if the action's statement has not.
     if (frame.count == 1 && !isStepOver)
       endStep();
-    return sequence(frame, action.statement);
+    return runSequence(frame, action.statement);
   }
   if (action.kind == Kind::Else)
-    return otherwise(frame);
+    return runElseAction(frame);
   // A constraint such as `[x > 0]` is a step that is possible only while its condition holds.
   if (const ast::Expr *constraint = constraintOf(action)) {
     if (!frame.values.empty())
-      return waitsUntil(frame.values.front()) ? pop() : void();
-    if (!beginsStep())
+      return passOrBlock(frame.values.front()) ? popAndEndAtomicStep() : void();
+    if (!tryBeginStep())
       return;
     frame.isAtomic = true;
     return evaluate(*constraint);
@@ -160,14 +161,14 @@ void Machine::run(Frame &frame, const ast::Action &action) {
 /// Runs `[else]`, which is enabled only if no other constraint of its choice holds. A guard on variables counts as a
 /// constraint. `frame.count` is the index of the alternative being tested, and `frame.values` holds the results of its
 /// guard and constraint.
-void Machine::otherwise(Frame &frame) {
-  if (!beginsStep())
+void Machine::runElseAction(Frame &frame) {
+  if (!tryBeginStep())
     return;
   frame.isAtomic = true;
   bool isFirstAction = thread.frames.end()[-2].count == 1;
   const auto &choice = cast<ast::ChoiceBody>(*thread.frames.end()[-3].as<ast::ProcessBody>());
   if (!isFirstAction || frame.count == choice.alternatives.size())
-    return pop();
+    return popAndEndAtomicStep();
   const ast::Alternative &rival = *choice.alternatives[frame.count];
   const ast::Expr *constraint = constraintOf(*rival.actions.front());
   bool competes = rival.actions.front()->kind != ast::Action::Kind::Else &&
@@ -179,8 +180,8 @@ void Machine::otherwise(Frame &frame) {
     ++frame.count;
   } else if (frame.values.size() < conditions.size()) {
     evaluate(*conditions[frame.values.size()]);
-  } else if (waitsUntil(Datum::ofBool(false))) {
-    pop();
+  } else if (passOrBlock(Datum::ofBool(false))) {
+    popAndEndAtomicStep();
   }
 }
 

@@ -24,12 +24,12 @@ BitVector unblockedBeyondBound(System &system, State state, const BitVector &wai
   for (size_t next = 0;
        next < std::min(reached.size(), maxStates) && left.any() && budget.exceeded() == Budget::Limit::None; ++next) {
     Expansion expansion = system.expandBeyondBound(reached[next]);
-    reached.insert(expansion.choices.begin(), expansion.choices.end());
-    left.reset(expansion.resting);
+    reached.insert(expansion.initialValueChoices.begin(), expansion.initialValueChoices.end());
+    left.reset(expansion.endedOrIdleLeaves);
     for (const Step &step : expansion.steps) {
-      if (step.isCrash || step.isSpurious || step.target == ErrorState)
+      if (step.isCrash || step.isSpuriousWakeup || step.target == ErrorState)
         continue;
-      for (uint32_t actor : step.actors)
+      for (uint32_t actor : step.actingThreads)
         left.reset(actor);
       reached.insert(step.target);
     }

@@ -2,6 +2,8 @@
 
 #include "UseFinder.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::reference {
@@ -24,7 +26,7 @@ const Type *Machine::containerTypeOf(const ast::IndexSpec &index) const {
   for (const ast::Expr *item : listed->items) {
     const Type *own = typeOf(*item);
     if (!own && isa<ast::NameExpr>(item))
-      own = resolveLabel(compute(*item), item->range.Start).type;
+      own = resolveLabel(evaluateStatically(*item), item->range.Start).type;
     mayBeNone |= isOption(own) || (!own && isa<ast::NameExpr>(item));
     member = member ? member : stripOption(own);
   }
@@ -39,40 +41,40 @@ bool Machine::evaluateIndexOperands(Frame &frame, const ast::IndexSpec &index, b
   SmallVector<const ast::Expr *, 2> operands = operandsOf(index);
   if (frame.values.size() >= operands.size()) {
     if (const Type *set = index.setVariable() && !frame.values.front().type ? containerTypeOf(index) : nullptr)
-      frame.values.front() = Datum::filled(*set, Datum::Kind::Undefined);
+      frame.values.front() = Datum::filledWithKind(*set, Datum::Kind::Undefined);
     return true;
   }
   // Even when `ignoresValues` makes all variables unknown, constants are evaluated, including calls of pure functions.
   const ast::Expr *next = operands[frame.values.size()];
   const Type *listed = isa<ast::ListExpr>(next) ? containerTypeOf(index) : nullptr;
-  if (std::optional<Datum> value = ignoresValues && !listed ? constant(*next) : std::nullopt) {
+  if (std::optional<Datum> value = ignoresValues && !listed ? constantValueOf(*next) : std::nullopt) {
     frame.values.push_back(std::move(*value));
   } else {
     Frame &operand = push(next);
     operand.isAtomic = isOneStep;
-    operand.expected = listed;
+    operand.expectedType = listed;
   }
   return false;
 }
 
 bool Machine::hasVariableBounds(const ast::IndexSpec &index) const {
-  return index.high && (!constant(*index.low) || !constant(*index.high));
+  return index.high && (!constantValueOf(*index.low) || !constantValueOf(*index.high));
 }
 
 /// Returns the values of an index, which "ranges over a range, `bool`, an enumeration, all values of a record, or the
 /// members of a set". A name is looked up first as a range, and then as a set.
 Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) const {
   if (const Type *type = index.setVariable() ? operands.front().type : nullptr; type && type->isSequence())
-    return operands.front().has(Datum::Kind::Undefined) ? Domain::unknown(type->element())
-                                                        : Domain(membersIn(operands.front()));
+    return operands.front().containsKind(Datum::Kind::Undefined) ? Domain::unknown(type->element())
+                                                                 : Domain(membersIn(operands.front()));
   if (any_of(operands, [](const Datum &operand) { return operand.kind == Datum::Kind::Undefined; }))
     return Domain::unknown();
   // With `ignoresValues`, nothing ends the iteration early, so treat a long range or a large set as one unknown value.
-  constexpr int64_t MaxBlindValues = 64;
-  if (ignoresValues && index.setVariable() && std::ssize(operands[0].parts) > MaxBlindValues &&
-      operands[0].has(Datum::Kind::Undefined))
-    return Domain::unknown(*operands[0].type->setOf);
-  if (ignoresValues && index.high && operands[1].number.numerator - operands[0].number.numerator > MaxBlindValues)
+  if (ignoresValues && index.setVariable() && std::ssize(operands[0].parts) > tuning::MaxValuesInValuelessRun &&
+      operands[0].containsKind(Datum::Kind::Undefined))
+    return Domain::unknown(*operands[0].type->setElementType);
+  if (ignoresValues && index.high &&
+      operands[1].number.numerator - operands[0].number.numerator > tuning::MaxValuesInValuelessRun)
     return Domain::unknown();
   if (index.high)
     return Domain(file().rangeType(operands[0].number.numerator, operands[1].number.numerator));
@@ -83,7 +85,7 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
   if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low))
     if (isDefinedAt(file().rangeNamed(name->name), name->range.Start) ||
         file().find<ast::StructDefinition>(name->name) || file().typedefNamed(name->name))
-      return arbitraryValuesOf(namedType(name->name));
+      return canonicalValuesOf(namedType(name->name));
   std::vector<Datum> values;
   for (const Datum &value : valuesOf(index))
     values.push_back(index.set ? asLabel(value) : value);
@@ -97,33 +99,33 @@ bool Machine::iteratesByPosition(const ast::IndexSpec &index) const {
   if (!whole || !whole->isSequence())
     return false;
   const ast::LabelElement *callee = calleeOf(*index.low, file());
-  return !(callee && builtinAt(*callee) == Builtin::Subsets && whole->element().setOf);
+  return !(callee && resolveBuiltin(*callee) == Builtin::Subsets && whole->element().setElementType);
 }
 
 /// Returns the bound variable of an index, with this value. A value that is fetched by position from a list does not
 /// count as a constant, so testing it in a function takes a step.
 Variable Machine::variableOf(const ast::IndexSpec &index, Datum value) const {
-  bool isConstant = !value.has(Datum::Kind::Undefined) && !iteratesByPosition(index);
+  bool isConstant = !value.containsKind(Datum::Kind::Undefined) && !iteratesByPosition(index);
   return {&*index.variable, std::move(value), isConstant ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped};
 }
 
 /// Whether a value is the placeholder for a `min`, `max` or `first` over no values: an empty list without a type.
-static bool isNothing(const Datum &value) {
+static bool isEmptyAggregate(const Datum &value) {
   return value.kind == Datum::Kind::Parts && !value.type && value.parts.empty();
 }
 
 /// Folds one more value into an aggregate. The members of a `set [i:R] (e)` are collected in a plain list.
-static Datum accumulated(ast::QuantifierExpr::Word word, Datum before, const Datum &value) {
+static Datum foldIntoAggregate(ast::QuantifierExpr::Word word, Datum before, const Datum &value) {
   using Word = ast::QuantifierExpr::Word;
-  if (before.kind == Datum::Kind::Undefined || isNothing(value))
+  if (before.kind == Datum::Kind::Undefined || isEmptyAggregate(value))
     return before;
-  if (value.has(Datum::Kind::Undefined))
+  if (value.containsKind(Datum::Kind::Undefined))
     return {};
   if (word < Word::Min)
     return Datum::ofNumber(before.number + value.number, intType());
   if (word == Word::Set)
     append_range(before.parts, value.parts);
-  else if (isNothing(before) || std::is_lt(orderOf(value, before)) == (word == Word::Min))
+  else if (isEmptyAggregate(before) || std::is_lt(compareValues(value, before)) == (word == Word::Min))
     return value;
   return before;
 }
@@ -142,17 +144,17 @@ std::optional<Datum> Machine::passesFilter(Frame &frame, const ast::IndexSpec &i
 
 /// Returns the type of a quantifier's body. An integer body has the unbounded type `int`, unless it is just a variable,
 /// a member or an element.
-const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
-  Machine scope = inner();
-  scope.surroundings = surroundings;
-  scope.oldSurroundings = oldSurroundings;
+const Type *Machine::typeOfQuantifierBody(const ast::QuantifierExpr &e) const {
+  Machine scope = makeNestedEvaluator();
+  scope.componentVariables = componentVariables;
+  scope.oldComponentVariables = oldComponentVariables;
   Frame &frame = scope.push(static_cast<const ast::Expr *>(&e));
   for (const ast::IndexSpec &index : e.indices) {
     const Type *whole = index.setVariable() ? scope.containerTypeOf(index) : nullptr;
     const Type *type = whole ? &whole->element() : index.setVariable() ? &intType() : nullptr;
     if (Domain all = type || index.high ? Domain::unknown() : domainOf(index, {}); !type && all.size() > 0)
       type = all[0].type;
-    frame.locals.push_back({&*index.variable, Datum::filled(type ? *type : intType(), Datum::Kind::Undefined)});
+    frame.locals.push_back({&*index.variable, Datum::filledWithKind(type ? *type : intType(), Datum::Kind::Undefined)});
   }
   const ast::Expr *operand = e.operand;
   while (const auto *paren = dyn_cast<ast::ParenExpr>(operand))
@@ -163,44 +165,45 @@ const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
 
 /// Yields the result of a quantifier or aggregate once an index has taken all its values. A minimum or maximum over no
 /// values fails like a division by zero, unless it has an `else`.
-void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar) {
+void Machine::finishQuantifierIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar) {
   if (frame.phase == 0 && e.word == ast::QuantifierExpr::Word::Set && soFar.kind == Datum::Kind::Parts)
-    return yield(looseContainer(Type::Shape::SortedSet,
-                                isContainer(frame.expected) ? frame.expected->element() : *typeOfOperand(e),
-                                soFar.parts));
-  if (frame.phase > 0 || !isNothing(soFar))
-    return yield(Datum(soFar));
+    return yieldValue(makeUnsizedContainer(
+        Type::Shape::SortedSet,
+        isContainer(frame.expectedType) ? frame.expectedType->element() : *typeOfQuantifierBody(e), soFar.parts));
+  if (frame.phase > 0 || !isEmptyAggregate(soFar))
+    return yieldValue(Datum(soFar));
   if (!e.otherwise)
-    return yield(fail());
+    return yieldValue(fail());
   // `else {}` is the value nearest to zero of the expected type, or else of the operand's type.
   const auto *braces = dyn_cast<ast::ListExpr>(e.otherwise);
   bool isEmpty = braces && braces->items.empty();
   frame = {.node = e.otherwise,
-           .expected = isOption(frame.expected) || (isEmpty && frame.expected) ? frame.expected
-                       : isEmpty                                               ? typeOfOperand(e)
-                                                                               : typeOf(e),
+           .expectedType = isOption(frame.expectedType) || (isEmpty && frame.expectedType) ? frame.expectedType
+                           : isEmpty                                                       ? typeOfQuantifierBody(e)
+                                                                                           : typeOf(e),
            .isAtomic = frame.isAtomic};
 }
 
 /// Evaluates a quantifier or aggregate, with its values in ascending order. Each index has its own frame: `phase` says
 /// which index it is, and `count` is the position of the current value. `values` holds the index's bounds or set, the
 /// result so far, the filter's result, and the body's result for the current value.
-void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
+void Machine::evaluateQuantifier(Frame &frame, const ast::QuantifierExpr &e) {
   const ast::IndexSpec &index = e.indices[frame.phase];
   if (!evaluateIndexOperands(frame, index, /*isOneStep=*/false))
     return;
   size_t operands = operandsOf(index).size();
   if (frame.values.size() == operands) {
     for (const ast::Expr *operand : operandsOf(index))
-      if (mayReachMark())
-        noteBranch(*operand, effectsOf(*e.operand));
+      if (mayStillReachIdleOrAccept())
+        recordConditionalSteps(*operand, effectsOf(*e.operand));
     frame.values.push_back(!e.isAggregate()                          ? Datum::ofBool(e.isUniversal())
                            : e.word < ast::QuantifierExpr::Word::Min ? Datum::ofInt(0)
                                                                      : Datum::ofParts({}));
   }
   Datum &soFar = frame.values[operands];
-  const Type *member =
-      isContainer(frame.expected) && e.word == ast::QuantifierExpr::Word::Set ? &frame.expected->element() : nullptr;
+  const Type *member = isContainer(frame.expectedType) && e.word == ast::QuantifierExpr::Word::Set
+                           ? &frame.expectedType->element()
+                           : nullptr;
   auto goOn = [&] {
     frame.values.resize(operands + 1);
     frame.locals.clear();
@@ -209,26 +212,26 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   if (frame.values.size() == operands + 3) {
     Datum &given = frame.values.back();
     if (e.word == ast::QuantifierExpr::Word::First)
-      return yield(soFar.kind == Datum::Kind::Undefined ? Datum() : Datum(given));
+      return yieldValue(soFar.kind == Datum::Kind::Undefined ? Datum() : Datum(given));
     if (e.word == ast::QuantifierExpr::Word::Set && frame.phase + 1 == e.indices.size())
       given = Datum::ofParts({!member ? resolveLabel(given, e.range.Start)
                               : given.kind == Datum::Kind::Number || (isOption(given.type) && isOption(member))
                                   ? given
                                   : convertOrFail(given, *member)});
-    if (!e.isAggregate() && frame.phase + 1 == e.indices.size() && mayReachMark())
-      noteBranch(*e.operand, effectsOf(*e.operand));
+    if (!e.isAggregate() && frame.phase + 1 == e.indices.size() && mayStillReachIdleOrAccept())
+      recordConditionalSteps(*e.operand, effectsOf(*e.operand));
     if (e.isAggregate())
-      soFar = accumulated(e.word, soFar, frame.values.back());
+      soFar = foldIntoAggregate(e.word, soFar, frame.values.back());
     else if (testCondition(frame.values.back()) != e.isUniversal())
-      return yield(Datum::ofBool(!e.isUniversal()));
+      return yieldValue(Datum::ofBool(!e.isUniversal()));
     return goOn();
   }
   std::optional<Domain> domain;
   if (frame.locals.empty() &&
       frame.count == domain.emplace(domainOf(index, ArrayRef(frame.values).take_front(operands))).size())
-    return finishIndex(frame, e, soFar);
+    return finishQuantifierIndex(frame, e, soFar);
   std::optional<Datum> counts =
-      domain ? domain->has(frame.count) : passesFilter(frame, index, operands + 1, /*isOneStep=*/false);
+      domain ? domain->includesPosition(frame.count) : passesFilter(frame, index, operands + 1, /*isOneStep=*/false);
   if (!counts)
     return;
   if (e.isAggregate() && counts->kind == Datum::Kind::Undefined)
@@ -239,7 +242,7 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
     return frame.locals.push_back(variableOf(index, (*domain)[frame.count]));
   frame.values.resize(operands + 2, *counts);
   if (uint32_t next = frame.phase + 1; next < e.indices.size()) {
-    evaluate(e, frame.expected);
+    evaluate(e, frame.expectedType);
     thread.frames.back().phase = next;
   } else {
     evaluate(*e.operand, member);
@@ -247,7 +250,7 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
 }
 
 /// Whether the statement may have an `idle` or `accept` mark, directly or in a function that it calls.
-static bool mayHaveMarks(const ast::Statement &statement) {
+static bool mayHaveIdleOrAccept(const ast::Statement &statement) {
   bool found = false;
   ast::walk(&statement, [&](ast::Node node) {
     const auto *simple = node.as<ast::SimpleStatement>();
@@ -262,13 +265,13 @@ static bool mayHaveMarks(const ast::Statement &statement) {
 void Machine::forkWithValue(const ast::IndexSpec &index, Datum value, bool isMember) {
   Machine &copy = pendingCopies->emplace_back(*this);
   copy.isInfeasible |= !isMember;
-  copy.hasTakenBranch = true;
+  copy.hasPassedSelectOrGuard = true;
   copy.thread.frames.back().locals.push_back(variableOf(index, std::move(value)));
 }
 
 /// Evaluates the filter of a `choose`, as a part of the statement's first step. Returns true if the most recently bound
 /// variable has already been through its filter.
-bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) {
+bool Machine::evaluateChooseFilter(Frame &frame, const ast::ChooseStatement &statement) {
   if (frame.locals.size() == frame.phase || frame.phase == statement.indices.size())
     return true;
   std::optional<Datum> counts =
@@ -277,7 +280,7 @@ bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) 
     return false;
   frame.values.clear();
   ++frame.phase;
-  if (!waitsUntil(*counts) && beginsStep() && !isWithinStep() && mayHaveMarks(*statement.body)) {
+  if (!passOrBlock(*counts) && tryBeginStep() && !isInsideLargerStep() && mayHaveIdleOrAccept(*statement.body)) {
     status = Status::Running;
     isInfeasible = true;
   }
@@ -287,20 +290,21 @@ bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) 
 /// Whether an expression in the header of a `for` reads shared variables or makes calls that take steps of their own.
 /// `part` may be null.
 bool Machine::takesSteps(const ast::Expr *part) const {
-  return part && !isWithinStep() && effectsOf(*part).accesses != 0;
+  return part && !isInsideLargerStep() && effectsOf(*part).accessCount != 0;
 }
 
 /// Runs a `for` over indices, which "takes one step to evaluate its index, one for each value with its filter, and one
 /// to end". Shared reads and calls in a lower bound or a filter take extra steps. Each index has its own frame: `count`
-/// is the position of the next value, and `values` holds the bounds or set, followed by placeholders that mark progress.
-void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
+/// is the position of the next value, and `values` holds the bounds or set, followed by placeholders that mark
+/// progress.
+void Machine::runForEach(Frame &frame, const ast::ForEachStatement &statement) {
   const ast::IndexSpec &index = statement.indices[frame.phase];
   size_t operands = operandsOf(index).size();
   if (frame.values.size() == operands + 3) { // The body has finished.
     frame.values.resize(operands + 1);
     endScope(frame);
   }
-  if (!beginsStep())
+  if (!tryBeginStep())
     return;
   // Shared reads or calls in the lower bound take their own step. `frame.count` is 1 once that step has ended.
   if (index.high && frame.values.size() == 1 && frame.count == 0 && takesSteps(index.low)) {
@@ -317,14 +321,16 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
   if (frame.locals.empty()) {
     Domain domain = domainOf(index, ArrayRef(frame.values).take_front(operands));
     if (frame.count >= domain.size()) {
-      drop();
+      popFrame();
       return endStep();
     }
-    // Skip the members with another union tag without taking a step, since a `set<T>` stores each tag's members together.
-    bool isSkipped = !index.tag.name.empty() && operands == 1 && frame.values.front().type->setOf &&
-                     !isOption(frame.values.front().type->setOf) && !domain[frame.count].has(Datum::Kind::Undefined) &&
+    // Skip the members with another union tag without taking a step, since a `set<T>` stores each tag's members
+    // together.
+    bool isSkipped = !index.tag.name.empty() && operands == 1 && frame.values.front().type->setElementType &&
+                     !isOption(frame.values.front().type->setElementType) &&
+                     !domain[frame.count].containsKind(Datum::Kind::Undefined) &&
                      !isTrue(hasTag(domain[frame.count], index.tag.name).number);
-    if (!isSkipped && testCondition(domain.has(frame.count)))
+    if (!isSkipped && testCondition(domain.includesPosition(frame.count)))
       frame.locals.push_back({&*index.variable, domain[frame.count]});
     ++frame.count;
     return !frame.locals.empty() && takesSteps(index.filter) ? endStep() : void();
@@ -344,34 +350,34 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
 /// Runs a `choose`, which is a `select` with one branch for each value. "Bounds and sets are evaluated as a part of the
 /// first step." `frame.phase` is the number of indices that are already bound.
 void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
-  if (!filterChoice(frame, statement))
+  if (!evaluateChooseFilter(frame, statement))
     return;
   if (frame.phase == statement.indices.size()) {
     if (frame.count == 1) // The body has finished, and its last step ends together with the `choose`.
-      endOpenStep();
-    return sequence(frame, statement.body);
+      endStepUnlessEnded();
+    return runSequence(frame, statement.body);
   }
   const ast::IndexSpec &index = statement.indices[frame.phase];
-  if (!leadsToStep() || !evaluateIndexOperands(frame, index, /*isOneStep=*/true))
+  if (!continueUnlessStepOver() || !evaluateIndexOperands(frame, index, /*isOneStep=*/true))
     return;
   std::vector<Datum> operands = std::exchange(frame.values, {});
   const Type *sequence = index.setVariable() && operands.front().type->isSequence() ? operands.front().type : nullptr;
   bool varies = sequence || hasVariableBounds(index);
   Domain domain =
       varies && hasFailed ? Domain::unknown(sequence ? sequence->element() : intType()) : domainOf(index, operands);
-  branchedOnUndefined |= domain.size() > 0 && domain.has(0).kind == Datum::Kind::Undefined;
+  branchedOnUndefined |= domain.size() > 0 && domain.includesPosition(0).kind == Datum::Kind::Undefined;
   size_t before = pendingCopies->size();
   // The `idle` and `accept` marks in the body count for every value that the types allow, even if the current bounds
   // exclude that value.
-  bool hasMarks = !isWithinStep() && mayHaveMarks(*statement.body);
+  bool hasMarks = !isInsideLargerStep() && mayHaveIdleOrAccept(*statement.body);
   if (varies && hasMarks) {
     Domain allowed = UseFinder(*this).domainByTypes(index);
     for (uint32_t i = 0; i < allowed.size(); ++i)
       forkWithValue(index, allowed[i], /*isMember=*/false);
   }
-  file().isPartial |= domain.size() > MaxStepPaths;
-  for (uint32_t i = std::min<uint32_t>(domain.size(), MaxStepPaths); i-- > 0;) {
-    Datum flag = domain.has(i);
+  file().hasSkippedPaths |= domain.size() > tuning::MaxInterpretedStepPaths;
+  for (uint32_t i = std::min<uint32_t>(domain.size(), tuning::MaxInterpretedStepPaths); i-- > 0;) {
+    Datum flag = domain.includesPosition(i);
     bool isMember = hasFailed || failsUnlessCut || flag.kind == Datum::Kind::Undefined || isTrue(flag.number);
     if (isMember || hasMarks)
       forkWithValue(index, domain[i], isMember);
@@ -382,8 +388,8 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
     status = Status::Done;
   else if (pendingCopies->size() != before)
     status = Status::Blocked;
-  else if (beginsStep() && waitsUntil(Datum::ofBool(false)))
-    pop();
+  else if (tryBeginStep() && passOrBlock(Datum::ofBool(false)))
+    popAndEndAtomicStep();
 }
 
 } // namespace tenon::reference

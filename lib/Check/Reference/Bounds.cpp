@@ -9,14 +9,14 @@ namespace tenon::reference {
 static constexpr int64_t MaxIndexValues = 65536;
 
 /// If the call is to a `def` macro, visits the macro's body in the scope of its parameters and returns true.
-bool Machine::UseFinder::expandsMacro(const ast::CallExpr &call, function_ref<void(const ast::Expr &)> visit) {
+bool Machine::UseFinder::tryExpandMacro(const ast::CallExpr &call, function_ref<void(const ast::Expr &)> visit) {
   const auto *macro = file.find<ast::MacroDefinition>(call.callee.name);
   if (!macro)
     return false;
   Frame frame{.node = macro->value, .visibility = Frame::Visibility::File};
   for (auto [formal, argument] : zip(macro->formals, call.arguments))
     frame.locals.push_back(boundedVariable(*argument, formal, *commonType(&intType(), typeOf(*argument))));
-  within([&] {
+  withNewScope([&] {
     machine.thread.frames.back() = std::move(frame);
     visit(*macro->value);
   });
@@ -32,15 +32,15 @@ const Type *Machine::UseFinder::typeOf(const ast::Expr &e) {
     return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
   const Type *type = stripOption(machine.typeOf(e));
   if (!type && isa<ast::NameExpr, ast::LabelConstantExpr>(e))
-    return machine.resolveLabel(machine.compute(e), e.range.Start).type;
+    return machine.resolveLabel(machine.evaluateStatically(e), e.range.Start).type;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
-    expandsMacro(*call, [&](const ast::Expr &body) { type = typeOf(body); });
+    tryExpandMacro(*call, [&](const ast::Expr &body) { type = typeOf(body); });
   return type && type->kind == Type::Kind::Int && !isa<ast::NameExpr, ast::PathExpr, ast::PartExpr>(e) ? &intType()
                                                                                                        : type;
 }
 
 std::vector<Datum> Machine::UseFinder::valuesOf(const ast::Expr &index, bool isChannel) {
-  if (std::optional<Datum> value = machine.constant(index))
+  if (std::optional<Datum> value = machine.constantValueOf(index))
     return {*value};
   const Type *type = typeOf(index);
   Bounds bounds = boundsOf(index);
@@ -64,7 +64,7 @@ Domain Machine::UseFinder::domainByTypes(const ast::IndexSpec &index) {
                                                  : Domain::unknown(member);
   }
   if (const Type *all = index.setVariable() ? typeOf(*index.low) : nullptr)
-    return all->setOf ? Domain(*all->setOf) : Domain::unknown(all->element());
+    return all->setElementType ? Domain(*all->setElementType) : Domain::unknown(all->element());
   Bounds low = index.high ? boundsOf(*index.low) : std::nullopt, high = low ? boundsOf(*index.high) : std::nullopt;
   if (index.high && !high)
     return Domain::unknown();
@@ -84,7 +84,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::hull(ArrayRef<Bounds> all) {
 }
 
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::Expr &e) {
-  if (Datum value = machine.resolveLabel(machine.constant(e).value_or(Datum()), e.range.Start);
+  if (Datum value = machine.resolveLabel(machine.constantValueOf(e).value_or(Datum()), e.range.Start);
       value.kind == Datum::Kind::Number)
     return std::pair(value.number.numerator, value.number.numerator);
   if (const Type *type = typeOf(e);
@@ -99,7 +99,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::Expr &e) {
   if (const auto *aggregate = dyn_cast<ast::QuantifierExpr>(&e))
     return aggregate->otherwise ? hull({boundsOf(*aggregate), boundsOf(*aggregate->otherwise)}) : boundsOf(*aggregate);
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e)) {
-    if (std::optional<Datum> known = machine.constant(*choice->condition))
+    if (std::optional<Datum> known = machine.constantValueOf(*choice->condition))
       return boundsOf(isTrue(known->number) ? *choice->whenTrue : *choice->whenFalse);
     return hull({boundsOf(*choice->whenTrue), boundsOf(*choice->whenFalse)});
   }
@@ -114,8 +114,8 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::Expr &e) {
 
 /// Returns the bounds of a power, by repeated multiplication of the base's bounds.
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOfPowers(const Bounds &base, const Bounds &exponent) {
-  constexpr int64_t MaxFactors = 4096;
-  if (!exponent || exponent->second > MaxFactors)
+  constexpr int64_t MaxExponent = 4096;
+  if (!exponent || exponent->second > MaxExponent)
     return std::nullopt;
   Bounds product = std::pair(Integer(1), Integer(1)), all = product;
   for (Integer factors(1); factors <= exponent->second; ++factors) {
@@ -127,8 +127,8 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOfPowers(const Bounds &base
 
 /// Returns the interval of a bitwise operator's result. `a & b` lies in 0..b if b is nonnegative. In all other cases,
 /// the result has no more bits than the operands.
-Machine::UseFinder::Bounds Machine::UseFinder::boundsOfBits(ast::BinaryOperator op, const Bounds &left,
-                                                            const Bounds &right) {
+Machine::UseFinder::Bounds Machine::UseFinder::boundsOfBitwise(ast::BinaryOperator op, const Bounds &left,
+                                                               const Bounds &right) {
   Bounds masked;
   for (const Bounds &mask : {left, right})
     if (op == ast::BinaryOperator::BitAnd && mask && mask->first >= 0 && (!masked || mask->second < masked->second))
@@ -159,7 +159,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(ast::BinaryOperator op, 
   if (op == Op::ShiftRight)
     return hull({left, std::pair(Integer(0), Integer(0))});
   if (op == Op::BitAnd || op == Op::BitOr || op == Op::BitXor)
-    return boundsOfBits(op, left, right);
+    return boundsOfBitwise(op, left, right);
   if (!left || !right || !is_contained({Op::Add, Op::Subtract, Op::Multiply, Op::Divide}, op))
     return std::nullopt;
   std::vector<Bounds> corners;
@@ -174,19 +174,19 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(ast::BinaryOperator op, 
 /// Returns the bounds of a call. For a function of type `int`, they are the hull of its `return` values.
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::CallExpr &e) {
   std::vector<Bounds> results;
-  if (expandsMacro(e, [&](const ast::Expr &body) { results.push_back(boundsOf(body)); }))
+  if (tryExpandMacro(e, [&](const ast::Expr &body) { results.push_back(boundsOf(body)); }))
     return results.front();
   if (!e.label)
     return boundsOf(*e.arguments.front());
-  if (machine.builtinAt(*e.label) == Builtin::Extreme)
+  if (machine.resolveBuiltin(*e.label) == Builtin::MinOrMax)
     return hull({boundsOf(*e.arguments.front()), boundsOf(*e.arguments.back())});
   if (const Type *declared = stripOption(machine.typeOf(e)); declared && declared->bounds)
     return declared->bounds;
-  if (machine.builtinAt(*e.label) == Builtin::Any) {
+  if (machine.resolveBuiltin(*e.label) == Builtin::Any) {
     Bounds low = boundsOf(*e.arguments.front()), high = boundsOf(*e.arguments.back());
     return low && high ? Bounds({low->first, high->second}) : std::nullopt;
   }
-  if (machine.builtinAt(*e.label) != Builtin::None)
+  if (machine.resolveBuiltin(*e.label) != Builtin::None)
     return std::nullopt;
   visitCall(*e.label, e.arguments, &results);
   return hull(results);
@@ -195,11 +195,11 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::CallExpr &e) 
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::QuantifierExpr &e) {
   std::vector<Bounds> terms;
   bool mayLackTerms = false, isCounted = true;
-  forEach(e.indices, Variable::Lifetime::Constant, [&] {
+  forEachExpansion(e.indices, Variable::Lifetime::Constant, [&] {
     terms.push_back(boundsOf(*e.operand));
     for (const ast::IndexSpec &index : e.indices) {
       mayLackTerms |= index.setVariable() || index.filter || machine.hasVariableBounds(index);
-      isCounted &= machine.find(index.variable->name)->isConstant();
+      isCounted &= machine.findVariable(index.variable->name)->isConstant();
     }
     return true;
   });
@@ -219,28 +219,28 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::QuantifierExp
   return sum;
 }
 
-Variable Machine::UseFinder::unknown(const ast::Identifier &name, const Type &type) {
-  return {&name, Datum::filled(type, Datum::Kind::Undefined)};
+Variable Machine::UseFinder::variableWithUnknownValue(const ast::Identifier &name, const Type &type) {
+  return {&name, Datum::filledWithKind(type, Datum::Kind::Undefined)};
 }
 
 /// Returns a variable of this type that holds what is known about the expression: its constant value, or else its
 /// bounds.
 Variable Machine::UseFinder::boundedVariable(const ast::Expr &e, const ast::Identifier &name, const Type &type) {
   if (type.isCompound())
-    return unknown(name, type);
-  if (std::optional<Datum> value = machine.constant(e, &type); value && convert(*value, type))
+    return variableWithUnknownValue(name, type);
+  if (std::optional<Datum> value = machine.constantValueOf(e, &type); value && convert(*value, type))
     return {&name, *convert(*value, type), Variable::Lifetime::Constant};
   Bounds bounds = type.kind == Type::Kind::Int ? boundsOf(e) : std::nullopt;
   bool fits = bounds && hull({bounds, type.bounds}) == type.bounds;
-  return unknown(name, fits ? file.rangeType(bounds->first, bounds->second) : type);
+  return variableWithUnknownValue(name, fits ? file.rangeType(bounds->first, bounds->second) : type);
 }
 
 /// Updates the interval of an assigned variable, in a function without loops. After an assignment within an `if`, the
 /// new interval also includes the old one.
-void Machine::UseFinder::followAssignment(const ast::SimpleStatement &assignment) {
+void Machine::UseFinder::updateBoundsOnAssignment(const ast::SimpleStatement &assignment) {
   StringRef name = assignment.target->parts.front().name;
-  const ast::Identifier &declared = *machine.find(name)->name;
-  const Type *type = machine.find(name)->value.type;
+  const ast::Identifier &declared = *machine.findVariable(name)->name;
+  const Type *type = machine.findVariable(name)->value.type;
   if (type->kind == Type::Kind::Int) {
     Bounds old = boundsOf(ast::NameExpr(declared));
     Bounds bounds = assignment.value ? boundsOf(*assignment.value) : std::pair(Integer(1), Integer(1));
@@ -250,7 +250,7 @@ void Machine::UseFinder::followAssignment(const ast::SimpleStatement &assignment
       bounds = hull({old, bounds});
     type = bounds ? &file.rangeType(bounds->first, bounds->second) : &intType();
   }
-  const_cast<Variable &>(*machine.find(name)) = unknown(declared, *type);
+  const_cast<Variable &>(*machine.findVariable(name)) = variableWithUnknownValue(declared, *type);
 }
 
 /// Whether the outermost operator of an expression can fail, judging by the types of its operands.
@@ -268,25 +268,25 @@ bool Machine::UseFinder::mayFail(const ast::Expr &e) {
         return true;
     }
   const auto *binary = dyn_cast<ast::BinaryExpr>(&e);
-  if (binary && takesCount(binary->op)) {
+  if (binary && isShiftOrPower(binary->op)) {
     Bounds count = boundsOf(*binary->rhs);
     return !count || count->first < 0;
   }
   return binary && (binary->op == Op::Divide || binary->op == Op::Remainder) &&
-         !isTrue(machine.constant(*binary->rhs).value_or(Datum()).number);
+         !isTrue(machine.constantValueOf(*binary->rhs).value_or(Datum()).number);
 }
 
 /// Whether evaluating an argument cannot fail, and gives the same value throughout a call with these effects. In a
 /// component with operations, top-level variables are not stable, since an operation may change them between two steps.
 bool Machine::UseFinder::isStableDuringCall(const ast::Expr &e, const Effects &during) {
-  if (machine.constant(e))
+  if (machine.constantValueOf(e))
     return true;
   const auto *name = dyn_cast<ast::NameExpr>(&e);
   const auto *path = dyn_cast<ast::PathExpr>(&e);
   if (StringRef root = name ? name->name : path ? path->root.name : ""; !root.empty()) {
-    const Variable *own = machine.find(root);
+    const Variable *own = machine.findVariable(root);
     bool isAtTop = any_of(machine.thread.variables, [&](const Variable &variable) { return &variable == own; });
-    if (((isAtTop || (!own && isAtomic)) && is_contained(during.changed, root)) ||
+    if (((isAtTop || (!own && isAtomic)) && is_contained(during.assignedNonLocals, root)) ||
         (isAtTop && !isAtomic && !machine.instance->operations.empty()))
       return false;
   }

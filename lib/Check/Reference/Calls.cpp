@@ -22,7 +22,7 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
   const ast::FunctionStatement *function = nullptr;
   if (callee.parts.size() == 1 && (callers.empty() || instance.defines(*callers.back())))
     function = instance.functions.lookup(name);
-  const StringSet<> &library = instance.file->source.library;
+  const StringSet<> &library = instance.file->source.libraryDefinitionNames;
   bool isInLibrary =
       !callers.empty() && !instance.defines(*callers.back()) && library.contains(callers.back()->name.name);
   if (!function && (!isInLibrary || library.contains(name)))
@@ -30,7 +30,8 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
   return is_contained(callers, function) ? nullptr : function;
 }
 
-/// Returns the frame of the innermost function call, or null. Its first value is the call's prefix, such as `m` in `m.f()`.
+/// Returns the frame of the innermost function call, or null. Its first value is the call's prefix, such as `m` in
+/// `m.f()`.
 const Frame *Machine::innermostCall() const {
   for (const Frame &frame : reverse(thread.frames))
     if (frame.as<ast::FunctionStatement>())
@@ -39,89 +40,94 @@ const Frame *Machine::innermostCall() const {
 }
 
 /// Whether the innermost call is to a library function, from a `select` with a default. Such a call never waits.
-bool Machine::isPolling() const {
+bool Machine::isInNonblockingCall() const {
   const Frame *called = innermostCall();
   if (!called || called == thread.frames.data() ||
-      !file().source.library.contains(called->as<ast::FunctionStatement>()->name.name))
+      !file().source.libraryDefinitionNames.contains(called->as<ast::FunctionStatement>()->name.name))
     return false;
   const Frame &caller = *std::prev(called);
   const auto *statement = caller.asStatement<ast::StepStatement>();
   const auto *call = dyn_cast_if_present<ast::CallExpr>(caller.as<ast::Expr>());
-  return file().chanPolls.contains(statement ? statement->step.target : call ? call->label : nullptr);
+  return file().nonblockingCalls.contains(statement ? statement->step.target : call ? call->label : nullptr);
 }
 
 SmallVector<const ast::FunctionStatement *, 4> Machine::callers() const {
   SmallVector<const ast::FunctionStatement *, 4> all;
-  if (outer)
-    all = outer->callers();
+  if (enclosingMachine)
+    all = enclosingMachine->callers();
   for (const Frame &frame : drop_begin(thread.frames, baseDepth))
     if (const auto *function = frame.as<ast::FunctionStatement>())
       all.push_back(function);
   return all;
 }
 
-const ast::FunctionStatement *Machine::functionAt(const ast::LabelElement &callee) const {
-  return callsMutex(callee) || builtinAt(callee) != Builtin::None ? nullptr
-                                                                  : functionCalled(callee, callers(), *instance);
+const ast::FunctionStatement *Machine::resolveFunction(const ast::LabelElement &callee) const {
+  return callsMutex(callee) || resolveBuiltin(callee) != Builtin::None ? nullptr
+                                                                       : functionCalled(callee, callers(), *instance);
 }
 
 /// Returns for each argument whether its parameter counts as a constant, which an `if` or a loop tests without taking a
-/// step. That requires a constant argument within the parameter's range, and that the function never assigns the parameter.
-SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> arguments,
-                                             const ast::FunctionStatement &function) const {
+/// step. That requires a constant argument within the parameter's range, and that the function never assigns the
+/// parameter.
+SmallVector<bool, 4> Machine::constantArgumentFlags(ArrayRef<const ast::Expr *> arguments,
+                                                    const ast::FunctionStatement &function) const {
   SmallVector<bool, 4> isConstant(arguments.size());
-  if (arguments.empty() || isWithinStep())
+  if (arguments.empty() || isInsideLargerStep())
     return isConstant;
   Effects effects = effectsOf(function, callers());
-  const Type &types = parametersOf(function);
+  const Type &types = parameterRecordTypeOf(function);
   for (auto [i, argument] : enumerate(arguments)) {
     if (file().isReference(function.formals[i])) {
       isConstant[i] = all_of(referenceTargetOf(*argument).steps,
-                             [&](const ast::PathStep &step) { return !step.index || constant(*step.index); });
+                             [&](const ast::PathStep &step) { return !step.index || constantValueOf(*step.index); });
       continue;
     }
-    std::optional<Datum> value = constant(*argument, &types.part(i));
+    std::optional<Datum> value = constantValueOf(*argument, &types.part(i));
     isConstant[i] = value && !types.part(i).isCompound() && convert(*value, types.part(i)) &&
-                    !is_contained(effects.assigned, function.formals[i].name.name);
+                    !is_contained(effects.assignedLocals, function.formals[i].name.name);
   }
   return isConstant;
 }
 
-/// Runs a call, as a statement or an expression. `frame.values` collects the callee's label, the arguments and the result.
-void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
-  if (builtinAt(callee) != Builtin::None)
+/// Runs a call, as a statement or an expression. `frame.values` collects the callee's label, the arguments and the
+/// result.
+void Machine::runCall(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
+  if (resolveBuiltin(callee) != Builtin::None)
     return callBuiltin(frame, callee, arguments);
-  const ast::FunctionStatement *function = functionAt(callee);
+  const ast::FunctionStatement *function = resolveFunction(callee);
   const ast::FunctionStatement &signature = function ? *function : *file().operation(callee.parts.back().name);
   bool isStatement = !frame.as<ast::Expr>();
   if (frame.values.empty()) {
-    // A call is a constant only if its arguments are, and the function and all its callees merely compute. They must use
-    // only their own variables, and no ranges, arrays, records or sets.
-    if (Effects effects = function && wantsConstant ? effectsOf(*function, callers()) : Effects{.hasSideEffects = true};
-        wantsConstant && (!effects.onlyComputes() || effects.readsShared || effects.hasRanges))
+    // A call is a constant only if its arguments are, and the function and all its callees merely compute. They must
+    // use only their own variables, and no ranges, arrays, records or sets.
+    if (Effects effects =
+            function && isEvaluatingConstant ? effectsOf(*function, callers()) : Effects{.hasSideEffects = true};
+        isEvaluatingConstant &&
+        (!effects.isPureComputation() || effects.readsShared || effects.declaresRangesOrCompounds))
       status = Status::Blocked;
     // Calling a function is not a step by itself. The arguments are evaluated and copied in the first step of its body.
     else if (!isStatement ||
-             (function && isPlainFsp(callee) && !is_contained(constantsAmong(arguments, *function), false)) ||
-             leadsToStep())
+             (function && isPlainFsp(callee) && !is_contained(constantArgumentFlags(arguments, *function), false)) ||
+             continueUnlessStepOver())
       push(&callee);
     return;
   }
   Operands operands = operandsOfCall(signature, arguments);
   if (size_t given = frame.values.size() - 1; given < operands.size()) {
     auto [operand, type] = operands[given];
-    // Even when `ignoresValues` makes all variables unknown, constants are evaluated, including calls of pure functions.
-    if (std::optional<Datum> value = ignoresValues ? constant(*operand, type) : std::nullopt)
+    // Even when `ignoresValues` makes all variables unknown, constants are evaluated, including calls of pure
+    // functions.
+    if (std::optional<Datum> value = ignoresValues ? constantValueOf(*operand, type) : std::nullopt)
       return frame.values.push_back(std::move(*value));
     return evaluate(*operand, type);
   }
   if (frame.values.size() == 1 + operands.size() && function)
-    return enter(frame, *function, arguments);
+    return enterFunction(frame, *function, arguments);
   if (frame.values.size() == 1 + operands.size()) {
     // Check the ranges of the operation's arguments. Passing a value that is out of range leads to ERROR.
     Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
-    if (SaveAndRestore atOnce(file().hasBound, false); !hasAccessed || isAtomic())
-      values = convertOrFail(values, parametersOf(signature));
+    if (SaveAndRestore atOnce(file().hasBound, false); !hasMadeAccess || isAtomic())
+      values = convertOrFail(values, parameterRecordTypeOf(signature));
     std::optional<Datum> reply = communicate({Communication::Kind::Call, frame.values.front(), std::move(values)});
     if (reply && !isStatement)
       recordRead({*reply, {}, communication.label, communication.message});
@@ -130,32 +136,33 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
     return;
   }
   if (!isStatement)
-    return yield(Datum(frame.values.back()));
-  drop();
+    return yieldValue(Datum(frame.values.back()));
+  popFrame();
   if (!function || function->result.kind != ast::TypeName::Kind::Void)
     endStep();
 }
 
 /// Sets `hasConditionalSteps` if `condition` is not constant, and the code that it guards takes steps. `dependent` has
 /// the effects of that code.
-void Machine::noteBranch(const ast::Expr &condition, const Effects &dependent) {
-  if (!dependent.onlyComputes() || dependent.readsShared)
-    hasBranched |= !constant(condition);
+void Machine::recordConditionalSteps(const ast::Expr &condition, const Effects &dependent) {
+  if (!dependent.isPureComputation() || dependent.readsShared)
+    hasConditionalSteps |= !constantValueOf(condition);
 }
 
 /// Whether this step could still enter a function that begins with an `idle` or `accept` mark.
-bool Machine::mayReachMark() const {
-  return !hasBranched && !hasAccessed && !isStepOver && !isAtomic();
+bool Machine::mayStillReachIdleOrAccept() const {
+  return !hasConditionalSteps && !hasMadeAccess && !isStepOver && !isAtomic();
 }
 
-void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
+void Machine::enterFunction(Frame &frame, const ast::FunctionStatement &function,
+                            ArrayRef<const ast::Expr *> arguments) {
   // Extract the call's prefix. In `m.f()`, all actions, channels and calls in the body of f get the prefix `m`.
   Datum prefix = frame.values.front();
   if (prefix.kind == Datum::Kind::Label)
     prefix.label.pop_back();
   ArrayRef<Datum> given = ArrayRef(frame.values).drop_front();
   Variables references;
-  Datum values = Datum::filled(parametersOf(function), Datum::Kind::Number);
+  Datum values = Datum::filledWithKind(parameterRecordTypeOf(function), Datum::Kind::Number);
   for (auto [formal, argument, value] : zip(function.formals, arguments, values.parts))
     if (!file().isReference(formal))
       value = std::exchange(given, given.drop_front()).front();
@@ -163,24 +170,25 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
       references.push_back(std::move(*reference));
     else
       return;
-  values = convertOrFail(values, parametersOf(function));
-  SmallVector<bool, 4> isConstant = constantsAmong(arguments, function);
+  values = convertOrFail(values, parameterRecordTypeOf(function));
+  SmallVector<bool, 4> isConstant = constantArgumentFlags(arguments, function);
   bool isInExpression = frame.as<ast::Expr>() != nullptr;
-  bool onlyComputes = isInExpression && effectsOf(function, callers()).onlyComputes();
-  if (!onlyComputes && !isWithinStep()) {
+  bool onlyComputes = isInExpression && effectsOf(function, callers()).isPureComputation();
+  if (!onlyComputes && !isInsideLargerStep()) {
     // An argument outside its parameter's range leads to ERROR, even if the body's first step would have to wait. If an
     // argument has already read a shared variable or made a call, the step ends here, before the body.
     if (hasFailed)
       status = Status::Done;
-    hasBadArgument = failsUnlessCut;
-    isStepOver |= hasAccessed;
-    if (hasAccessed)
-      rounds.clear();
+    hasOutOfRangeArgument = failsUnlessCut;
+    isStepOver |= hasMadeAccess;
+    if (hasMadeAccess)
+      loopsEnteredSinceLastStep.clear();
   }
-  bool followsTest = !onlyComputes && !isWithinStep() && !isStepOver && !hasFailed && hasBranched, wasIdle = isIdle();
+  bool followsTest = !onlyComputes && !isInsideLargerStep() && !isStepOver && !hasFailed && hasConditionalSteps,
+       wasIdle = isIdle();
   Frame &called = push(&function);
   called.isInExpression = isInExpression;
-  called.onlyComputes = onlyComputes;
+  called.isPureComputation = onlyComputes;
   called.values = {std::move(prefix)};
   called.locals = std::move(references);
   for (auto [formal, value, isFixed] : zip(function.formals, values.parts, isConstant))
@@ -188,18 +196,18 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
       called.locals.push_back({&formal.name, ignoresValues && !isFixed ? *convert({}, *value.type) : std::move(value),
                                isFixed ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped});
   // An `accept` at the start of the function marks the state before the call, even if an argument is out of range.
-  if (hasFailed && !onlyComputes && !isWithinStep() && !isStepOver && !hasBranched) {
+  if (hasFailed && !onlyComputes && !isInsideLargerStep() && !isStepOver && !hasConditionalSteps) {
     Machine rest = *this;
     rest.hasFailed = false;
     rest.status = Status::Running;
-    found->accepts |= std::move(rest).runAll().accepts;
+    foundPaths->beginsAtAccept |= std::move(rest).runAllPaths().beginsAtAccept;
   }
   if (!followsTest)
     return;
   // In `a && f()`, testing `a` is a step of its own if `f` begins with the mark `idle` or `accept`. Look ahead for one.
-  if (StepPaths first = Machine(*this).runAll(); (first.isIdle && !wasIdle) || first.accepts) {
+  if (StepPaths first = Machine(*this).runAllPaths(); (first.isIdle && !wasIdle) || first.beginsAtAccept) {
     isStepOver = true;
-    rounds.clear();
+    loopsEnteredSinceLastStep.clear();
   }
 }
 
@@ -213,11 +221,11 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
       evaluate(*function.guard);
     return;
   case Body:
-    if (!function.guard || waitsUntil(frame.values.back()))
+    if (!function.guard || passOrBlock(frame.values.back()))
       push(static_cast<const ast::Statement *>(function.body));
     return;
   default:
-    yield(Datum::ofParts({}));
+    yieldValue(Datum::ofParts({}));
   }
 }
 
@@ -226,25 +234,25 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
 void Machine::runReturn(Frame &frame, const ast::ReturnStatement &statement) {
   if (!statement.value) {
     unwindTo(Exit::Return);
-    if (!isWithinStep())
+    if (!isInsideLargerStep())
       consumeIdleMarks();
     return;
   }
-  const Type &type = *resultOf(*innermostCall()->as<ast::FunctionStatement>());
+  const Type &type = *resultTypeOf(*innermostCall()->as<ast::FunctionStatement>());
   if (frame.values.empty())
-    return beginsStep() ? evaluate(*statement.value, &type) : void();
+    return tryBeginStep() ? evaluate(*statement.value, &type) : void();
   Datum value = convertOrFail(frame.values.front(), type);
-  if (!returnsUnderLock(value))
+  if (!deferReturnUntilUnlock(value))
     returnFromCall(std::move(value));
 }
 
 /// Returns from the innermost call with this value.
 void Machine::returnFromCall(Datum value) {
   while (!thread.frames.back().as<ast::FunctionStatement>())
-    drop();
-  if (!isWithinStep())
-    hasAccessed = true;
-  yield(std::move(value));
+    popFrame();
+  if (!isInsideLargerStep())
+    hasMadeAccess = true;
+  yieldValue(std::move(value));
 }
 
 } // namespace tenon::reference

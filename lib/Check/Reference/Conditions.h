@@ -8,7 +8,7 @@
 namespace tenon::reference {
 
 /// Whether the definition is an observer, or a property that tests variables or has the marks `accept` or `reject`.
-bool watchesData(const ast::ProcessDefinition &definition, const Definitions &file);
+bool isObserverOrDataProperty(const ast::ProcessDefinition &definition, const Definitions &file);
 
 /// Returns the targets of a `reaches` goal. The goal holds if one of them can become true.
 std::vector<Fluent> targetsOf(const ast::GoalDefinition &goal, Definitions &file);

@@ -14,8 +14,9 @@ namespace tenon::reference {
 
 std::vector<Datum> membersIn(const Datum &container) {
   if (container.type->isSequence())
-    return container.type->isLoose() ? container.parts
-                                     : ArrayRef(container.parts.back().parts).take_front(variantOf(container)).vec();
+    return container.type->isUnsized()
+               ? container.parts
+               : ArrayRef(container.parts.back().parts).take_front(tagOrLengthOf(container)).vec();
   std::vector<Datum> members;
   for (auto [position, flag] : enumerate(container.parts))
     if (isTrue(flag.number))
@@ -23,7 +24,7 @@ std::vector<Datum> membersIn(const Datum &container) {
   return members;
 }
 
-std::strong_ordering orderOf(const Datum &a, const Datum &b) {
+std::strong_ordering compareValues(const Datum &a, const Datum &b) {
   if (isNone(a) || isNone(b))
     return isNone(b) <=> isNone(a);
   const Datum &left = payloadOf(a), &right = payloadOf(b);
@@ -32,11 +33,11 @@ std::strong_ordering orderOf(const Datum &a, const Datum &b) {
   if (left.parts.size() != right.parts.size())
     return left.parts.size() <=> right.parts.size();
   return std::lexicographical_compare_three_way(left.parts.begin(), left.parts.end(), right.parts.begin(),
-                                                right.parts.end(), orderOf);
+                                                right.parts.end(), compareValues);
 }
 
 void sortAsSet(std::vector<Datum> &members) {
-  stable_sort(members, [](const Datum &a, const Datum &b) { return std::is_lt(orderOf(a, b)); });
+  stable_sort(members, [](const Datum &a, const Datum &b) { return std::is_lt(compareValues(a, b)); });
   members.erase(llvm::unique(members, areEqual), members.end());
 }
 
@@ -59,9 +60,9 @@ bool areEqual(const Datum &left, const Datum &right) {
 /// The unused slots beyond a list's length get the value nearest to zero, so that they never distinguish two states.
 std::optional<Datum> convertContainer(const Datum &value, const Type &type,
                                       function_ref<std::optional<Datum>(const Datum &, const Type &)> fit) {
-  if (value.has(Datum::Kind::Undefined))
-    return Datum::filled(type, Datum::Kind::Undefined);
-  Datum result = Datum::filled(type, Datum::Kind::Number);
+  if (value.containsKind(Datum::Kind::Undefined))
+    return Datum::filledWithKind(type, Datum::Kind::Undefined);
+  Datum result = Datum::filledWithKind(type, Datum::Kind::Number);
   bool fits = true;
   auto put = [&](Datum &place, const Datum &part, const Type &wanted) {
     std::optional<Datum> fitted = fit(part, wanted);
@@ -73,7 +74,7 @@ std::optional<Datum> convertContainer(const Datum &value, const Type &type,
     put(result.parts.back(), payloadOf(value), type.part(1));
   } else if (type.shape == Type::Shape::Union) {
     result.parts.front() = value.parts.front();
-    for (uint32_t field : type.fields[variantOf(value)])
+    for (uint32_t field : type.partsOfUnionTag[tagOrLengthOf(value)])
       put(result.parts[field], value.parts[field], type.part(field));
   } else if (isContainer(&type)) {
     std::vector<Datum> members = membersIn(value);
@@ -81,11 +82,11 @@ std::optional<Datum> convertContainer(const Datum &value, const Type &type,
       put(member, member, type.element());
     if (type.shape == Type::Shape::SortedSet)
       sortAsSet(members);
-    if (type.isLoose()) {
+    if (type.isUnsized()) {
       result.parts = members;
-    } else if (type.setOf) {
+    } else if (type.setElementType) {
       for (auto [position, flag] : enumerate(result.parts))
-        flag = Datum::ofBool(any_of(members, std::bind_front(areEqual, Domain(*type.setOf)[position])));
+        flag = Datum::ofBool(any_of(members, std::bind_front(areEqual, Domain(*type.setElementType)[position])));
     } else {
       put(result.parts.front(), Datum::ofInt(std::ssize(members)), type.part(0));
       for (auto [place, member] : zip(result.parts.back().parts, members))
@@ -100,9 +101,9 @@ const Type *typeOfPathStep(const Type *whole, const ast::PathStep &step) {
   if (!type || type->isSequence())
     return type && (step.index || step.name.name == "last") ? &type->element() : nullptr;
   if (step.index ? type->kind != Type::Kind::Array
-                 : type->kind != Type::Kind::Record || !is_contained(type->members, step.name.name))
+                 : type->kind != Type::Kind::Record || !is_contained(type->memberNames, step.name.name))
     return nullptr;
-  return &type->part(step.index ? 0 : find(type->members, step.name.name) - type->members.begin());
+  return &type->part(step.index ? 0 : find(type->memberNames, step.name.name) - type->memberNames.begin());
 }
 
 } // namespace tenon::reference

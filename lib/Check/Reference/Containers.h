@@ -16,7 +16,7 @@ inline bool isOption(const Type *type) {
   return type && type->shape == Type::Shape::Option;
 }
 inline bool isContainer(const Type *type) {
-  return type && (type->setOf || type->isSequence());
+  return type && (type->setElementType || type->isSequence());
 }
 /// Strips the `?` from an option type, and returns any other type, or null, unchanged.
 inline const Type *stripOption(const Type *type) {
@@ -29,14 +29,14 @@ inline bool isNone(const Datum &value) {
 inline const Datum &payloadOf(const Datum &value) {
   return isOption(value.type) ? value.parts.back() : value;
 }
-inline size_t variantOf(const Datum &value) {
+inline size_t tagOrLengthOf(const Datum &value) {
   return static_cast<int64_t>(value.parts.front().number.numerator);
 }
 
 /// Returns the members of a container, in ascending order for a set. The container must have no Undefined part.
 std::vector<Datum> membersIn(const Datum &container);
 /// Compares two values of the same type. `none` is the least.
-std::strong_ordering orderOf(const Datum &a, const Datum &b);
+std::strong_ordering compareValues(const Datum &a, const Datum &b);
 void sortAsSet(std::vector<Datum> &members);
 bool areEqual(const Datum &left, const Datum &right);
 

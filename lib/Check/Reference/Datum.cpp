@@ -13,15 +13,15 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-Words followedBy(WordsRef front, WordsRef back) {
-  Words all;
+LabelWords concatLabels(LabelWordsRef front, LabelWordsRef back) {
+  LabelWords all;
   all.reserve(front.size() + back.size());
   append_range(all, front);
   append_range(all, back);
   return all;
 }
 
-std::string textOf(WordsRef label) {
+std::string textOf(LabelWordsRef label) {
   return join(label, ".");
 }
 
@@ -40,47 +40,48 @@ const Type &boolType() {
   return Bool;
 }
 
-Datum Datum::filled(const Type &type, Kind kind) {
-  if (kind == Kind::Unset && type.shape != Type::Shape::Plain) // A list, option or union without an initializer starts as `{}`.
+Datum Datum::filledWithKind(const Type &type, Kind kind) {
+  if (kind == Kind::Unset &&
+      type.shape != Type::Shape::Plain) // A list, option or union without an initializer starts as `{}`.
     kind = Kind::Number;
-  Datum result{type.isCompound() && !(type.isLoose() && kind == Kind::Undefined) ? Kind::Parts : kind, &type};
+  Datum result{type.isCompound() && !(type.isUnsized() && kind == Kind::Undefined) ? Kind::Parts : kind, &type};
   for (size_t i = 0; i < type.partCount(); ++i)
-    result.parts.push_back(filled(type.part(i), kind));
-  for (uint32_t flag = 0; kind == Kind::Unset && type.setOf && flag < type.size; ++flag)
-    if (!hasOnlyMembers(Domain(*type.setOf)[flag]))
+    result.parts.push_back(filledWithKind(type.part(i), kind));
+  for (uint32_t flag = 0; kind == Kind::Unset && type.setElementType && flag < type.size; ++flag)
+    if (!hasOnlyValidEnumValues(Domain(*type.setElementType)[flag]))
       result.parts[flag] = ofBool(false);
   if (kind == Kind::Number && type.bounds)
     result.number = std::clamp(Integer(0), type.bounds->first, type.bounds->second);
   return result;
 }
 
-bool Datum::has(Kind sought) const {
-  return kind == sought || any_of(parts, [&](const Datum &part) { return part.has(sought); });
+bool Datum::containsKind(Kind sought) const {
+  return kind == sought || any_of(parts, [&](const Datum &part) { return part.containsKind(sought); });
 }
 
-Datum Datum::ofIndex(WordsRef label) {
+Datum Datum::ofNumberOrLabel(LabelWordsRef label) {
   int64_t number = 0;
-  return label.size() != 1 || StringRef(label.front()).getAsInteger(10, number) ? ofPath(label) : ofInt(number);
+  return label.size() != 1 || StringRef(label.front()).getAsInteger(10, number) ? ofLabelWords(label) : ofInt(number);
 }
 
-Words Datum::words() const {
+LabelWords Datum::labelWords() const {
   if (kind != Kind::Label && kind != Kind::Parts)
     return {text()};
-  Words all = label;
+  LabelWords all = label;
   for (const Datum &part : parts)
-    append_range(all, part.words());
+    append_range(all, part.labelWords());
   return all;
 }
 
 std::string Datum::text() const {
   if (kind == Kind::Label || kind == Kind::Parts)
-    return textOf(words());
+    return textOf(labelWords());
   if (kind != Kind::Number)
     return "undefined";
   if (type->kind == Type::Kind::Bool)
     return isTrue(number) ? "true" : "false";
   if (type->kind == Type::Kind::Enum)
-    return type->members[static_cast<int64_t>(number.numerator)].str();
+    return type->memberNames[static_cast<int64_t>(number.numerator)].str();
   return printInteger(number.numerator) + (number.denominator == 1 ? "" : "/" + printInteger(number.denominator));
 }
 
@@ -95,37 +96,37 @@ void Datum::appendScalars(std::vector<Datum *> &scalars) {
 // Conversions
 //===----------------------------------------------------------------------===//
 
-static size_t depthOf(const Type &type) {
-  return isOption(&type)      ? depthOf(type.part(1))
+static size_t nestingDepthOf(const Type &type) {
+  return isOption(&type)      ? nestingDepthOf(type.part(1))
          : isContainer(&type) ? 1
          : type.parts.empty() ? 0
-                              : 1 + depthOf(*type.parts.front());
+                              : 1 + nestingDepthOf(*type.parts.front());
 }
 
-static size_t depthOf(const Datum &value) {
-  return value.type ? depthOf(*value.type) : value.parts.empty() ? 0 : 1 + depthOf(value.parts.front());
+static size_t nestingDepthOf(const Datum &value) {
+  return value.type ? nestingDepthOf(*value.type) : value.parts.empty() ? 0 : 1 + nestingDepthOf(value.parts.front());
 }
 
 std::optional<Datum> convert(const Datum &value, const Type &type) {
   if (value.kind == Datum::Kind::Undefined)
-    return Datum::filled(type, Datum::Kind::Undefined);
-  if (isOption(value.type) && !isOption(&type.innermost()))
+    return Datum::filledWithKind(type, Datum::Kind::Undefined);
+  if (isOption(value.type) && !isOption(&type.innermostElement()))
     return isNone(value) ? std::nullopt : convert(payloadOf(value), type);
-  if (type.shape != Type::Shape::Plain || (type.setOf && isContainer(value.type) && value.type != &type))
+  if (type.shape != Type::Shape::Plain || (type.setElementType && isContainer(value.type) && value.type != &type))
     return convertContainer(value, type, convert);
   if (type.isCompound()) {
-    bool isForAll = type.kind == Type::Kind::Array && depthOf(value) < depthOf(type);
+    bool isForAll = type.kind == Type::Kind::Array && nestingDepthOf(value) < nestingDepthOf(type);
     // If an array's initializer has too few elements, the remaining ones are zero.
     bool isShort = !isForAll && type.kind == Type::Kind::Array && value.parts.size() < type.partCount() &&
-                   !value.has(Datum::Kind::Undefined);
-    // The sizes can differ only if the value is partly undefined, since an Undefined item has no parts. The whole result
-    // is then undefined.
+                   !value.containsKind(Datum::Kind::Undefined);
+    // The sizes can differ only if the value is partly undefined, since an Undefined item has no parts. The whole
+    // result is then undefined.
     if (!isForAll && !isShort && value.parts.size() != type.partCount())
-      return Datum::filled(type, Datum::Kind::Undefined);
+      return Datum::filledWithKind(type, Datum::Kind::Undefined);
     Datum result{Datum::Kind::Parts, &type};
     for (size_t i = 0; i < type.partCount(); ++i) {
       if (isShort && i >= value.parts.size()) {
-        result.parts.push_back(Datum::filled(type.part(i), Datum::Kind::Number));
+        result.parts.push_back(Datum::filledWithKind(type.part(i), Datum::Kind::Number));
         continue;
       }
       std::optional<Datum> part = convert(isForAll ? value : value.parts[i], type.part(i));
@@ -137,7 +138,7 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
   }
   Rational number = value.number;
   if (value.kind == Datum::Kind::Label)
-    number = Integer(find(type.members, textOf(value.label)) - type.members.begin());
+    number = Integer(find(type.memberNames, textOf(value.label)) - type.memberNames.begin());
   if (type.kind == Type::Kind::Bool && value.type && value.type != &type) // An integer converts to true unless it is 0.
     number = truth(isTrue(number));
   if (type.bounds && (number.numerator < type.bounds->first || number.numerator > type.bounds->second))
@@ -145,7 +146,7 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
   return Datum::ofNumber(number, type);
 }
 
-Datum wrap(const Rational &number, const Type &type) {
+Datum castUnchecked(const Rational &number, const Type &type) {
   if (type.kind == Type::Kind::Bits)
     return Datum::ofNumber(moduloPowerOfTwo(number.numerator, type.size), type);
   return Datum::ofNumber(number, type.kind == Type::Kind::Int ? intType() : type);
@@ -160,22 +161,22 @@ const Type *commonType(const Type *left, const Type *right) {
 //===----------------------------------------------------------------------===//
 
 Datum apply(ast::UnaryOperator op, const Datum &operand) {
-  if (operand.has(Datum::Kind::Undefined))
+  if (operand.containsKind(Datum::Kind::Undefined))
     return {};
   switch (op) {
   case ast::UnaryOperator::Address:
   case ast::UnaryOperator::Plus:
     return operand;
   case ast::UnaryOperator::Minus:
-    return wrap(-operand.number, *operand.type);
+    return castUnchecked(-operand.number, *operand.type);
   case ast::UnaryOperator::Not:
     return Datum::ofBool(!isTrue(operand.number));
   case ast::UnaryOperator::Size:
     if (operand.type->isSequence())
-      return Datum::ofInt(operand.type->isLoose() ? operand.parts.size() : variantOf(operand));
+      return Datum::ofInt(operand.type->isUnsized() ? operand.parts.size() : tagOrLengthOf(operand));
     return Datum::ofInt(count_if(operand.parts, [](const Datum &flag) { return isTrue(flag.number); }));
   case ast::UnaryOperator::Complement:
-    return wrap(-operand.number - Rational(Integer(1)), *operand.type);
+    return castUnchecked(-operand.number - Rational(Integer(1)), *operand.type);
   }
   llvm_unreachable("all operators are covered");
 }
@@ -185,12 +186,12 @@ static Datum power(const Datum &base, Integer exponent) {
   if (exponent > MaxExponent && base.type->kind != Type::Kind::Bits &&
       (abs(base.number.numerator) > 1 || base.number.denominator != 1))
     report_bad_alloc_error("no room for the result of a shift or a power");
-  Datum result = wrap(Integer(1), *base.type), square = base;
+  Datum result = castUnchecked(Integer(1), *base.type), square = base;
   for (; exponent != 0; exponent /= 2) {
     if (exponent % 2 != 0)
-      result = wrap(result.number * square.number, *base.type);
+      result = castUnchecked(result.number * square.number, *base.type);
     if (exponent > 1)
-      square = wrap(square.number * square.number, *base.type);
+      square = castUnchecked(square.number * square.number, *base.type);
   }
   return result;
 }
@@ -199,15 +200,15 @@ static Datum power(const Datum &base, Integer exponent) {
 static Datum shift(bool isLeft, const Datum &value, Integer distance) {
   Integer number = value.number.numerator;
   if (isLeft && number != 0)
-    return wrap(value.number * power(wrap(Integer(2), *value.type), distance).number, *value.type);
+    return castUnchecked(value.number * power(castUnchecked(Integer(2), *value.type), distance).number, *value.type);
   for (; distance > 0 && number != 0 && number != -1; --distance)
     number = floorDiv(number, Integer(2));
-  return wrap(number, *value.type);
+  return castUnchecked(number, *value.type);
 }
 
 /// Returns `a & b` in two's complement of unlimited width. A negative `a` is handled through its complement `-a - 1`.
-static Integer commonDigits(const Integer &a, const Integer &b) {
-  return a < 0 ? b - commonDigits(-a - 1, b) : b < 0 ? commonDigits(b, a) : bitwise(TermOp::BitAnd, a, b);
+static Integer twosComplementAnd(const Integer &a, const Integer &b) {
+  return a < 0 ? b - twosComplementAnd(-a - 1, b) : b < 0 ? twosComplementAnd(b, a) : bitwise(TermOp::BitAnd, a, b);
 }
 
 /// Applies an operator to two sets. `|`, `&` and `-` are union, intersection and difference. `<=` and `<` test for a
@@ -228,12 +229,13 @@ static Datum combineSets(ast::BinaryOperator op, const Datum &left, const Datum 
 
 std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datum &right) {
   using Op = ast::BinaryOperator;
-  if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
+  if (left.containsKind(Datum::Kind::Undefined) || right.containsKind(Datum::Kind::Undefined))
     return Datum();
   // Records, unions and options compare in the order in which a set enumerates them, with `none` as the least value.
   auto hasMembers = [](const Type *type) { return type && type->kind == Type::Kind::Record; };
   if ((hasMembers(left.type) || hasMembers(right.type)) && op >= Op::Less && op <= Op::GreaterEqual)
-    return apply(op, Datum::ofBool(std::is_gt(orderOf(left, right))), Datum::ofBool(std::is_lt(orderOf(left, right))));
+    return apply(op, Datum::ofBool(std::is_gt(compareValues(left, right))),
+                 Datum::ofBool(std::is_lt(compareValues(left, right))));
   if (left.kind == Datum::Kind::Parts && !is_contained({Op::Equal, Op::NotEqual, Op::In}, op))
     return combineSets(op, left, right);
   const Rational &a = left.number, &b = right.number;
@@ -244,11 +246,11 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
   case Op::And:
     return Datum::ofBool(isTrue(a) && isTrue(b));
   case Op::BitOr:
-    return wrap(a.numerator + b.numerator - commonDigits(a.numerator, b.numerator), *type);
+    return castUnchecked(a.numerator + b.numerator - twosComplementAnd(a.numerator, b.numerator), *type);
   case Op::BitXor:
-    return wrap(a.numerator + b.numerator - 2 * commonDigits(a.numerator, b.numerator), *type);
+    return castUnchecked(a.numerator + b.numerator - 2 * twosComplementAnd(a.numerator, b.numerator), *type);
   case Op::BitAnd:
-    return wrap(commonDigits(a.numerator, b.numerator), *type);
+    return castUnchecked(twosComplementAnd(a.numerator, b.numerator), *type);
   case Op::Equal:
     return Datum::ofBool(areEqual(left, right));
   case Op::NotEqual:
@@ -268,19 +270,19 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
       return std::nullopt;
     return op == Op::Power ? power(left, b.numerator) : shift(op == Op::ShiftLeft, left, b.numerator);
   case Op::Add:
-    return wrap(a + b, *type);
+    return castUnchecked(a + b, *type);
   case Op::Subtract:
-    return wrap(a - b, *type);
+    return castUnchecked(a - b, *type);
   case Op::Multiply:
-    return wrap(a * b, *type);
+    return castUnchecked(a * b, *type);
   case Op::Divide: // Integer division truncates, so -7/2 == -3. Reals divide exactly.
     if (b.numerator == 0)
       return std::nullopt;
-    return wrap(type->kind == Type::Kind::Real ? a / b : truncatingQuotient(a.numerator, b.numerator), *type);
+    return castUnchecked(type->kind == Type::Kind::Real ? a / b : truncatingQuotient(a.numerator, b.numerator), *type);
   case Op::Remainder: // The remainder has the sign of the dividend, so -7%2 == -1.
     if (b.numerator == 0)
       return std::nullopt;
-    return wrap(truncatingRemainder(a.numerator, b.numerator), *type);
+    return castUnchecked(truncatingRemainder(a.numerator, b.numerator), *type);
   case Op::In: // The parts of the right operand are the set's members.
     return Datum::ofBool(any_of(right.parts, [&](const Datum &member) { return areEqual(left, member); }));
   }

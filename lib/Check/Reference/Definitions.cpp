@@ -7,6 +7,7 @@
 #include "tenon/Front/Syntax/Polling.h"
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -16,7 +17,7 @@ Instance::Instance(Definitions &file, uint32_t leaf, const ast::ComponentDefinit
     : file(&file), leaf(leaf), component(component) {
   if (!component)
     return;
-  locals = component->locals;
+  localProcesses = component->locals;
   for (const ast::Statement *item : component->items)
     if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->body)
       (function->isOperation ? operations : functions)[function->name.name] = function;
@@ -47,11 +48,11 @@ const ast::Definition *definitionNamed(StringRef name, ArrayRef<const ast::Defin
 
 Definitions::Definitions(const Source &source) : source(source), globalScope(*this) {
   for (const ast::Definition *definition : source.definitions) {
-    byName[definition->name.name].push_back(definition);
-    positions.try_emplace(definition, positions.size());
+    definitionsByName[definition->name.name].push_back(definition);
+    positionOfDefinition.try_emplace(definition, positionOfDefinition.size());
     ast::walk(definition, [&](ast::Node node) {
       if (const auto *select = node.as<ast::SelectStatement>())
-        chanPolls.insert_range(ast::nonblockingCallsOf(*select));
+        nonblockingCalls.insert_range(ast::nonblockingCallsOf(*select));
       return true;
     });
     if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition); shared && shared->isMutex)
@@ -68,21 +69,22 @@ Definitions::Definitions(const Source &source) : source(source), globalScope(*th
     if (const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
         constant && (constant->type || constant->isDirective))
       addTypedConstant(*constant);
-  for (const ast::Definition *definition : source.queues)
+  for (const ast::Definition *definition : source.sharedBufferedChannels)
     for (const auto *channel = cast<ast::ChannelDefinition>(definition);
          const ast::LabelElement *label : channel->names) {
       const ast::LabelPart &root = label->parts.front();
-      queues[root.name] = {{root.name, root.range}, label->parts.drop_front(), channel};
+      queueChannelsByName[root.name] = {{root.name, root.range}, label->parts.drop_front(), channel};
     }
   for (const ast::Definition *definition : source.definitions)
-    if (isa<ast::ChannelDefinition>(definition) && !is_contained(source.queues, definition))
+    if (isa<ast::ChannelDefinition>(definition) && !is_contained(source.sharedBufferedChannels, definition))
       addChannels(cast<ast::ChannelDefinition>(*definition));
   for (const auto &[name, operation] : operations)
-    signatures[name] = {
-        {name.str()}, &Machine(globalScope).parametersOf(*operation), Machine(globalScope).resultOf(*operation)};
+    signatures[name] = {{name.str()},
+                        &Machine(globalScope).parameterRecordTypeOf(*operation),
+                        Machine(globalScope).resultTypeOf(*operation)};
   addReadableBuffers();
   addSharedVariables();
-  noteCallsOfThreads();
+  scanForSpawnsAndWaits();
 }
 
 /// Evaluates a `const` with a type, or a `#define`, by the rules of component code. If that gives no number, or bits of
@@ -93,16 +95,18 @@ void Definitions::addTypedConstant(const ast::ConstDefinition &definition) {
   const Type *type = definition.type ? &evaluator.typeOf(*definition.type) : nullptr;
   if (type && type->kind == Type::Kind::Enum)
     return;
-  Datum value = source.overridden.contains(name) || source.isLikeLtsa ? Datum() : evaluator.compute(*definition.value);
+  Datum value = source.overriddenConstants.contains(name) || source.isLtsaCompatible
+                    ? Datum()
+                    : evaluator.evaluateStatically(*definition.value);
   bool isNumber = value.kind == Datum::Kind::Number &&
                   (value.type->kind == Type::Kind::Int || value.type->kind == Type::Kind::Real || value.type == type ||
                    (!type && value.type->kind == Type::Kind::Bits));
   if (!isNumber)
-    value = Datum::ofIndex(source.constants.at(name));
+    value = Datum::ofNumberOrLabel(source.constants.at(name));
   if (value.kind != Datum::Kind::Number)
     return;
-  typedConstants[name] =
-      type == &boolType() ? Datum::ofBool(isTrue(value.number)) : wrap(value.number, type ? *type : *value.type);
+  typedConstants[name] = type == &boolType() ? Datum::ofBool(isTrue(value.number))
+                                             : castUnchecked(value.number, type ? *type : *value.type);
 }
 
 const ast::Definition *Definitions::setNamed(StringRef name) const {
@@ -121,8 +125,9 @@ const ast::Definition *Definitions::rangeNamed(StringRef name) const {
 }
 
 const ast::TypedefDefinition *Definitions::typedefNamed(StringRef name) const {
-  auto all = byName.find(name);
-  for (const ast::Definition *definition : all == byName.end() ? ArrayRef<const ast::Definition *>() : all->second)
+  auto all = definitionsByName.find(name);
+  for (const ast::Definition *definition :
+       all == definitionsByName.end() ? ArrayRef<const ast::Definition *>() : all->second)
     if (const auto *named = dyn_cast<ast::TypedefDefinition>(definition); named && !named->repeatsName())
       return named;
   return nullptr;
@@ -132,55 +137,57 @@ bool Definitions::mayBeConstant(StringRef name) const {
   return isUpper(name.front()) || source.constants.contains(name);
 }
 
-bool Definitions::isOld(const ast::Expr &e) const {
+bool Definitions::isOldCall(const ast::Expr &e) const {
   const auto *call = dyn_cast<ast::CallExpr>(&e);
   return call && call->callee.name == "old" && !function("old") && !find<ast::MacroDefinition>("old");
 }
 
 bool Definitions::isReference(const ast::Formal &formal) const {
-  return formal.isReference || isBuiltin(formal.type.name.name, ast::MutexWord) ||
-         isBuiltin(formal.type.name.name, ast::CondWord);
+  return formal.isReference || isBuiltinTypeName(formal.type.name.name, ast::MutexWord) ||
+         isBuiltinTypeName(formal.type.name.name, ast::CondWord);
 }
 
-const ast::Identifier &Definitions::addHidden(const Type &type) {
-  hidden.push_back({nameOf({std::to_string(hidden.size())})->front(), {}});
-  shared->push_back({&hidden.back(), Datum::filled(type, Datum::Kind::Number)});
-  return hidden.back();
+const ast::Identifier &Definitions::addInternalVariable(const Type &type) {
+  internalVariableNames.push_back({internLabel({std::to_string(internalVariableNames.size())})->front(), {}});
+  initialSharedVariables->push_back({&internalVariableNames.back(), Datum::filledWithKind(type, Datum::Kind::Number)});
+  return internalVariableNames.back();
 }
 
-const ast::Expr &Definitions::lastPositionOf(const ast::Identifier &root, ArrayRef<ast::PathStep> before,
-                                             SMRange last) {
-  const ast::Expr *&position = lastPositions[last.Start.getPointer()];
+const ast::Expr &Definitions::lastIndexExpression(const ast::Identifier &root, ArrayRef<ast::PathStep> before,
+                                                  SMRange last) {
+  const ast::Expr *&position = lastIndexExpressionCache[last.Start.getPointer()];
   if (position)
     return *position;
-  const ast::Expr *list = new (nodes) ast::NameExpr(root);
+  const ast::Expr *list = new (astAllocator) ast::NameExpr(root);
   if (!before.empty())
-    list = new (nodes) ast::PathExpr(root.range, root, before.copy(nodes));
-  position = new (nodes) ast::BinaryExpr(last, ast::BinaryOperator::Subtract, last,
-                                         new (nodes) ast::UnaryExpr(last, ast::UnaryOperator::Size, list),
-                                         new (nodes) ast::IntegerExpr(last, "1", 1));
+    list = new (astAllocator) ast::PathExpr(root.range, root, before.copy(astAllocator));
+  position = new (astAllocator) ast::BinaryExpr(last, ast::BinaryOperator::Subtract, last,
+                                                new (astAllocator) ast::UnaryExpr(last, ast::UnaryOperator::Size, list),
+                                                new (astAllocator) ast::IntegerExpr(last, "1", 1));
   return *position;
 }
 
-static const Type &condsLike(const Type &mutexes, Definitions &file) {
-  return mutexes.isCompound() ? file.arrayType(condsLike(mutexes.part(0), file), mutexes.size) : file.condType();
+static const Type &conditionTypeForMutexes(const Type &mutexes, Definitions &file) {
+  return mutexes.isCompound() ? file.arrayType(conditionTypeForMutexes(mutexes.part(0), file), mutexes.size)
+                              : file.conditionVariableType();
 }
 
 /// Records which components are spawned. If any code waits or notifies, also gives each mutex its own condition
 /// variable.
-void Definitions::noteCallsOfThreads() {
+void Definitions::scanForSpawnsAndWaits() {
   bool mayWait = false;
   for (const ast::Definition *definition : source.definitions)
     ast::walk(definition, [&](ast::Node node) {
       const auto *label = node.as<ast::LabelElement>();
       mayWait |= label && is_contained({"wait", "notify", "notifyAll"}, label->parts.back().name);
       if (label && label->form == ast::CallForm::Spawn && label->parts.front().name != definition->name.name)
-        spawned.insert(label->parts.front().name);
+        spawnedComponentNames.insert(label->parts.front().name);
       return isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition);
     });
-  for (const Variable &variable : mayWait ? *shared : Variables())
+  for (const Variable &variable : mayWait ? *initialSharedVariables : Variables())
     if (isMutex(variable.name->name))
-      condsOfMutexes[variable.name->name] = &addHidden(condsLike(*variable.value.type, *this));
+      conditionVariableOfMutex[variable.name->name] =
+          &addInternalVariable(conditionTypeForMutexes(*variable.value.type, *this));
 }
 
 /// Adds the channels of a declaration. A buffered channel gets two: `c` for writes and `c.out` for reads.
@@ -188,8 +195,8 @@ void Definitions::addChannels(const ast::ChannelDefinition &definition) {
   Machine evaluator(globalScope);
   const Type &type = evaluator.typeOf(definition.type);
   for (const ast::LabelElement *label : definition.names)
-    for (const Words &name : PlainScope(*this, definition).labelsOf(*label)) {
-      auto add = [&](const Words &end) {
+    for (const LabelWords &name : PlainScope(*this, definition).labelsOf(*label)) {
+      auto add = [&](const LabelWords &end) {
         return &(channels[end] = {end, &type, nullptr, &definition, label->range, channels.size()});
       };
       Channel *input = add(name);
@@ -197,14 +204,14 @@ void Definitions::addChannels(const ast::ChannelDefinition &definition) {
         sharedChannels[name] = input;
       if (!definition.capacity)
         continue;
-      Channel *output = add(followedBy(name, {input->escapedWord("out")}));
-      input->input = output->input = input;
-      input->output = output->output = output;
+      Channel *output = add(concatLabels(name, {input->escapedWord("out")}));
+      input->inputEnd = output->inputEnd = input;
+      input->outputEnd = output->outputEnd = output;
     }
 }
 
 /// Returns the names `c` for which a component or function has `c.length` or `c.item`.
-static StringSet<> namesLookedInto(ArrayRef<const ast::Definition *> definitions) {
+static StringSet<> inspectedBufferNames(ArrayRef<const ast::Definition *> definitions) {
   StringSet<> names;
   for (const ast::Definition *definition : definitions)
     ast::walk(definition, [&](ast::Node node) {
@@ -220,7 +227,7 @@ static StringSet<> namesLookedInto(ArrayRef<const ast::Definition *> definitions
 /// Registers the buffered channels that are not `shared`, but whose contents are read, as in `c.length`. To a thread,
 /// the buffers of an indexed channel look like one array.
 void Definitions::addReadableBuffers() {
-  StringSet<> names = namesLookedInto(source.definitions);
+  StringSet<> names = inspectedBufferNames(source.definitions);
   auto isIndex = [&](const ast::LabelPart &part) {
     std::vector<Datum> values = part.index.low ? Machine(globalScope).valuesOf(part.index) : std::vector<Datum>();
     return !values.empty() && all_of(values, [](const Datum &value) {
@@ -228,12 +235,12 @@ void Definitions::addReadableBuffers() {
     });
   };
   for (const auto &[name, channel] : channels) {
-    if (channel.input != &channel || !names.contains(name.front()))
+    if (channel.inputEnd != &channel || !names.contains(name.front()))
       continue;
     for (const ast::LabelElement *label : channel.definition->names)
       if (const ast::LabelPart &root = label->parts.front();
           label->range.Start == channel.range.Start && all_of(label->parts.drop_front(), isIndex))
-        queues
+        queueChannelsByName
             .try_emplace(root.name,
                          SharedChannel{{root.name, root.range}, label->parts.drop_front(), channel.definition})
             .first->second.unsharedBuffers.push_back(&channel);
@@ -242,30 +249,32 @@ void Definitions::addReadableBuffers() {
 
 /// Creates the system's shared variables. A variable without an initializer can start with any value.
 void Definitions::addSharedVariables() {
-  shared = std::make_shared<Variables>();
+  initialSharedVariables = std::make_shared<Variables>();
   for (const ast::Definition *definition : source.definitions)
     if (const auto *declared = dyn_cast<ast::SharedDefinition>(definition))
       for (const ast::Declarator &item : declared->declaration.items) {
-        Variable &variable = shared->emplace_back(Machine(globalScope).initially(declared->declaration.type, item));
-        if (declared->isMutex || isBuiltin(declared->declaration.type.name.name, ast::CondWord)) // Nobody holds or waits for it at first.
-          variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
+        Variable &variable = initialSharedVariables->emplace_back(
+            Machine(globalScope).makeInitialVariable(declared->declaration.type, item));
+        if (declared->isMutex || isBuiltinTypeName(declared->declaration.type.name.name,
+                                                   ast::CondWord)) // Nobody holds or waits for it at first.
+          variable.value = Datum::filledWithKind(*variable.value.type, Datum::Kind::Number);
       }
-  for (const SharedChannel &channel : make_second_range(queues))
-    shared->push_back(Machine(globalScope).initially(channel));
+  for (const SharedChannel &channel : make_second_range(queueChannelsByName))
+    initialSharedVariables->push_back(Machine(globalScope).makeInitialVariable(channel));
 }
 
-const Channel *Definitions::channel(const Words &name) const {
+const Channel *Definitions::channel(const LabelWords &name) const {
   auto found = channels.find(name);
   return found == channels.end() ? nullptr : &found->second;
 }
 
-bool Definitions::clearsUndeclared(WordsRef action, bool mayHaveComputedWords) {
+bool Definitions::clearsUndeclaredChannel(LabelWordsRef action, bool mayHaveComputedWords) {
   if (action.empty() || channel(action.drop_back()))
     return false;
-  auto isNumber = [](const std::string &word) { return Datum::ofIndex(word).kind == Datum::Kind::Number; };
+  auto isNumber = [](const std::string &word) { return Datum::ofNumberOrLabel(word).kind == Datum::Kind::Number; };
   bool isUnclear = false;
   for (const Channel &bufferedChannel : make_second_range(channels)) {
-    WordsRef declared = bufferedChannel.input ? WordsRef(*clearLabelOf(bufferedChannel)) : WordsRef();
+    LabelWordsRef declared = bufferedChannel.inputEnd ? LabelWordsRef(*clearLabelOf(bufferedChannel)) : LabelWordsRef();
     if (declared.size() != action.size() || declared.back() != action.back())
       continue;
     bool differsInWords = false, differsInKind = false;
@@ -285,51 +294,51 @@ bool Definitions::clearsUndeclared(WordsRef action, bool mayHaveComputedWords) {
 std::vector<Datum> Definitions::channelIndices() const {
   std::vector<Datum> numbers;
   StringSet<> known;
-  for (const Words &name : make_first_range(channels))
+  for (const LabelWords &name : make_first_range(channels))
     for (const std::string &word : name)
-      if (Datum index = Datum::ofIndex(word); index.kind == Datum::Kind::Number && known.insert(word).second)
+      if (Datum index = Datum::ofNumberOrLabel(word); index.kind == Datum::Kind::Number && known.insert(word).second)
         numbers.push_back(index);
   return numbers;
 }
 
-const ast::Definition *Definitions::operand(StringRef name) {
-  const ast::Definition *named = definitionNamed(name, byName.lookup(name));
+const ast::Definition *Definitions::findCompositionOperand(StringRef name) {
+  const ast::Definition *named = definitionNamed(name, definitionsByName.lookup(name));
   if (!named)
     giveUp("a process is not defined");
   return named;
 }
 
-Process Definitions::translate(const ast::Definition &definition, ArrayRef<Words> arguments, const Messages &named) {
+Process Definitions::translate(const ast::Definition &definition, ArrayRef<LabelWords> arguments,
+                               const MessagesByChannel &named) {
   if (std::optional<Process> process = source.translate(definition, arguments, named))
     return std::move(*process);
   giveUp("a process has no transition system");
-  return {{}, {Process::Place()}};
+  return {{}, {Process::StateInfo()}};
 }
 
 void Definitions::giveUp(StringRef reason) {
-  if (obstacle.empty())
-    obstacle = reason;
+  if (giveUpReason.empty())
+    giveUpReason = reason;
 }
 
 bool Definitions::canContinue(size_t size) {
-  constexpr size_t MaxSize = 4'000'000, MaxDepth = 2048, PollsBetweenLooks = 4096;
-  if (size > MaxSize || depth > MaxDepth)
+  if (size > tuning::MaxInterpretedDefinitionSize || nestingDepth > tuning::MaxInterpretedNesting)
     giveUp("a definition is too large to be written out");
-  if (source.budget && ++budgetPollCount % PollsBetweenLooks == 0)
+  if (source.budget && ++budgetPollCount % tuning::InterpreterBudgetPollInterval == 0)
     if (Budget::Limit limit = source.budget->exceeded(); limit != Budget::Limit::None)
       giveUp(source.budget->describe(limit));
-  return obstacle.empty();
+  return giveUpReason.empty();
 }
 
-Error Definitions::takeObstacle() {
-  return obstacle.empty() ? Error::success() : problem(std::exchange(obstacle, {}));
+Error Definitions::takeGiveUpError() {
+  return giveUpReason.empty() ? Error::success() : problem(std::exchange(giveUpReason, {}));
 }
 
-std::vector<Datum> Definitions::membersOf(ArrayRef<Words> set) {
+std::vector<Datum> Definitions::membersOf(ArrayRef<LabelWords> set) {
   std::vector<StringRef> names;
   std::vector<Datum> values;
-  for (const Words &label : set)
-    if (values.emplace_back(Datum::ofIndex(label)).label.size() == 1)
+  for (const LabelWords &label : set)
+    if (values.emplace_back(Datum::ofNumberOrLabel(label)).label.size() == 1)
       names.emplace_back(label.front());
   if (names.size() != values.size())
     return values;
@@ -340,9 +349,10 @@ std::vector<Datum> Definitions::membersOf(ArrayRef<Words> set) {
 }
 
 bool Definitions::TypeOrder::operator()(const Type &a, const Type &b) const {
-  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf, a.shape, a.fields, a.index, a.numbers,
-                  a.primitive) < std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf, b.shape, b.fields,
-                                          b.index, b.numbers, b.primitive);
+  return std::tie(a.kind, a.size, a.bounds, a.memberNames, a.parts, a.setElementType, a.shape, a.partsOfUnionTag,
+                  a.indexType, a.sparseEnumValues, a.libraryTypeName) <
+         std::tie(b.kind, b.size, b.bounds, b.memberNames, b.parts, b.setElementType, b.shape, b.partsOfUnionTag,
+                  b.indexType, b.sparseEnumValues, b.libraryTypeName);
 }
 
 const Type &Definitions::rangeType(const Integer &low, const Integer &high) {
@@ -358,9 +368,9 @@ const Type &Definitions::rangeType(StringRef name) {
   std::set<Integer> numbers;
   if (const auto *enumeration = dyn_cast<ast::SetDefinition>(rangeNamed(name)))
     for (const ast::LabelElement *member : enumeration->value->elements)
-      numbers.insert(Datum::ofIndex(source.constants.at(member->parts.front().name)).number.numerator);
+      numbers.insert(Datum::ofNumberOrLabel(source.constants.at(member->parts.front().name)).number.numerator);
   if (std::ssize(numbers) <= int64_t(high) - low)
-    append_range(range.numbers, numbers);
+    append_range(range.sparseEnumValues, numbers);
   return intern(std::move(range));
 }
 
@@ -374,7 +384,7 @@ const Type &Definitions::arrayType(const Type &element, uint32_t length) {
 
 const Type &Definitions::optionType(const Type &value) {
   return intern({.kind = Type::Kind::Record,
-                 .members = {"some", "value"},
+                 .memberNames = {"some", "value"},
                  .parts = {&boolType(), &value},
                  .shape = Type::Shape::Option});
 }
@@ -384,13 +394,13 @@ const Type &Definitions::sequenceType(Type::Shape shape, const Type &element, ui
     return intern({.kind = Type::Kind::Array, .parts = {&element}, .shape = shape});
   return intern({.kind = Type::Kind::Record,
                  .size = capacity,
-                 .members = {"length", "item"},
+                 .memberNames = {"length", "item"},
                  .parts = {&rangeType(Integer(0), Integer(capacity)), &arrayType(element, capacity)},
                  .shape = shape});
 }
 
 const Type &Definitions::setType(const Type &member) {
-  std::vector<Datum> &all = candidates[&member];
+  std::vector<Datum> &all = valuesOfSetElementType[&member];
   for (uint32_t i = 0, count = all.empty() ? Domain(member).size() : 0; i < count; ++i)
     all.push_back(Domain(member)[i]);
   return intern({Type::Kind::Array, std::nullopt, static_cast<uint32_t>(all.size()), {}, {&boolType()}, &member});

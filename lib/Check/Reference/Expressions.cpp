@@ -22,10 +22,10 @@ namespace tenon::reference {
 
 /// Starts to evaluate an expression. Its value will be appended to the values of the current innermost frame.
 void Machine::evaluate(const ast::Expr &e, const Type *expected) {
-  push(&e).expected = expected;
+  push(&e).expectedType = expected;
 }
 
-static Integer numberOf(StringRef digits, unsigned radix) {
+static Integer parseDigits(StringRef digits, unsigned radix) {
   Integer value(0);
   for (char digit : digits)
     value = compacted(value * radix + hexDigitValue(digit));
@@ -33,66 +33,67 @@ static Integer numberOf(StringRef digits, unsigned radix) {
 }
 
 /// Parses an integer literal. Decimal, octal and hexadecimal numbers are written as in C.
-static Datum literal(StringRef spelling) {
+static Datum parseIntegerLiteral(StringRef spelling) {
   bool isHexadecimal = spelling.consume_front_insensitive("0x");
-  return Datum::ofNumber(numberOf(spelling, isHexadecimal ? 16 : spelling.front() == '0' ? 8 : 10), intType());
+  return Datum::ofNumber(parseDigits(spelling, isHexadecimal ? 16 : spelling.front() == '0' ? 8 : 10), intType());
 }
 
-static Datum decimal(StringRef spelling) {
+static Datum parseRealLiteral(StringRef spelling) {
   auto [whole, fraction] = spelling.split('.');
-  Integer scale = numberOf("1" + std::string(fraction.size(), '0'), 10);
-  return Datum::ofNumber({numberOf((whole + fraction).str(), 10), scale}, realType());
+  Integer scale = parseDigits("1" + std::string(fraction.size(), '0'), 10);
+  return Datum::ofNumber({parseDigits((whole + fraction).str(), 10), scale}, realType());
 }
 
 void Machine::run(Frame &frame, const ast::Expr &e) {
   using Kind = ast::Expr::Kind;
   switch (e.kind()) {
   case Kind::Integer:
-    return yield(literal(cast<ast::IntegerExpr>(e).spelling));
+    return yieldValue(parseIntegerLiteral(cast<ast::IntegerExpr>(e).spelling));
   case Kind::Decimal:
-    return yield(decimal(cast<ast::DecimalExpr>(e).spelling));
+    return yieldValue(parseRealLiteral(cast<ast::DecimalExpr>(e).spelling));
   case Kind::Name:
-    return read(frame, {cast<ast::NameExpr>(e).name, e.range}, {});
+    return evaluateNameOrPath(frame, {cast<ast::NameExpr>(e).name, e.range}, {});
   case Kind::Path:
-    return read(frame, cast<ast::PathExpr>(e).root, cast<ast::PathExpr>(e).steps);
+    return evaluateNameOrPath(frame, cast<ast::PathExpr>(e).root, cast<ast::PathExpr>(e).steps);
   case Kind::Part:
-    return part(frame, cast<ast::PartExpr>(e));
+    return evaluatePartOfValue(frame, cast<ast::PartExpr>(e));
   case Kind::Paren:
     frame.node = cast<ast::ParenExpr>(e).inner;
     return;
   case Kind::Unary:
-    return unary(frame, cast<ast::UnaryExpr>(e));
+    return evaluateUnary(frame, cast<ast::UnaryExpr>(e));
   case Kind::Binary:
-    return binary(frame, cast<ast::BinaryExpr>(e));
+    return evaluateBinary(frame, cast<ast::BinaryExpr>(e));
   case Kind::Conditional:
-    return conditional(frame, cast<ast::ConditionalExpr>(e));
+    return evaluateConditional(frame, cast<ast::ConditionalExpr>(e));
   case Kind::List:
-    return list(frame, cast<ast::ListExpr>(e));
+    return evaluateBraceList(frame, cast<ast::ListExpr>(e));
   case Kind::Container:
-    return container(frame, cast<ast::ContainerExpr>(e));
+    return evaluateContainerExpr(frame, cast<ast::ContainerExpr>(e));
   case Kind::Quantifier:
-    return quantifier(frame, cast<ast::QuantifierExpr>(e));
+    return evaluateQuantifier(frame, cast<ast::QuantifierExpr>(e));
   case Kind::Call: {
     const auto &called = cast<ast::CallExpr>(e);
     if (const auto *definition = file().find<ast::MacroDefinition>(called.callee.name))
-      return macro(frame, *definition, called);
-    if (!instance->component && file().isOld(e))
-      return old(frame, called);
-    return called.label ? call(frame, *called.label, called.arguments) : conversion(frame, called);
+      return evaluateMacroCall(frame, *definition, called);
+    if (!instance->component && file().isOldCall(e))
+      return evaluateOld(frame, called);
+    return called.label ? runCall(frame, *called.label, called.arguments) : evaluateConversion(frame, called);
   }
   case Kind::LabelConstant: { // A quoted label such as `'red` is a value.
     std::vector<Datum> labels;
-    expand(cast<ast::LabelConstantExpr>(e).label->parts, Datum::ofPath({}), labels);
-    return yield(labels.front());
+    expandLabelParts(cast<ast::LabelConstantExpr>(e).label->parts, Datum::ofLabelWords({}), labels);
+    return yieldValue(labels.front());
   }
   case Kind::SetSize: // `#S` is the size of the set S.
     if (StringRef name = cast<ast::SetSizeExpr>(e).set->name.name;
         !file().source.sets.contains(name) && file().source.ranges.contains(name))
-      return yield(Datum::ofInt(arbitraryValuesOf(namedType(name)).size()));
-    return yield(Datum::ofInt(std::ssize(membersOf(*cast<ast::SetSizeExpr>(e).set))));
+      return yieldValue(Datum::ofInt(canonicalValuesOf(namedType(name)).size()));
+    return yieldValue(Datum::ofInt(std::ssize(membersOf(*cast<ast::SetSizeExpr>(e).set))));
   case Kind::SetElement: { // `@(S, i)` is element i of the set S, counted from 0.
     const auto &element = cast<ast::SetElementExpr>(e);
-    return yield(membersOf(*element.set)[static_cast<int64_t>(compute(*element.position).number.numerator)]);
+    return yieldValue(
+        membersOf(*element.set)[static_cast<int64_t>(evaluateStatically(*element.position).number.numerator)]);
   }
   }
 }
@@ -102,21 +103,21 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
 Datum Machine::asLabel(const Datum &value) {
   if (value.kind != Datum::Kind::Number || value.type->kind != Type::Kind::Enum)
     return value;
-  return Datum::ofLabel(value.type->members[static_cast<int64_t>(value.number.numerator)]);
+  return Datum::ofLabel(value.type->memberNames[static_cast<int64_t>(value.number.numerator)]);
 }
 
 /// Gives a value this type, without checking the type's bounds.
-static Datum adapted(Datum value, const Type &type) {
+static Datum withTypeUnchecked(Datum value, const Type &type) {
   if (isOption(&type) && !isOption(value.type))
-    return adapted(value, type.part(1));
+    return withTypeUnchecked(value, type.part(1));
   if (value.kind == Datum::Kind::Number && !type.isCompound())
-    return wrap(value.number, type);
+    return castUnchecked(value.number, type);
   if (value.kind == Datum::Kind::Label && type.kind == Type::Kind::Enum)
     return convert(value, type).value_or(value);
   if (value.kind == Datum::Kind::Parts && !value.type && value.parts.size() == type.partCount()) {
     value.type = &type;
     for (auto [position, part] : enumerate(value.parts))
-      part = adapted(part, type.part(position));
+      part = withTypeUnchecked(part, type.part(position));
   }
   return value;
 }
@@ -133,7 +134,7 @@ Datum Machine::resolveLabel(const Datum &value, SMLoc place, const Datum &other)
   for (const ast::Definition *definition : file().source.definitions) {
     if (definition != file().setNamed(definition->name.name) || !isDefinedAt(definition, place))
       continue;
-    ArrayRef<Words> set = file().source.sets.at(definition->name.name);
+    ArrayRef<LabelWords> set = file().source.sets.at(definition->name.name);
     if (!is_contained(set, value.label) || (other.kind == Datum::Kind::Label && !is_contained(set, other.label)))
       continue;
     if (Datum member = file().membersOf(set)[llvm::find(set, value.label) - set.begin()]; member.type)
@@ -143,15 +144,15 @@ Datum Machine::resolveLabel(const Datum &value, SMLoc place, const Datum &other)
 }
 
 /// Whether a label is a member of an `enum`, which is stored as a constant whose value is its own name.
-static bool isEnumerator(const Words &value, const Definitions &file) {
+static bool isEnumerator(const LabelWords &value, const Definitions &file) {
   return file.source.constants.lookup(value.front()) == value;
 }
 
 /// Whether a top-level constant of type `own`, which is bool or bits, should be read as a plain integer, because the
 /// enclosing expression expects another type.
-bool Machine::wantsNumberFor(const Type &own) const {
+bool Machine::readsConstantAsInteger(const Type &own) const {
   const Frame &frame = thread.frames.back();
-  const Type *expected = frame.expected ? stripOption(&frame.expected->innermost()) : nullptr;
+  const Type *expected = frame.expectedType ? stripOption(&frame.expectedType->innermostElement()) : nullptr;
   if (!expected || expected == &own || (own.kind != Type::Kind::Bits && own.kind != Type::Kind::Bool))
     return false;
   if (own.kind == Type::Kind::Bool || thread.frames.size() == 1)
@@ -161,63 +162,66 @@ bool Machine::wantsNumberFor(const Type &own) const {
   if (!both)
     return !isa_and_nonnull<ast::UnaryExpr>(user.as<ast::Expr>());
   // Keep the constant's bits type if the other operand is a constant int, since that int is converted to bits.
-  return !takesCount(both->op) &&
-         (expected->kind != Type::Kind::Int || !constant(user.values.empty() ? *both->rhs : *both->lhs));
+  return !isShiftOrPower(both->op) &&
+         (expected->kind != Type::Kind::Int || !constantValueOf(user.values.empty() ? *both->rhs : *both->lhs));
 }
 
 /// Evaluates a name or an access path. A component's own variable hides a shared variable of the same name. So does an
 /// enumeration's member, where such a member is expected. A whole record or array is read in one step.
-void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
+void Machine::evaluateNameOrPath(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
   if (!evaluateQueueIndices(frame, root.name, steps) || !evaluateIndices(frame, steps, 0))
     return;
-  const Variable *own = find(root.name);
+  const Variable *own = findVariable(root.name);
   if (steps.empty() && (!own || own->isConstant())) {
-    const Type *expected = frame.expected;
+    const Type *expected = frame.expectedType;
     while (expected && expected->kind == Type::Kind::Array)
       expected = &expected->part(0);
     if (own)
-      return yield(own->lifetime == Variable::Lifetime::Index ? asLabel(own->value) : own->value);
+      return yieldValue(own->lifetime == Variable::Lifetime::FspParameterOrIndex ? asLabel(own->value) : own->value);
     if (const Type *plain = stripOption(expected);
-        plain && plain->kind == Type::Kind::Enum && is_contained(plain->members, root.name))
-      return yield(Datum::ofLabel(root.name));
+        plain && plain->kind == Type::Kind::Enum && is_contained(plain->memberNames, root.name))
+      return yieldValue(Datum::ofLabel(root.name));
     if (root.name == "true" || root.name == "false")
-      return yield(Datum::ofBool(root.name == "true"));
+      return yieldValue(Datum::ofBool(root.name == "true"));
     if (auto typed = file().typedConstants.find(root.name); typed != file().typedConstants.end())
-      return yield(wantsNumberFor(*typed->second.type) ? wrap(typed->second.number, intType()) : typed->second);
+      return yieldValue(readsConstantAsInteger(*typed->second.type) ? castUnchecked(typed->second.number, intType())
+                                                                    : typed->second);
     if (auto constant = file().source.constants.find(root.name); constant != file().source.constants.end())
-      return yield(isEnumerator(constant->second, file())
-                       ? resolveLabel(Datum::ofIndex(constant->second), root.range.Start)
-                       : Datum::ofIndex(constant->second));
+      return yieldValue(isEnumerator(constant->second, file())
+                            ? resolveLabel(Datum::ofNumberOrLabel(constant->second), root.range.Start)
+                            : Datum::ofNumberOrLabel(constant->second));
     if (!findShared(root.name) || file().isReadableBuffer(root.name))
-      return yield(valueOfUndeclared(root, frame.expected));
+      return yieldValue(valueOfUndeclared(root, frame.expectedType));
   }
-  // A constant expression may read only the local variables of the functions that it calls. Give up at any other variable.
-  if (wantsConstant &&
-      (!own || (!own->isConstant() && !outer->surroundings &&
-                (own == outer->find(root.name) || own == outer->find(root.name, Frame::Visibility::Component))))) {
+  // A constant expression may read only the local variables of the functions that it calls. Give up at any other
+  // variable.
+  if (isEvaluatingConstant &&
+      (!own || (!own->isConstant() && !enclosingMachine->componentVariables &&
+                (own == enclosingMachine->findVariable(root.name) ||
+                 own == enclosingMachine->findVariable(root.name, Frame::Visibility::Component))))) {
     status = Status::Blocked;
     return;
   }
-  if (isShared(root) && !beginsAccess())
+  if (isShared(root) && !tryBeginAccess())
     return;
-  Place place = locate(root, steps, frame.values);
+  Lvalue place = locate(root, steps, frame.values);
   if (!place.variable) // A path such as `c[9].x` fails if there is no such component.
-    return yield(fail());
+    return yieldValue(fail());
   if (std::optional<Datum> value = load(place)) {
-    recordRead({*value, place.cell});
-    yield(std::move(*value));
+    recordRead({*value, place.address});
+    yieldValue(std::move(*value));
   }
 }
 
 /// Evaluates a member or element of a computed value, as in `f().x[i]`. The value comes first, and then the indices.
-void Machine::part(Frame &frame, const ast::PartExpr &e) {
+void Machine::evaluatePartOfValue(Frame &frame, const ast::PartExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.whole);
   if (const Type *type = frame.values.front().type ? nullptr : typeOf(*e.whole)) // A value in braces has no type yet.
-    frame.values.front() = adapted(frame.values.front(), *type);
+    frame.values.front() = withTypeUnchecked(frame.values.front(), *type);
   // An index that is out of bounds fails before the next one is evaluated.
   Variable whole{nullptr, frame.values.front(), Variable::Lifetime::Constant};
-  Place place{&whole, {.leaf = 0}, whole.value.type, whole.value.kind != Datum::Kind::Undefined};
+  Lvalue place{&whole, {.leaf = 0}, whole.value.type, whole.value.kind != Datum::Kind::Undefined};
   size_t next = 1;
   for (const ast::PathStep &step : e.steps) {
     if (!place.exists || (step.index && next == frame.values.size()))
@@ -227,31 +231,31 @@ void Machine::part(Frame &frame, const ast::PartExpr &e) {
   if (!place.exists)
     frame.values.front() = {};
   if (evaluateIndices(frame, e.steps, 1))
-    yield(place.exists ? *load(place) : Datum());
+    yieldValue(place.exists ? *load(place) : Datum());
 }
 
 /// Converts an integer to bits if those are expected, and fails if it does not fit. Integer literals and FSP indices
 /// take the numeric type of their context in this way, also as the operand of `~` or the left operand of `<<`.
-Datum Machine::asBitsIf(const Type *expected, const Datum &value) {
+Datum Machine::toBitsIfExpected(const Type *expected, const Datum &value) {
   while (expected && expected->kind == Type::Kind::Array)
     expected = &expected->part(0);
   bool adapts = expected && expected->kind == Type::Kind::Bits && value.type && value.type->kind == Type::Kind::Int;
   return adapts ? convertOrFail(value, *expected) : value;
 }
 
-void Machine::unary(Frame &frame, const ast::UnaryExpr &e) {
-  const Type *expected = e.op == ast::UnaryOperator::Complement ? frame.expected : nullptr;
+void Machine::evaluateUnary(Frame &frame, const ast::UnaryExpr &e) {
+  const Type *expected = e.op == ast::UnaryOperator::Complement ? frame.expectedType : nullptr;
   if (frame.values.empty())
     return evaluate(*e.operand, expected);
-  yield(apply(e.op, asBitsIf(expected, frame.values.front())));
+  yieldValue(apply(e.op, toBitsIfExpected(expected, frame.values.front())));
 }
 
-bool takesCount(ast::BinaryOperator op) {
+bool isShiftOrPower(ast::BinaryOperator op) {
   using Op = ast::BinaryOperator;
   return op == Op::ShiftLeft || op == Op::ShiftRight || op == Op::Power;
 }
 
-static bool outgrowsNumbers(ast::BinaryOperator op, const Datum &left, const Datum &right) {
+static bool isResultTooLarge(ast::BinaryOperator op, const Datum &left, const Datum &right) {
   using Op = ast::BinaryOperator;
   if (!is_contained({Op::Multiply, Op::ShiftLeft, Op::Power}, op) || !left.type || left.type->kind == Type::Kind::Bits)
     return false;
@@ -268,16 +272,16 @@ Datum Machine::applyBinary(ast::BinaryOperator op, const Datum &left, const Datu
     return applyBinary(op, unwrapOption(left), unwrapOption(right));
   if (!isEquality && isContainer(left.type) && (left.type->isSequence() || left.type != right.type))
     return applyToContainers(op, left, unwrapOption(right));
-  if (pendingCopies && outgrowsNumbers(op, left, right)) {
-    file().isPartial = isInfeasible = true;
+  if (pendingCopies && isResultTooLarge(op, left, right)) {
+    file().hasSkippedPaths = isInfeasible = true;
     return {};
   }
   if (op >= ast::BinaryOperator::Add && op != ast::BinaryOperator::In &&
-      (promoted(left.type) != left.type || promoted(right.type) != right.type))
-    return applyBinary(op, {left.kind, promoted(left.type), left.number},
-                       {right.kind, promoted(right.type), right.number});
-  const Type *type = takesCount(op) ? nullptr : commonType(left.type, right.type);
-  std::optional<Datum> value = apply(op, asBitsIf(type, left), asBitsIf(type, right));
+      (promotedType(left.type) != left.type || promotedType(right.type) != right.type))
+    return applyBinary(op, {left.kind, promotedType(left.type), left.number},
+                       {right.kind, promotedType(right.type), right.number});
+  const Type *type = isShiftOrPower(op) ? nullptr : commonType(left.type, right.type);
+  std::optional<Datum> value = apply(op, toBitsIfExpected(type, left), toBitsIfExpected(type, right));
   return value ? std::move(*value) : fail();
 }
 
@@ -291,49 +295,52 @@ const Type *Machine::widenedToElementsOf(const Type *other, const Type *type) co
   const Type &both = more.bounds ? file().rangeType(std::min(own.bounds->first, more.bounds->first),
                                                     std::max(own.bounds->second, more.bounds->second))
                                  : more;
-  return &both == &own ? type : &file().sequenceType(type->setOf ? Type::Shape::SortedSet : type->shape, both, 0);
+  return &both == &own ? type
+                       : &file().sequenceType(type->setElementType ? Type::Shape::SortedSet : type->shape, both, 0);
 }
 
 /// Returns the type to expect for `operand`, which is normally `type`. If the operand is an untyped `{}`, as in
 /// `x == {}`, it takes the declared type of `neighbor` instead.
-const Type *Machine::typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const {
+const Type *Machine::typeFromOtherOperand(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const {
   auto isEmpty = [](const ast::Expr &e) { return isa<ast::ListExpr>(e) && cast<ast::ListExpr>(e).items.empty(); };
   if (!type || type->kind != Type::Kind::Int || !anySubexpression(operand, isEmpty))
     return type;
   if (typeOf(operand))
     return nullptr;
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&neighbor))
-    return typeFromNeighbor(operand, *paren->inner, type);
+    return typeFromOtherOperand(operand, *paren->inner, type);
   const auto *name = dyn_cast<ast::NameExpr>(&neighbor);
-  if (const auto *constant = name && !find(name->name) ? file().find<ast::ConstDefinition>(name->name) : nullptr)
+  if (const auto *constant =
+          name && !findVariable(name->name) ? file().find<ast::ConstDefinition>(name->name) : nullptr)
     return constant->type ? &Machine(file().globalScope).typeOf(*constant->type) : type;
   const Type *declared = isa<ast::UnaryExpr, ast::BinaryExpr>(neighbor) ? nullptr : typeOf(neighbor);
   return declared ? stripOption(declared) : &intType();
 }
 
 /// Evaluates a binary expression from left to right. `&&` and `||` short-circuit.
-void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
+void Machine::evaluateBinary(Frame &frame, const ast::BinaryExpr &e) {
   using Op = ast::BinaryOperator;
   if (e.op == Op::In)
-    return membership(frame, e);
-  if (isOverSets(e)) {
+    return evaluateMembership(frame, e);
+  if (parsesAsSetComparison(e)) {
     frame.node = static_cast<const ast::Expr *>(e.overSets);
     return;
   }
   // A value in braces, a label or a literal takes the type of the other operand.
   bool orders = e.op >= Op::Less && e.op <= Op::GreaterEqual;
-  bool sharesType = !takesCount(e.op) && e.op != Op::And && e.op != Op::Or;
-  const Type *whole = stripOption(frame.expected);
+  bool sharesType = !isShiftOrPower(e.op) && e.op != Op::And && e.op != Op::Or;
+  const Type *whole = stripOption(frame.expectedType);
   if (frame.values.empty() && isContainer(whole))
     return evaluate(*e.lhs, widenedToElementsOf(typeOf(*e.rhs), whole));
-  if (frame.values.empty() && frame.expected && e.op == Op::ShiftLeft)
-    return evaluate(*e.lhs, frame.expected);
+  if (frame.values.empty() && frame.expectedType && e.op == Op::ShiftLeft)
+    return evaluate(*e.lhs, frame.expectedType);
   if (frame.values.empty())
-    return evaluate(*e.lhs, sharesType ? typeFromNeighbor(*e.lhs, *e.rhs, typeOf(*e.rhs)) : nullptr);
+    return evaluate(*e.lhs, sharesType ? typeFromOtherOperand(*e.lhs, *e.rhs, typeOf(*e.rhs)) : nullptr);
   if (frame.values.size() == 2) {
     for (size_t side = 0; side < 2; ++side) {
       Datum &own = frame.values[side], &other = frame.values[1 - side];
-      // FSP indices and parameters hold an `enum` member as a label. Convert it to its number if the other operand is an integer.
+      // FSP indices and parameters hold an `enum` member as a label. Convert it to its number if the other operand is
+      // an integer.
       if (own.kind == Datum::Kind::Label && isEnumerator(own.label, file()) && other.type &&
           other.type->kind == Type::Kind::Int)
         own = resolveLabel(own, e.range.Start);
@@ -341,21 +348,21 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
         own = resolveLabel(own, e.range.Start, other);
     }
     if (e.op == Op::ShiftLeft)
-      frame.values[0] = asBitsIf(frame.expected, frame.values[0]);
-    return yield(applyBinary(e.op, frame.values[0], frame.values[1]));
+      frame.values[0] = toBitsIfExpected(frame.expectedType, frame.values[0]);
+    return yieldValue(applyBinary(e.op, frame.values[0], frame.values[1]));
   }
   if (e.op == Op::And || e.op == Op::Or) {
     bool left = testCondition(frame.values.front());
-    if (mayReachMark())
-      noteBranch(*e.lhs, effectsOf(*e.rhs));
+    if (mayStillReachIdleOrAccept())
+      recordConditionalSteps(*e.lhs, effectsOf(*e.rhs));
     // When testing for a constant, do not short-circuit: outside a quantifier, both operands must be constant.
-    if (left == (e.op == Op::Or) && (!wantsConstant || isWithinQuantifier()))
-      return yield(Datum::ofBool(left));
+    if (left == (e.op == Op::Or) && (!isEvaluatingConstant || isWithinQuantifier()))
+      return yieldValue(Datum::ofBool(left));
     if (!hasFailed) // If the left operand has failed, the result stays undefined.
       frame.values.front() = Datum::ofBool(left);
   }
   const Type *left = frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs);
-  evaluate(*e.rhs, sharesType ? widenedToElementsOf(whole, typeFromNeighbor(*e.rhs, *e.lhs, left)) : nullptr);
+  evaluate(*e.rhs, sharesType ? widenedToElementsOf(whole, typeFromOtherOperand(*e.rhs, *e.lhs, left)) : nullptr);
 }
 
 /// Whether the current expression is inside `e % 1`. That is always 0, so it does not count as reading e's variables.
@@ -368,7 +375,7 @@ bool Machine::isWithinRemainderByOne() const {
     const auto *e = dyn_cast<ast::BinaryExpr>(frame.as<ast::Expr>());
     if (!e || e->op != ast::BinaryOperator::Remainder || anySubexpression(*e, isCall))
       continue;
-    if (std::optional<Datum> divisor = constant(*e->rhs); divisor && divisor->number == Rational(Integer(1)))
+    if (std::optional<Datum> divisor = constantValueOf(*e->rhs); divisor && divisor->number == Rational(Integer(1)))
       return true;
   }
   return false;
@@ -382,61 +389,62 @@ bool Machine::isWithinQuantifier() const {
 }
 
 /// Evaluates `?:`. Only one branch is evaluated, but an integer literal in it may take the numeric type of the other.
-void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
+void Machine::evaluateConditional(Frame &frame, const ast::ConditionalExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.condition);
   const Type *type = typeOf(e);
   if (frame.values.size() == 1) {
     bool isFirst = testCondition(frame.values.front());
     for (const ast::Expr *side : {e.whenTrue, e.whenFalse})
-      if (mayReachMark())
-        noteBranch(*e.condition, effectsOf(*side));
+      if (mayStillReachIdleOrAccept())
+        recordConditionalSteps(*e.condition, effectsOf(*side));
     const ast::Expr &taken = isFirst ? *e.whenTrue : *e.whenFalse, &other = isFirst ? *e.whenFalse : *e.whenTrue;
-    return evaluate(taken, frame.expected ? frame.expected : typeFromNeighbor(taken, other, type));
+    return evaluate(taken, frame.expectedType ? frame.expectedType : typeFromOtherOperand(taken, other, type));
   }
-  Datum value = asBitsIf(type, frame.values.back());
-  yield(type ? adapted(value, *commonType(type, value.type)) : value);
+  Datum value = toBitsIfExpected(type, frame.values.back());
+  yieldValue(type ? withTypeUnchecked(value, *commonType(type, value.type)) : value);
 }
 
 /// Fails if the item just evaluated within braces is a set or list that does not fit the type `part`. Unlike a number,
 /// such an item is checked at once, and not only when it is stored.
-void Machine::fitLastPart(Frame &frame, const Type &part) {
+void Machine::checkLastItemFits(Frame &frame, const Type &part) {
   if (isContainer(stripOption(&part)) && !convert(frame.values.back(), part))
     frame.values.back() = *convert(fail(), part);
 }
 
-void Machine::list(Frame &frame, const ast::ListExpr &e) {
-  if (frame.expected && e.items.empty()) // `{}` is the expected type's value nearest to zero.
-    return yield(Datum::filled(*frame.expected, Datum::Kind::Number));
-  frame.expected = stripOption(frame.expected);
-  if (isContainer(frame.expected))
-    return setLiteral(frame, e);
+void Machine::evaluateBraceList(Frame &frame, const ast::ListExpr &e) {
+  if (frame.expectedType && e.items.empty()) // `{}` is the expected type's value nearest to zero.
+    return yieldValue(Datum::filledWithKind(*frame.expectedType, Datum::Kind::Number));
+  frame.expectedType = stripOption(frame.expectedType);
+  if (isContainer(frame.expectedType))
+    return evaluateSetLiteral(frame, e);
   size_t next = frame.values.size();
-  if (next > 0 && frame.expected && next <= frame.expected->partCount())
-    fitLastPart(frame, frame.expected->part(next - 1));
+  if (next > 0 && frame.expectedType && next <= frame.expectedType->partCount())
+    checkLastItemFits(frame, frame.expectedType->part(next - 1));
   if (next == e.items.size())
-    return yield(Datum::ofParts(frame.values));
+    return yieldValue(Datum::ofParts(frame.values));
   evaluate(*e.items[next],
-           frame.expected && next < frame.expected->partCount() ? &frame.expected->part(next) : nullptr);
+           frame.expectedType && next < frame.expectedType->partCount() ? &frame.expectedType->part(next) : nullptr);
 }
 
 /// Evaluates a conversion: `int(x)`, `real(x)` or `bits[8](x)`. The conversion to bits wraps around.
-void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
+void Machine::evaluateConversion(Frame &frame, const ast::CallExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.arguments.front());
   Datum value = resolveLabel(frame.values.front(), e.range.Start);
-  yield(value.kind == Datum::Kind::Undefined ? Datum() : wrap(value.number, *typeOf(e)));
+  yieldValue(value.kind == Datum::Kind::Undefined ? Datum() : castUnchecked(value.number, *typeOf(e)));
 }
 
-/// Evaluates a call of a `def` macro, whose body is an expression over its parameters, earlier constants and other macros.
-void Machine::macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e) {
+/// Evaluates a call of a `def` macro, whose body is an expression over its parameters, earlier constants and other
+/// macros.
+void Machine::evaluateMacroCall(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e) {
   if (frame.values.size() < e.arguments.size())
     return evaluate(*e.arguments[frame.values.size()], &intType());
   if (frame.values.size() > e.arguments.size())
-    return yield(Datum(frame.values.back()));
+    return yieldValue(Datum(frame.values.back()));
   frame.visibility = Frame::Visibility::File;
   for (auto [formal, value] : zip(definition.formals, frame.values))
-    frame.locals.push_back({&formal, value, Variable::Lifetime::Index});
+    frame.locals.push_back({&formal, value, Variable::Lifetime::FspParameterOrIndex});
   evaluate(*definition.value);
 }
 

@@ -16,9 +16,9 @@ const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file) {
 
 /// Returns the value of a constant expression, or nullopt. An expression is constant if its evaluation needs no
 /// variable, has only constant calls, and does not fail.
-std::optional<Datum> Machine::constant(const ast::Expr &e, const Type *expected) const {
-  Machine own = inner();
-  own.wantsConstant = own.hasCommunicated = true;
+std::optional<Datum> Machine::constantValueOf(const ast::Expr &e, const Type *expected) const {
+  Machine own = makeNestedEvaluator();
+  own.isEvaluatingConstant = own.hasCommunicated = true;
   own.evaluate(e, expected);
   own.thread.frames.back().isAtomic = true;
   while (own.status == Status::Running)
@@ -43,7 +43,7 @@ bool Machine::mentionsChooseVariable(const ast::Expr &e, ArrayRef<StringRef> hid
   const auto *name = dyn_cast<ast::NameExpr>(&e);
   const auto *path = dyn_cast<ast::PathExpr>(&e);
   StringRef root = name ? name->name : path ? path->root.name : StringRef();
-  const Variable *named = root.empty() || is_contained(hidden, root) ? nullptr : find(root);
+  const Variable *named = root.empty() || is_contained(hidden, root) ? nullptr : findVariable(root);
   for (const Frame &frame : thread.frames)
     if (const auto *chosen = named ? frame.asStatement<ast::ChooseStatement>() : nullptr)
       for (const ast::IndexSpec &index : chosen->indices)
@@ -56,8 +56,8 @@ bool Machine::mentionsChooseVariable(const ast::Expr &e, ArrayRef<StringRef> hid
 /// Whether an expression is plain FSP, which has only numbers, constants, parameters and indices.
 bool Machine::isPlainFsp(const ast::Expr &e) const {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
-    const Variable *own = find(name->name);
-    return own ? own->lifetime == Variable::Lifetime::Index : file().mayBeConstant(name->name);
+    const Variable *own = findVariable(name->name);
+    return own ? own->lifetime == Variable::Lifetime::FspParameterOrIndex : file().mayBeConstant(name->name);
   }
   return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr, ast::ListExpr, ast::ContainerExpr>(e) &&
          !calleeOf(e, file()) &&
@@ -77,7 +77,7 @@ public:
       : machine(machine), callers(callers), visibility(visibility) {}
 
   void visit(const ast::FunctionStatement &function) {
-    found.hasSteps |= function.result.kind == ast::TypeName::Kind::Void;
+    foundEffects.hasSteps |= function.result.kind == ast::TypeName::Kind::Void;
     visitChildren(&function);
   }
 
@@ -89,7 +89,7 @@ public:
     if (const auto *type = node.as<ast::TypeName>())
       return visit(*type);
     if (const auto *declaration = node.as<ast::Declaration>();
-        declaration && declaration->isConst && isFixed(*declaration)) {
+        declaration && declaration->isConst && hasOnlyConstantScalars(*declaration)) {
       for (const ast::Declarator &item : declaration->items)
         locals.push_back(item.name.name);
       return;
@@ -104,21 +104,21 @@ public:
     }
     visitChildren(node);
     if (const auto *simple = node.as<ast::SimpleStatement>())
-      note(*simple);
+      recordEffectsOf(*simple);
     if (const auto *formal = node.as<ast::Formal>()) {
       locals.push_back(formal->name.name);
       if (machine.file().isReference(*formal))
-        found.hasSideEffects = found.hasSteps = found.mayVary = true;
+        foundEffects.hasSideEffects = foundEffects.hasSteps = foundEffects.mayBeNondeterministic = true;
     }
     if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable)
       locals.push_back(index->variable->name);
   }
 
-  Effects found;
+  Effects foundEffects;
 
 private:
   /// Whether a declaration has only scalars whose initializers consist of numbers and constants.
-  bool isFixed(const ast::Declaration &declaration) const {
+  bool hasOnlyConstantScalars(const ast::Declaration &declaration) const {
     return all_of(declaration.items, [&](const ast::Declarator &item) {
       return item.sizes.empty() && !ast::anySubexpression(*item.initial, [&](const ast::Expr &part) {
                const auto *name = dyn_cast<ast::NameExpr>(&part);
@@ -134,19 +134,19 @@ private:
 
   void visit(const ast::Expr &e) {
     SaveAndRestore scope(locals);
-    unsigned before = found.accesses;
+    unsigned before = foundEffects.accessCount;
     const auto *name = dyn_cast<ast::NameExpr>(&e);
     const auto *path = dyn_cast<ast::PathExpr>(&e);
     if (name || path)
-      read(name ? name->name : path->root.name);
+      recordNameRead(name ? name->name : path->root.name);
     if (const ast::LabelElement *callee = calleeOf(e, machine.file()))
       visitCall(*callee, cast<ast::CallExpr>(e).arguments, /*usesResult=*/true);
     // In `bits[n](x)`, visit only x, since the width n is computed statically.
     if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->width)
       visit(*call->arguments.front());
-    else if (!hasNoValues(e))
+    else if (!isQuantifierOverEmptyRange(e))
       visitChildren(&e);
-    found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
+    foundEffects.accessCount += isa<ast::QuantifierExpr>(e) && foundEffects.accessCount != before;
   }
 
   /// Returns the value of an expression if it has only numbers, and constants and parameters that `scope` sees. In an
@@ -163,11 +163,11 @@ private:
       hasVariable |= (name && !hasValue(name->name)) || node.is<ast::PathExpr, ast::CallExpr>();
       return !hasVariable;
     });
-    return hasVariable ? std::nullopt : scope.constant(e);
+    return hasVariable ? std::nullopt : scope.constantValueOf(e);
   }
 
   /// Whether an expression is a quantifier whose range is constant and empty.
-  bool hasNoValues(const ast::Expr &e) const {
+  bool isQuantifierOverEmptyRange(const ast::Expr &e) const {
     const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
     if (!quantifier || quantifier->otherwise || !quantifier->indices.front().high)
       return false;
@@ -180,20 +180,20 @@ private:
     return low && high && high->number < low->number;
   }
 
-  bool isAtTop(StringRef name) const {
-    const Variable *own = is_contained(locals, name) ? nullptr : machine.find(name, visibility);
-    return own && !own->isConstant() && own == machine.find(name, Frame::Visibility::Component);
+  bool isComponentVariable(StringRef name) const {
+    const Variable *own = is_contained(locals, name) ? nullptr : machine.findVariable(name, visibility);
+    return own && !own->isConstant() && own == machine.findVariable(name, Frame::Visibility::Component);
   }
 
-  void read(StringRef name) {
-    bool isShared = machine.findShared(name) && !is_contained(locals, name) && !machine.find(name, visibility);
-    found.readsShared |= isShared;
-    found.accesses += isShared;
-    found.readsOwn |= isAtTop(name);
+  void recordNameRead(StringRef name) {
+    bool isShared = machine.findShared(name) && !is_contained(locals, name) && !machine.findVariable(name, visibility);
+    foundEffects.readsShared |= isShared;
+    foundEffects.accessCount += isShared;
+    foundEffects.readsComponentVariable |= isComponentVariable(name);
   }
 
   /// Whether some operation with this name assigns a variable of its component, or a shared variable.
-  bool changesProvider(StringRef name) const {
+  bool operationHasSideEffects(StringRef name) const {
     return any_of(machine.file().source.definitions, [&](const ast::Definition *definition) {
       Instance provider(machine.file(), 0, dyn_cast<ast::ComponentDefinition>(definition));
       const ast::FunctionStatement *operation = provider.operations.lookup(name);
@@ -202,57 +202,59 @@ private:
       Machine answering(provider);
       EffectFinder finder(answering, operation, Frame::Visibility::Component);
       finder.visit(*operation);
-      return finder.found.hasSideEffects;
+      return finder.foundEffects.hasSideEffects;
     });
   }
 
   /// Records that the variable of an argument may be assigned, because it is passed by reference.
-  void lend(const ast::Expr &argument) {
+  void recordReferenceArgument(const ast::Expr &argument) {
     StringRef root = lvalueOf(argument).root.name;
     if (count(locals, root) == 1)
-      found.assigned.push_back(root);
+      foundEffects.assignedLocals.push_back(root);
     else if (!is_contained(locals, root))
-      found.changed.insert(root);
+      foundEffects.assignedNonLocals.insert(root);
   }
 
   void visitCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, bool usesResult) {
-    if (Builtin builtin = machine.builtinAt(callee); builtin != Builtin::None) {
-      if (builtin >= Builtin::Extreme)
+    if (Builtin builtin = machine.resolveBuiltin(callee); builtin != Builtin::None) {
+      if (builtin >= Builtin::MinOrMax)
         return;
-      found.hasSideEffects = found.hasSteps = found.mayVary = true;
-      found.callsSteps |= builtin == Builtin::Wait;
-      found.accesses += 2;
-      return builtin <= Builtin::Count ? lend(*arguments.front()) : void();
+      foundEffects.hasSideEffects = foundEffects.hasSteps = foundEffects.mayBeNondeterministic = true;
+      foundEffects.callsFunctionWithSteps |= builtin == Builtin::Wait;
+      foundEffects.accessCount += 2;
+      return builtin <= Builtin::IncrementOrDecrement ? recordReferenceArgument(*arguments.front()) : void();
     }
     StringRef root = callee.parts.front().name;
-    bool isMutex = machine.file().isMutex(root) && !is_contained(locals, root) && !machine.find(root, visibility);
+    bool isMutex =
+        machine.file().isMutex(root) && !is_contained(locals, root) && !machine.findVariable(root, visibility);
     const ast::FunctionStatement *function =
         isMutex && callee.parts.size() > 1 ? nullptr : functionCalled(callee, callers, *machine.instance);
     Effects more = function ? machine.effectsOf(*function, callers) : Effects{.hasSideEffects = true};
     for (auto [formal, argument] : zip(function ? function->formals : ArrayRef<ast::Formal>(), arguments))
       if (machine.file().isReference(formal))
-        lend(*argument);
-    found.callsSteps |= function && (!usesResult || !more.onlyComputes() || more.readsShared);
-    found.hasSideEffects |= more.hasSideEffects;
-    found.changed.merge(more.changed);
-    found.hasSteps |= more.hasSteps;
-    found.readsShared |= more.readsShared;
-    found.hasRanges |= more.hasRanges;
-    found.readsOwn |= more.readsOwn;
-    found.writesOwn |= more.writesOwn;
-    found.accesses += !function ? 1 : more.onlyComputes() && !more.readsShared ? 0 : 2;
+        recordReferenceArgument(*argument);
+    foundEffects.callsFunctionWithSteps |= function && (!usesResult || !more.isPureComputation() || more.readsShared);
+    foundEffects.hasSideEffects |= more.hasSideEffects;
+    foundEffects.assignedNonLocals.merge(more.assignedNonLocals);
+    foundEffects.hasSteps |= more.hasSteps;
+    foundEffects.readsShared |= more.readsShared;
+    foundEffects.declaresRangesOrCompounds |= more.declaresRangesOrCompounds;
+    foundEffects.readsComponentVariable |= more.readsComponentVariable;
+    foundEffects.writesComponentVariable |= more.writesComponentVariable;
+    foundEffects.accessCount += !function ? 1 : more.isPureComputation() && !more.readsShared ? 0 : 2;
     bool isInOperation = !callers.empty() && callers.front()->isOperation;
-    found.mayVary |=
-        more.mayVary || (!function && usesResult && !isInOperation && changesProvider(callee.parts.back().name));
+    foundEffects.mayBeNondeterministic |=
+        more.mayBeNondeterministic ||
+        (!function && usesResult && !isInOperation && operationHasSideEffects(callee.parts.back().name));
   }
 
   void visit(const ast::TypeName &type) {
     const auto *named = type.kind == ast::TypeName::Kind::Named ? machine.file().typedefNamed(type.name.name) : nullptr;
     if (named) {
-      found.hasRanges |= !named->sizes.empty() || !type.sizes.empty() || type.isOptional;
+      foundEffects.declaresRangesOrCompounds |= !named->sizes.empty() || !type.sizes.empty() || type.isOptional;
       return visit(*named->type);
     }
-    found.hasRanges |=
+    foundEffects.declaresRangesOrCompounds |=
         type.kind == ast::TypeName::Kind::Range || !type.sizes.empty() || type.member || type.isOptional ||
         (type.kind == ast::TypeName::Kind::Named && machine.namedType(type.name.name).kind != Type::Kind::Enum);
   }
@@ -260,42 +262,42 @@ private:
   void visit(const ast::Declarator &item) {
     if (item.initial)
       visit(*item.initial);
-    found.hasSteps |= !item.initial;
-    found.mayVary |= !item.initial;
-    found.hasRanges |= !item.sizes.empty();
+    foundEffects.hasSteps |= !item.initial;
+    foundEffects.mayBeNondeterministic |= !item.initial;
+    foundEffects.declaresRangesOrCompounds |= !item.sizes.empty();
     locals.push_back(item.name.name);
   }
 
-  void note(const ast::SimpleStatement &simple) {
+  void recordEffectsOf(const ast::SimpleStatement &simple) {
     using Kind = ast::SimpleStatement::Kind;
     if (simple.kind == Kind::Call) {
-      found.hasSteps = true;
+      foundEffects.hasSteps = true;
       return visitCall(*simple.target, simple.arguments, /*usesResult=*/false);
     }
     bool assigns = simple.kind == Kind::Assign || simple.kind == Kind::Step;
     const ast::LabelElement *changed = assigns ? simple.target : simple.place;
     bool isOwn = changed && is_contained(locals, changed->parts.front().name);
     if (isOwn && count(locals, changed->parts.front().name) == 1)
-      found.assigned.push_back(changed->parts.front().name);
+      foundEffects.assignedLocals.push_back(changed->parts.front().name);
     else if (changed && !isOwn)
-      found.changed.insert(changed->parts.front().name);
-    found.hasSideEffects |= !assigns || !isOwn;
-    found.mayVary |= simple.kind == Kind::Read;
-    if (assigns && isAtTop(changed->parts.front().name)) {
-      found.writesOwn = true;
-      found.readsOwn |= simple.op.has_value();
+      foundEffects.assignedNonLocals.insert(changed->parts.front().name);
+    foundEffects.hasSideEffects |= !assigns || !isOwn;
+    foundEffects.mayBeNondeterministic |= simple.kind == Kind::Read;
+    if (assigns && isComponentVariable(changed->parts.front().name)) {
+      foundEffects.writesComponentVariable = true;
+      foundEffects.readsComponentVariable |= simple.op.has_value();
     }
   }
 
-  void note(const ast::Statement &statement) {
+  void recordEffectsOf(const ast::Statement &statement) {
     const auto *claim = dyn_cast<ast::ClaimStatement>(&statement);
     const auto *jump = dyn_cast<ast::JumpStatement>(&statement);
-    found.hasSteps |= !isa<ast::BlockStatement, ast::DeclareStatement, ast::IfStatement, ast::ReturnStatement,
-                           ast::StepStatement, ast::EmptyStatement>(statement);
-    found.mayVary |=
+    foundEffects.hasSteps |= !isa<ast::BlockStatement, ast::DeclareStatement, ast::IfStatement, ast::ReturnStatement,
+                                  ast::StepStatement, ast::EmptyStatement>(statement);
+    foundEffects.mayBeNondeterministic |=
         (claim && !claim->isAssert) || isa<ast::LoopStatement, ast::ForEachStatement, ast::SelectStatement,
                                            ast::ChooseStatement, ast::AtomicStatement, ast::WhenStatement>(statement);
-    found.hasSideEffects |=
+    foundEffects.hasSideEffects |=
         (jump && jump->word == ast::JumpStatement::Word::Accept) ||
         (isa<ast::AtomicStatement>(statement) && cast<ast::AtomicStatement>(statement).name) ||
         isa<ast::UnfairStatement, ast::FairStatement, ast::IdleStatement, ast::SynchronizedStatement>(statement);
@@ -303,7 +305,7 @@ private:
 
   /// Visits a statement. A declaration is in scope until the end of its block or branch.
   void visit(const ast::Statement &statement) {
-    note(statement);
+    recordEffectsOf(statement);
     if (isa<ast::DeclareStatement, ast::IdleStatement>(statement))
       return visitChildren(&statement);
     if (const auto *block = dyn_cast<ast::BlockStatement>(&statement))
@@ -333,22 +335,22 @@ private:
 
 Effects Machine::effectsOf(const ast::FunctionStatement &function,
                            ArrayRef<const ast::FunctionStatement *> around) const {
-  std::pair key(&function, visibleCount());
-  if (auto known = instance->effects.find(key); known != instance->effects.end())
+  std::pair key(&function, visibleVariableCount());
+  if (auto known = instance->effectsCache.find(key); known != instance->effectsCache.end())
     return known->second;
   SmallVector<const ast::FunctionStatement *, 4> within(around);
   within.push_back(&function);
   EffectFinder finder(*this, within,
                       instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File);
   finder.visit(function);
-  return instance->effects[key] = finder.found;
+  return instance->effectsCache[key] = finder.foundEffects;
 }
 
 Effects Machine::effectsOfCode(ast::Node code) const {
   SmallVector<const ast::FunctionStatement *, 4> around = callers();
   EffectFinder finder(*this, around, Frame::Visibility::All);
   finder.visit(code);
-  return finder.found;
+  return finder.foundEffects;
 }
 
 /// Whether a `when` and its body make one atomic step. They do if the body is `atomic`, or is a simple statement that
@@ -357,22 +359,22 @@ bool Machine::isOneStep(const ast::WhenStatement &statement) const {
   if (const auto *inner = dyn_cast<ast::WhenStatement>(statement.step))
     return isOneStep(*inner);
   return isa<ast::AtomicStatement>(statement.step) ||
-         (statement.guardsSimpleStatement() && !effectsOfCode(statement.step).callsSteps);
+         (statement.guardsSimpleStatement() && !effectsOfCode(statement.step).callsFunctionWithSteps);
 }
 
 /// Whether a declaration in a branch of a `select` belongs to the same step as the next statement. It does if its
-/// initializer is constant, so that it cannot commit the thread to the branch. Function parameters and the variable of a
-/// `choose` do not count as constants here.
+/// initializer is constant, so that it cannot commit the thread to the branch. Function parameters and the variable of
+/// a `choose` do not count as constants here.
 bool Machine::sharesStepWithBranch(const ast::Expr &initializer, const Type &type) const {
   const Frame *called = innermostCall();
   auto isParameter = [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
-    const Variable *named = name && called ? find(name->name) : nullptr;
+    const Variable *named = name && called ? findVariable(name->name) : nullptr;
     return named && is_contained(make_pointer_range(called->locals), named);
   };
-  if (!hasTakenBranch || mentionsChooseVariable(initializer) || ast::anySubexpression(initializer, isParameter))
+  if (!hasPassedSelectOrGuard || mentionsChooseVariable(initializer) || ast::anySubexpression(initializer, isParameter))
     return false;
-  std::optional<Datum> value = constant(initializer, &initializerType(initializer, type));
+  std::optional<Datum> value = constantValueOf(initializer, &initializerType(initializer, type));
   return value && convert(*value, type);
 }
 

@@ -5,22 +5,24 @@
 #include "Races.h"
 #include "Steps.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
 
 namespace tenon::reference {
 
-uint32_t ThreadStore::numberOf(Thread thread) {
-  auto [entry, isNew] = numbers.try_emplace(thread.key(), static_cast<uint32_t>(threads.size()));
+uint32_t ThreadStore::intern(Thread thread) {
+  auto [entry, isNew] = indexOfKey.try_emplace(thread.key(), static_cast<uint32_t>(threads.size()));
   if (isNew)
     threads.push_back(std::move(thread));
   return entry->second;
 }
 
 /// Returns an Offer::finishStep that gives this outcome, whatever the partner does.
-static std::function<Outcomes(const Datum &, const Memory &)> always(Outcome outcome) {
-  return [outcome = std::move(outcome)](const Datum &, const Memory &) { return Outcomes{{outcome}}; };
+static std::function<Outcomes(const Datum &, const SharedVariablesPtr &)> finishWithFixedOutcome(Outcome outcome) {
+  return [outcome = std::move(outcome)](const Datum &, const SharedVariablesPtr &) { return Outcomes{{outcome}}; };
 }
 
 namespace {
@@ -30,80 +32,85 @@ public:
   ThreadLeaf(Instance given, bool hasAccept, ThreadStore &store)
       : instance(std::move(given)), hasAccept(hasAccept), store(store) {}
 
-  Outcome start(const LeafContext &scene) override {
-    Machine machine = machineAt({}, scene);
+  Outcome start(const LeafContext &context) override {
+    Machine machine = machineAt({}, context);
     machine.start();
-    machine.thread.isUnstarted = instance.record != nullptr;
+    machine.thread.isUnstarted = instance.threadRecord != nullptr;
     return outcomeOf(std::move(machine));
   }
 
-  LeafOffers offersAt(uint32_t state, const LeafContext &scene) override { return prospectWith(nullptr, state, scene); }
-  LeafSummary profile(bool isSure, const LeafContext &scene) override;
+  LeafOffers offersAt(uint32_t state, const LeafContext &context) override {
+    return offersWithMemory(nullptr, state, context);
+  }
+  LeafSummary summarize(bool isSure, const LeafContext &context) override;
 
 private:
-  LeafOffers prospectWith(const Memory &memory, uint32_t state, const LeafContext &scene) {
+  LeafOffers offersWithMemory(const SharedVariablesPtr &memory, uint32_t state, const LeafContext &context) {
     const Thread &thread = store[state];
     // A component with operations keeps taking calls after its last statement, and then counts as idle.
     bool isProvider = !instance.operations.empty() && !thread.hasCrashed, isAtEnd = thread.frames.empty();
     bool staysOn = isProvider || canRestart();
-    if (thread.isUnstarted || (isAtEnd && !staysOn && instance.isJoined && !thread.hasFinished))
-      return atStartOrFinish(thread, scene);
-    StepPaths ways = machineAt(thread, scene, memory).step();
-    if (scene.recordsAccesses)
-      addReadsOfNamedSteps(ways);
-    LeafOffers prospect{{}, ways.missingCell, isAtEnd && !staysOn, ways.isIdle || (isAtEnd && staysOn)};
-    prospect.accepts = thread.mark == ast::LocalProcess::Mark::Accept || ways.accepts ||
-                       (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);
-    if (ways.missingCell)
-      return prospect;
-    prospect.reads = std::move(ways.reads);
-    prospect.mayUseShared = !scene.shared->empty();
-    if (ways.usesShared)
-      prospect.after = [this, state, &scene](const Memory &stored) { return prospectWith(stored, state, scene); };
-    for (Machine &machine : ways.done)
-      prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
-    for (Machine &machine : ways.waiting)
-      prospect.offers.push_back(offerOf(std::move(machine)));
+    if (thread.isUnstarted || (isAtEnd && !staysOn && instance.isJoinedByParent && !thread.hasFinished))
+      return offersAtStartOrFinish(thread, context);
+    StepPaths paths = machineAt(thread, context, memory).step();
+    if (context.recordsAccesses)
+      addReadsOfNamedSteps(paths);
+    LeafOffers leafOffers{{}, paths.addressToInitialize, isAtEnd && !staysOn, paths.isIdle || (isAtEnd && staysOn)};
+    leafOffers.isAccepting = thread.acceptanceMark == ast::LocalProcess::Mark::Accept || paths.beginsAtAccept ||
+                             (thread.acceptanceMark == ast::LocalProcess::Mark::None && !hasAccept);
+    if (paths.addressToInitialize)
+      return leafOffers;
+    leafOffers.sharedReads = std::move(paths.sharedReads);
+    leafOffers.mayUseShared = !context.sharedVariables->empty();
+    if (paths.usesShared)
+      leafOffers.recomputeAfterWrites = [this, state, &context](const SharedVariablesPtr &stored) {
+        return offersWithMemory(stored, state, context);
+      };
+    for (Machine &machine : paths.finishedMachines)
+      leafOffers.offers.push_back({.finishStep = finishWithFixedOutcome(outcomeOf(std::move(machine)))});
+    for (Machine &machine : paths.waitingMachines)
+      leafOffers.offers.push_back(offerOf(std::move(machine)));
     if (isProvider)
-      addOperations(state, scene, prospect.offers);
+      addOperationOffers(state, context, leafOffers.offers);
     if (thread.isAsleep) // A thread that sleeps on a condition variable cannot crash or restart.
-      return prospect;
-    // A component declared `or crash` may do the action `crash` instead of any step, and wherever it waits. It is then at
-    // its END and offers no operations.
-    if (canCrash() && (isProvider || (!isAtEnd && !ways.hasStopped))) {
-      Thread crashed{.variables = thread.variables, .declared = thread.declared, .hasCrashed = true};
-      prospect.offers.push_back({Offer::Kind::Action,
-                                 instance.file->nameOf({"crash"}),
-                                 {},
-                                 nullptr,
-                                 nullptr,
-                                 false,
-                                 always({.state = store.numberOf(std::move(crashed)),
-                                         .executedRanges = {instance.component->crash},
-                                         .isCrash = true})});
+      return leafOffers;
+    // A component declared `or crash` may do the action `crash` instead of any step, and wherever it waits. It is then
+    // at its END and offers no operations.
+    if (canCrash() && (isProvider || (!isAtEnd && !paths.isAtStop))) {
+      Thread crashed{.variables = thread.variables, .declaredCount = thread.declaredCount, .hasCrashed = true};
+      leafOffers.offers.push_back({Offer::Kind::Action,
+                                   instance.file->internLabel({"crash"}),
+                                   {},
+                                   nullptr,
+                                   nullptr,
+                                   false,
+                                   finishWithFixedOutcome({.state = store.intern(std::move(crashed)),
+                                                           .executedRanges = {instance.component->crash},
+                                                           .isCrash = true})});
     }
-    if (canRestart() && (isProvider || !ways.hasStopped))
-      prospect.offers.push_back(
-          {.kind = Offer::Kind::Action,
-           .label = instance.file->nameOf({"restart"}),
-           .finish = [this, state, &scene](const Datum &, const Memory &) { return restarted(store[state], scene); }});
-    return prospect;
+    if (canRestart() && (isProvider || !paths.isAtStop))
+      leafOffers.offers.push_back({.kind = Offer::Kind::Action,
+                                   .label = instance.file->internLabel({"restart"}),
+                                   .finishStep = [this, state, &context](const Datum &, const SharedVariablesPtr &) {
+                                     return outcomesOfRestart(store[state], context);
+                                   }});
+    return leafOffers;
   }
 
   /// Returns the offers of a spawned thread for its extra first or last step. Until it starts, the thread is idle and
   /// does nothing else.
-  LeafOffers atStartOrFinish(const Thread &thread, const LeafContext &scene) {
-    ast::LocalProcess::Mark mark = thread.isUnstarted ? ast::LocalProcess::Mark::None : thread.mark;
-    LeafOffers prospect{.isIdle = thread.isUnstarted,
-                        .accepts = mark == ast::LocalProcess::Mark::Accept ||
-                                   (mark == ast::LocalProcess::Mark::None && !hasAccept),
-                        .mayUseShared = true};
-    StepPaths ways = machineAt(thread, scene).startOrFinish();
-    for (Machine &machine : ways.done)
-      prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
+  LeafOffers offersAtStartOrFinish(const Thread &thread, const LeafContext &context) {
+    ast::LocalProcess::Mark mark = thread.isUnstarted ? ast::LocalProcess::Mark::None : thread.acceptanceMark;
+    LeafOffers leafOffers{.isIdle = thread.isUnstarted,
+                          .isAccepting = mark == ast::LocalProcess::Mark::Accept ||
+                                         (mark == ast::LocalProcess::Mark::None && !hasAccept),
+                          .mayUseShared = true};
+    StepPaths paths = machineAt(thread, context).runThreadStartOrFinish();
+    for (Machine &machine : paths.finishedMachines)
+      leafOffers.offers.push_back({.finishStep = finishWithFixedOutcome(outcomeOf(std::move(machine)))});
     // A thread that has not been spawned yet counts as accepting.
-    prospect.accepts |= thread.isUnstarted && prospect.offers.empty();
-    return prospect;
+    leafOffers.isAccepting |= thread.isUnstarted && leafOffers.offers.empty();
+    return leafOffers;
   }
 
   /// Whether the component is declared to restart. A restart is also possible after the last statement, where the
@@ -115,16 +122,16 @@ private:
   }
 
   /// Returns all values that result from replacing each uninitialized scalar in `value` by some number of its type.
-  std::vector<Datum> completionsOf(const Datum &value) const {
+  std::vector<Datum> possibleInitialValues(const Datum &value) const {
     if (value.kind == Datum::Kind::Unset)
-      return valuesOf(*value.type, *value.type, instance.file->isPartial);
+      return valuesInBothTypes(*value.type, *value.type, instance.file->hasSkippedPaths);
     std::vector<Datum> all{value};
     for (auto [position, part] : enumerate(value.parts)) {
-      if (!part.has(Datum::Kind::Unset))
+      if (!part.containsKind(Datum::Kind::Unset))
         continue;
-      std::vector<Datum> choices = completionsOf(part);
-      if (choices.size() > MaxStepPaths / all.size()) {
-        instance.file->isPartial = true;
+      std::vector<Datum> choices = possibleInitialValues(part);
+      if (choices.size() > tuning::MaxInterpretedStepPaths / all.size()) {
+        instance.file->hasSkippedPaths = true;
         choices.resize(1);
       }
       for (const Datum &earlier : std::exchange(all, {}))
@@ -136,15 +143,16 @@ private:
 
   /// Returns the outcomes of a restart. The component's variables are initialized again, except those declared
   /// `durable`.
-  Outcomes restarted(const Thread &old, const LeafContext &scene) {
-    std::vector<Machine> machines{machineAt({.hasRestarted = true}, scene)};
+  Outcomes outcomesOfRestart(const Thread &old, const LeafContext &context) {
+    std::vector<Machine> machines{machineAt({.hasRestarted = true}, context)};
     machines.front().start();
     machines.front().executedRanges = {instance.component->crash};
     for (auto [number, variable] : enumerate(old.variables)) {
-      std::vector<Datum> values = isDurable(variable) ? std::vector{variable.value}
-                                                      : completionsOf(machines.front().thread.variables[number].value);
-      if (values.size() > MaxStepPaths / machines.size()) {
-        instance.file->isPartial = true;
+      std::vector<Datum> values = isDurable(variable)
+                                      ? std::vector{variable.value}
+                                      : possibleInitialValues(machines.front().thread.variables[number].value);
+      if (values.size() > tuning::MaxInterpretedStepPaths / machines.size()) {
+        instance.file->hasSkippedPaths = true;
         values.resize(1);
       }
       for (const Machine &machine : std::exchange(machines, {}))
@@ -153,7 +161,7 @@ private:
     }
     Outcomes outcomes;
     for (Machine &machine : machines)
-      outcomes.all.emplace_back(outcomeOf(std::move(machine))).isCrash = true;
+      outcomes.alternatives.emplace_back(outcomeOf(std::move(machine))).isCrash = true;
     return outcomes;
   }
 
@@ -168,56 +176,59 @@ private:
     });
   }
 
-  Machine machineAt(const Thread &thread, const LeafContext &scene, const Memory &memory = nullptr) const {
-    Machine machine(instance, thread, memory ? memory : scene.shared);
-    machine.surroundings = instance.component ? nullptr : scene.surroundings;
-    machine.recordsStatements = scene.recordsStatements;
-    machine.recordsAccesses = scene.recordsAccesses;
+  Machine machineAt(const Thread &thread, const LeafContext &context,
+                    const SharedVariablesPtr &memory = nullptr) const {
+    Machine machine(instance, thread, memory ? memory : context.sharedVariables);
+    machine.componentVariables = instance.component ? nullptr : context.componentVariables;
+    machine.recordsStatements = context.recordsStatements;
+    machine.recordsAccesses = context.recordsAccesses;
     return machine;
   }
 
-  /// Returns the shared variables after the machine's stores. Returns null if it has stored nothing, or if it has failed,
-  /// since the stores of a failed step are discarded.
-  static Memory storedBy(const Machine &machine) {
-    return machine.hasWrittenShared && !machine.hasFailed ? machine.shared : nullptr;
+  /// Returns the shared variables after the machine's stores. Returns null if it has stored nothing, or if it has
+  /// failed, since the stores of a failed step are discarded.
+  static SharedVariablesPtr sharedMemoryWrittenBy(const Machine &machine) {
+    return machine.hasWrittenShared && !machine.hasFailed ? machine.sharedVariables : nullptr;
   }
 
   Outcome outcomeOf(Machine machine) {
-    bool failsUnlessCut = machine.failsUnlessCut || (machine.hasOverflowed && machine.isOutOfRange());
+    bool failsUnlessCut = machine.failsUnlessCut || (machine.hasOverflowed && machine.hasVariableOutOfRange());
     bool isError = machine.hasFailed || machine.entersError;
-    return {isError ? ErrorState : store.numberOf(std::move(machine.thread)),
+    return {isError ? ErrorState : store.intern(std::move(machine.thread)),
             machine.hasFailed,
-            machine.isDoubtful,
+            machine.isFailureUncertain,
             std::move(machine.result),
-            storedBy(machine),
+            sharedMemoryWrittenBy(machine),
             machine.hasReadShared,
             std::move(machine.executedRanges),
             machine.isUnfair,
             /*isCrash=*/false,
             failsUnlessCut,
             machine.isExplicitlyFair,
-            std::move(machine.duties),
+            std::move(machine.fairnessConstraints),
             std::move(machine.accesses),
-            machine.isSpurious};
+            machine.isSpuriousWakeup};
   }
 
-  Outcomes outcomesOf(StepPaths ways, bool listsReads = false) {
-    assert(ways.waiting.empty() && "a step has one communication");
-    Outcomes outcomes{.missingCell = ways.missingCell, .isBlocked = ways.isBlocked, .usesShared = ways.usesShared};
+  Outcomes outcomesOf(StepPaths paths, bool listsReads = false) {
+    assert(paths.waitingMachines.empty() && "a step has one communication");
+    Outcomes outcomes{
+        .addressToInitialize = paths.addressToInitialize, .isBlocked = paths.isBlocked, .usesShared = paths.usesShared};
     if (listsReads)
-      outcomes.reads = std::move(ways.reads);
-    for (Machine &machine : ways.done) {
-      outcomes.mayWait |= machine.branchedOnUndefined;
-      outcomes.all.push_back(outcomeOf(std::move(machine)));
+      outcomes.sharedReads = std::move(paths.sharedReads);
+    for (Machine &machine : paths.finishedMachines) {
+      outcomes.branchedOnUndefined |= machine.branchedOnUndefined;
+      outcomes.alternatives.push_back(outcomeOf(std::move(machine)));
     }
     return outcomes;
   }
 
   /// Returns the label of a communication. A read from the buffer `c` has the label `c.out`.
-  Name labelOf(const Communication &wanted) const {
-    const Words &label = wanted.label.label;
+  InternedLabel labelOf(const Communication &wanted) const {
+    const LabelWords &label = wanted.label.label;
     const Channel *read = wanted.kind == Communication::Kind::Read ? instance.file->channel(label) : nullptr;
-    return label.empty() ? nullptr : instance.file->nameOf(read && read->output ? read->output->name : label);
+    return label.empty() ? nullptr
+                         : instance.file->internLabel(read && read->outputEnd ? read->outputEnd->name : label);
   }
 
   Offer offerOf(Machine machine) {
@@ -226,47 +237,48 @@ private:
                 : wanted.kind == Communication::Kind::Write ? Offer::Kind::Write
                 : wanted.kind == Communication::Kind::Read  ? Offer::Kind::Read
                                                             : Offer::Kind::Call,
-                labelOf(wanted), machine.hasFailed ? Datum() : wanted.message, wanted.takes};
+                labelOf(wanted), machine.hasFailed ? Datum() : wanted.message, wanted.receivedType};
     if (offer.kind == Offer::Kind::Call && offer.label)
-      offer.resultType = instance.file->signature(offer.label->back()).result;
-    offer.shared = storedBy(machine);
-    offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value,
-                                                                                   const Memory &memory) {
+      offer.resultType = instance.file->signature(offer.label->back()).resultType;
+    offer.sharedAtCommunication = sharedMemoryWrittenBy(machine);
+    offer.finishStep = [this, machine = std::make_shared<Machine>(std::move(machine))](
+                           const Datum &value, const SharedVariablesPtr &memory) {
       Outcomes outcomes = outcomesOf(machine->resume(value, memory), machine->recordsAccesses && !machine->hasFailed);
       // Add the shared reads that came before the communication. They may depend on a partner's stores, so
       // LeafOffers::sharedReads may lack them.
-      if (outcomes.reads && !machine->failsUnlessCut)
-        copy_if(machine->accesses, std::back_inserter(*outcomes.reads), std::not_fn(&Access::isWrite));
+      if (outcomes.sharedReads && !machine->failsUnlessCut)
+        copy_if(machine->accesses, std::back_inserter(*outcomes.sharedReads), std::not_fn(&Access::isWrite));
       return outcomes;
     };
     return offer;
   }
 
   /// Adds an offer to answer each of the component's operations. Calls are answered between the component's own steps.
-  void addOperations(uint32_t state, const LeafContext &scene, std::vector<Offer> &offers) {
-    if (operations.empty())
+  void addOperationOffers(uint32_t state, const LeafContext &context, std::vector<Offer> &offers) {
+    if (operationOfferCache.empty())
       for (const ast::Statement *item : instance.component->items)
         if (const auto *function = dyn_cast<ast::FunctionStatement>(item);
             function && function->isOperation && function->body) {
-          Machine machine = machineAt(store[state], scene);
-          operations.emplace_back(function, Offer{Offer::Kind::Answer,
-                                                  instance.file->nameOf({function->name.name.str()}),
-                                                  {},
-                                                  &machine.parametersOf(*function),
-                                                  machine.resultOf(*function),
-                                                  machine.effectsOf(*function).hasSideEffects});
+          Machine machine = machineAt(store[state], context);
+          operationOfferCache.emplace_back(function, Offer{Offer::Kind::AnswerCall,
+                                                           instance.file->internLabel({function->name.name.str()}),
+                                                           {},
+                                                           &machine.parameterRecordTypeOf(*function),
+                                                           machine.resultTypeOf(*function),
+                                                           machine.effectsOf(*function).hasSideEffects});
         }
-    for (const auto &[function, offer] : operations)
-      offers.emplace_back(offer).finish = [this, state, &scene, operation = function](const Datum &arguments,
-                                                                                      const Memory &memory) {
-        return outcomesOf(machineAt(store[state], scene, memory).answer(*operation, arguments), scene.recordsAccesses);
-      };
+    for (const auto &[function, offer] : operationOfferCache)
+      offers.emplace_back(offer).finishStep =
+          [this, state, &context, operation = function](const Datum &arguments, const SharedVariablesPtr &memory) {
+            return outcomesOf(machineAt(store[state], context, memory).runOperation(*operation, arguments),
+                              context.recordsAccesses);
+          };
   }
 
   const Instance instance;
   bool hasAccept;
   ThreadStore &store;
-  std::vector<std::pair<const ast::FunctionStatement *, Offer>> operations;
+  std::vector<std::pair<const ast::FunctionStatement *, Offer>> operationOfferCache;
 };
 
 } // namespace
@@ -274,17 +286,17 @@ private:
 /// Runs the component's code with all variables unknown, to find what it can reach. Without `or crash`, a component has
 /// no END if its code cannot get to the end, as after `while (true)` or `assume(false);`. One that calls or provides an
 /// operation, or uses a buffer or a shared variable, may wait forever only at an `idle` mark.
-LeafSummary ThreadLeaf::profile(bool isSure, const LeafContext &scene) {
-  LeafSummary profile{.hasIdle = instance.record != nullptr};
+LeafSummary ThreadLeaf::summarize(bool isSure, const LeafContext &context) {
+  LeafSummary summary{.hasIdle = instance.threadRecord != nullptr};
   ThreadStore places;
   SetVector<uint32_t> reached;
   auto arrive = [&](Machine &machine) {
-    profile.usesShared |= machine.hasReadShared || machine.hasWrittenShared;
+    summary.usesShared |= machine.hasReadShared || machine.hasWrittenShared;
     if (!machine.entersError && !(isSure && machine.branchedOnUndefined))
-      reached.insert(places.numberOf(std::move(machine.thread)));
+      reached.insert(places.intern(std::move(machine.thread)));
   };
   auto blindAt = [&](const Thread &thread) {
-    Machine machine(instance, thread, scene.shared);
+    Machine machine(instance, thread, context.sharedVariables);
     machine.ignoresValues = true;
     return machine;
   };
@@ -293,23 +305,23 @@ LeafSummary ThreadLeaf::profile(bool isSure, const LeafContext &scene) {
   arrive(first);
   for (size_t next = 0; next < reached.size();) {
     const Thread &thread = places[reached[next++]];
-    StepPaths ways = blindAt(thread).step();
+    StepPaths paths = blindAt(thread).step();
     bool staysOn = !instance.operations.empty() || canRestart();
-    profile.hasEnd |= (thread.frames.empty() && !staysOn) || (canCrash() && !thread.frames.empty() && !ways.hasStopped);
-    profile.hasIdle |= ways.isIdle || (thread.frames.empty() && staysOn);
-    for (const Machine &waiting : ways.waiting) {
+    summary.hasEnd |= (thread.frames.empty() && !staysOn) || (canCrash() && !thread.frames.empty() && !paths.isAtStop);
+    summary.hasIdle |= paths.isIdle || (thread.frames.empty() && staysOn);
+    for (const Machine &waiting : paths.waitingMachines) {
       StepPaths rest = waiting.resume({});
-      if (!isSure || !all_of(rest.done, std::mem_fn(&Machine::branchedOnUndefined)))
-        profile.channels.insert(labelOf(waiting.communication));
-      llvm::move(rest.done, std::back_inserter(ways.done));
+      if (!isSure || !all_of(rest.finishedMachines, std::mem_fn(&Machine::branchedOnUndefined)))
+        summary.awaitedChannels.insert(labelOf(waiting.communication));
+      llvm::move(rest.finishedMachines, std::back_inserter(paths.finishedMachines));
     }
-    for_each(ways.done, arrive);
+    for_each(paths.finishedMachines, arrive);
   }
-  profile.hasEnd |= canCrash() && !instance.operations.empty();
-  return profile;
+  summary.hasEnd |= canCrash() && !instance.operations.empty();
+  return summary;
 }
 
-std::unique_ptr<Leaf> threadLeaf(Instance instance, bool hasAccept, ThreadStore &store) {
+std::unique_ptr<Leaf> makeThreadLeaf(Instance instance, bool hasAccept, ThreadStore &store) {
   return std::make_unique<ThreadLeaf>(std::move(instance), hasAccept, store);
 }
 
@@ -317,41 +329,41 @@ namespace {
 
 class ProcessLeaf final : public Leaf {
 public:
-  ProcessLeaf(const Process &process, bool isIdle, Definitions &file) : process(process), isIdle(isIdle) {
-    for (const Words &label : process.alphabet)
-      names.push_back(file.nameOf(label));
+  ProcessLeaf(const Process &process, bool isIdle, Definitions &file) : process(process), isAlwaysIdle(isIdle) {
+    for (const LabelWords &label : process.alphabet)
+      labelOfAction.push_back(file.internLabel(label));
   }
 
   Outcome start(const LeafContext &) override { return {0}; }
 
-  LeafOffers offersAt(uint32_t state, const LeafContext &scene) override {
-    const Process::Place &place = process.states[state];
-    LeafOffers prospect{{}, std::nullopt, place.isEnd, isIdle || place.isIdle};
+  LeafOffers offersAt(uint32_t state, const LeafContext &context) override {
+    const Process::StateInfo &place = process.states[state];
+    LeafOffers leafOffers{{}, std::nullopt, place.isEnd, isAlwaysIdle || place.isIdle};
     for (const Process::Transition &transition : place.transitions) {
-      Offer &offer = prospect.offers.emplace_back();
-      offer.finish = [&transition, notes = scene.recordsStatements && transition.range.isValid()](const Datum &,
-                                                                                                  const Memory &) {
+      Offer &offer = leafOffers.offers.emplace_back();
+      offer.finishStep = [&transition, notes = context.recordsStatements &&
+                                               transition.range.isValid()](const Datum &, const SharedVariablesPtr &) {
         return Outcomes{
             {{.state = transition.target, .executedRanges = std::vector<SMRange>(notes ? 1 : 0, transition.range)}}};
       };
       if (transition.action == Process::Silent)
         continue;
       offer.kind = Offer::Kind::Action;
-      offer.label = names[transition.action];
+      offer.label = labelOfAction[transition.action];
     }
-    return prospect;
+    return leafOffers;
   }
 
-  LeafSummary profile(bool, const LeafContext &) override {
-    return {any_of(process.states, std::mem_fn(&Process::Place::isEnd)),
-            isIdle || any_of(process.states, std::mem_fn(&Process::Place::isIdle))};
+  LeafSummary summarize(bool, const LeafContext &) override {
+    return {any_of(process.states, std::mem_fn(&Process::StateInfo::isEnd)),
+            isAlwaysIdle || any_of(process.states, std::mem_fn(&Process::StateInfo::isIdle))};
   }
-  bool hasThreads() const override { return false; }
+  bool hasThreadStates() const override { return false; }
 
 private:
   const Process &process;
-  bool isIdle;
-  std::vector<Name> names;
+  bool isAlwaysIdle;
+  std::vector<InternedLabel> labelOfAction;
 };
 
 } // namespace

@@ -3,12 +3,14 @@
 // Rules for types:
 // - A `typedef` makes no new type, and FSP can use one that names a range or an enumeration.
 // - `int a[2][3] = {1, 2, 3};` sets each row. An array indexed by an `enum` with gaps has elements for the gaps too.
-// - `set Kind = {data, ack}` is an enumeration whose members compare by position. As an index, `{data, ack}` is a set of
+// - `set Kind = {data, ack}` is an enumeration whose members compare by position. As an index, `{data, ack}` is a set
+// of
 //   labels.
 //
 // Rules for variables:
 // - After a restart, a variable of an inner block that has no initializer has the value nearest to zero.
-// - The names in a function are resolved where it is defined. A function within a component sees the top-level variables
+// - The names in a function are resolved where it is defined. A function within a component sees the top-level
+// variables
 //   that are declared before the call. A function that only goals call can read the variables of components.
 //
 //===----------------------------------------------------------------------===//
@@ -24,13 +26,13 @@ namespace tenon::reference {
 //===----------------------------------------------------------------------===//
 
 /// Returns a machine without frames that sees the same names as this one.
-Machine Machine::inner() const {
-  Machine own(*instance, {}, shared);
-  own.outer = this;
+Machine Machine::makeNestedEvaluator() const {
+  Machine own(*instance, {}, sharedVariables);
+  own.enclosingMachine = this;
   return own;
 }
 
-static const Variable *lastNamed(ArrayRef<Variable> variables, StringRef name) {
+static const Variable *findLastVariableNamed(ArrayRef<Variable> variables, StringRef name) {
   for (const Variable &variable : reverse(variables))
     if (variable.name->name == name)
       return &variable;
@@ -46,7 +48,8 @@ bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
   for (const ast::Definition *definition : file().source.definitions) {
     if (definition == sought)
       break;
-    // A function that a goal's condition calls may also use definitions that follow the function but precede the condition.
+    // A function that a goal's condition calls may also use definitions that follow the function but precede the
+    // condition.
     isPastPlace |= definition->range.Start.getPointer() <= place.getPointer() &&
                    place.getPointer() < definition->range.End.getPointer() &&
                    (instance->component || !isa<ast::FunctionDefinition>(definition));
@@ -57,11 +60,11 @@ bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
 
 /// Returns the innermost variable, parameter or index of this name, or null. Shared variables are not searched. A
 /// function does not see its caller's blocks, and a top-level function sees none of its caller's variables.
-const Variable *Machine::find(StringRef name, Frame::Visibility visibility) const {
+const Variable *Machine::findVariable(StringRef name, Frame::Visibility visibility) const {
   for (const Frame &frame : reverse(thread.frames)) {
     if (visibility != Frame::Visibility::All)
       break;
-    if (const Variable *local = lastNamed(frame.locals, name))
+    if (const Variable *local = findLastVariableNamed(frame.locals, name))
       return local;
     visibility = frame.visibility;
     // A top-level function sees a parameter of the calling component only if no constant has that name.
@@ -71,63 +74,67 @@ const Variable *Machine::find(StringRef name, Frame::Visibility visibility) cons
       return any_of(instance->component->parameters,
                     [&](const ast::Parameter &one) { return one.variable && one.name.name == name; })
                  ? nullptr
-                 : lastNamed(instance->parameters, name);
+                 : findLastVariableNamed(instance->parameters, name);
   }
   if (visibility == Frame::Visibility::File)
     return nullptr;
-  if (outer)
-    return outer->find(name, visibility);
-  const Variable *own = lastNamed(ArrayRef(thread.variables).take_front(visibleCount()), name);
-  return own ? own : lastNamed(instance->parameters, name);
+  if (enclosingMachine)
+    return enclosingMachine->findVariable(name, visibility);
+  const Variable *own = findLastVariableNamed(ArrayRef(thread.variables).take_front(visibleVariableCount()), name);
+  return own ? own : findLastVariableNamed(instance->parameters, name);
 }
 
 /// Returns how many of the component's top-level variables are in scope. Until its declaration has run, a variable does
 /// not hide a shared variable of the same name. Operations see all top-level variables.
-uint32_t Machine::visibleCount() const {
-  if (outer)
-    return outer->visibleCount();
-  return isInOperation ? static_cast<uint32_t>(thread.variables.size()) : thread.declared;
+uint32_t Machine::visibleVariableCount() const {
+  if (enclosingMachine)
+    return enclosingMachine->visibleVariableCount();
+  return isInOperation ? static_cast<uint32_t>(thread.variables.size()) : thread.declaredCount;
 }
 
 bool Machine::isShared(const ast::Identifier &root) const {
-  const Variable *own = find(root.name);
-  return !surroundings && (!own || (own->referent && own->referent->cell.leaf == Cell::Shared));
+  const Variable *own = findVariable(root.name);
+  return !componentVariables &&
+         (!own || (own->referenceTarget && own->referenceTarget->address.leaf == VariableAddress::SharedLeaf));
 }
 
 std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const {
   const Type *type = declaration.isConst ? &typeOf(declaration.type, item.sizes) : nullptr;
   // An initializer that reads the variable of a `choose` takes a step, so it does not count as constant.
   std::optional<Datum> value = type && !type->isCompound() && !mentionsChooseVariable(*item.initial)
-                                   ? constant(*item.initial, type)
+                                   ? constantValueOf(*item.initial, type)
                                    : std::nullopt;
   value = value ? convert(*value, *type) : std::nullopt;
   return value ? std::optional(Variable{&item.name, *value, Variable::Lifetime::Constant}) : std::nullopt;
 }
 
-/// Returns the shared variable of this name, or null. For a goal's condition, this omits the buffers of channels that are
-/// not `shared`, since a condition refers to those by their prefixed names in the system.
+/// Returns the shared variable of this name, or null. For a goal's condition, this omits the buffers of channels that
+/// are not `sharedVariables`, since a condition refers to those by their prefixed names in the system.
 const Variable *Machine::findShared(StringRef name) const {
-  return shared && (instance->component || !file().isReadableBuffer(name)) ? lastNamed(*shared, name) : nullptr;
+  return sharedVariables && (instance->component || !file().isReadableBuffer(name))
+             ? findLastVariableNamed(*sharedVariables, name)
+             : nullptr;
 }
 
 /// The variables of a component's outermost block exist from the start. One with a constant initializer starts with
 /// that value. One with another initializer has the value nearest to zero until its declaration runs.
-Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &item) const {
+Variable Machine::makeInitialVariable(const ast::TypeName &type, const ast::Declarator &item) const {
   const Type &declared = typeOf(type, item.sizes);
   std::optional<Datum> value;
   if (item.initial && instance->component && !instance->component->isAutomaton)
-    value = constant(*item.initial, &initializerType(*item.initial, declared));
+    value = constantValueOf(*item.initial, &initializerType(*item.initial, declared));
   else if (item.initial) // No step will ever run this initializer, so evaluate it now.
-    value = compute(*item.initial, &initializerType(*item.initial, declared));
+    value = evaluateStatically(*item.initial, &initializerType(*item.initial, declared));
   if (value)
     value = convert(*value, declared);
   // A shared variable of a library type, such as `Semaphore`, starts at zero if it has no initializer.
-  if (!item.initial && !instance->component && !declared.innermost().primitive.empty())
-    value = Datum::filled(declared, Datum::Kind::Number);
-  return {&item.name, value ? std::move(*value)
-                            : Datum::filled(declared, item.initial || &declared.innermost() == &file().threadType()
-                                                          ? Datum::Kind::Number
-                                                          : Datum::Kind::Unset)};
+  if (!item.initial && !instance->component && !declared.innermostElement().libraryTypeName.empty())
+    value = Datum::filledWithKind(declared, Datum::Kind::Number);
+  return {&item.name,
+          value ? std::move(*value)
+                : Datum::filledWithKind(declared, item.initial || &declared.innermostElement() == &file().threadType()
+                                                      ? Datum::Kind::Number
+                                                      : Datum::Kind::Unset)};
 }
 
 //===----------------------------------------------------------------------===//
@@ -135,8 +142,8 @@ Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &it
 //===----------------------------------------------------------------------===//
 
 /// Converts the target of an assignment, which the parser reads as a label, to an access path.
-Machine::Path Machine::pathOf(const ast::LabelElement &place) {
-  Path steps;
+Machine::AccessPath Machine::pathOf(const ast::LabelElement &place) {
+  AccessPath steps;
   for (const ast::LabelPart &part : place.parts.drop_front())
     steps.push_back({part.range, {part.name, part.range}, part.index.low});
   return steps;
@@ -154,7 +161,7 @@ bool Machine::evaluateIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_
 }
 
 /// Returns the type at the end of an access path, or null if the type has no such part.
-static const Type *typeAfter(ArrayRef<ast::PathStep> steps, const Type *type) {
+static const Type *typeAtEndOfPath(ArrayRef<ast::PathStep> steps, const Type *type) {
   for (const ast::PathStep &step : steps)
     type = typeOfPathStep(type, step);
   return type;
@@ -162,30 +169,31 @@ static const Type *typeAfter(ArrayRef<ast::PathStep> steps, const Type *type) {
 
 /// Finds the variable at the beginning of an access path, and removes from `steps` and `indices` the part that names
 /// it. In a property, that part can be long: `c[1].pw` is the variable `pw` of the component `c[1]:Client`.
-Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathStep> &steps,
-                               ArrayRef<Datum> &indices) const {
+Machine::Lvalue Machine::locateRootVariable(const ast::Identifier &root, ArrayRef<ast::PathStep> &steps,
+                                            ArrayRef<Datum> &indices) const {
   auto placeOf = [](const Variable *variable, uint32_t leaf) {
-    return Place{const_cast<Variable *>(variable), {leaf, variable->name, variable->value.type}, variable->value.type};
+    return Lvalue{const_cast<Variable *>(variable), {leaf, variable->name, variable->value.type}, variable->value.type};
   };
-  const Variable *own = find(root.name);
+  const Variable *own = findVariable(root.name);
   if (own &&
-      own->lifetime == Variable::Lifetime::Index) // An FSP index hides a variable only as a plain name, not in a path.
-    own = find(root.name, Frame::Visibility::Component);
-  if (const Referent *referent = own ? own->referent.get() : nullptr)
-    return {const_cast<Variable *>(variableAt(referent->cell)), referent->cell, own->value.type, referent->exists,
+      own->lifetime ==
+          Variable::Lifetime::FspParameterOrIndex) // An FSP index hides a variable only as a plain name, not in a path.
+    own = findVariable(root.name, Frame::Visibility::Component);
+  if (const ReferenceTarget *referent = own ? own->referenceTarget.get() : nullptr)
+    return {const_cast<Variable *>(variableAt(referent->address)), referent->address, own->value.type, referent->exists,
             referent->isInContainer && !hasFailed};
   if (own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
     return placeOf(own, instance->leaf);
   // If a shared record and a component's prefix have the same name, the record's members take precedence.
   const Variable *variable = findShared(root.name);
-  if (variable && typeAfter(steps, variable->value.type))
-    return placeOf(variable, Cell::Shared);
-  Words key{root.name.str()};
+  if (variable && typeAtEndOfPath(steps, variable->value.type))
+    return placeOf(variable, VariableAddress::SharedLeaf);
+  LabelWords key{root.name.str()};
   ArrayRef<Datum> left = indices;
-  for (size_t i = 0; surroundings && i < steps.size(); ++i) {
+  for (size_t i = 0; componentVariables && i < steps.size(); ++i) {
     if (steps[i].index) {
-      append_range(key, std::exchange(left, left.drop_front()).front().words());
-    } else if (auto other = surroundings->find(key, steps[i].name.name)) {
+      append_range(key, std::exchange(left, left.drop_front()).front().labelWords());
+    } else if (auto other = componentVariables->find(key, steps[i].name.name)) {
       steps = steps.drop_front(i + 1);
       indices = left;
       return placeOf(other->first, other->second);
@@ -196,43 +204,47 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   return {};
 }
 
-/// Whether the part at `path` currently exists: it is not beyond a list's length, inside `none`, or under another union tag.
-static bool isInUse(const Datum &value, ArrayRef<uint32_t> path) {
-  if (path.empty() || value.has(Datum::Kind::Undefined))
+/// Whether the part at `path` currently exists: it is not beyond a list's length, inside `none`, or under another union
+/// tag.
+static bool partExists(const Datum &value, ArrayRef<uint32_t> path) {
+  if (path.empty() || value.containsKind(Datum::Kind::Undefined))
     return true;
   const Type &type = *value.type;
-  bool isThere = type.isSequence()                  ? path[1] < variantOf(value)
-                 : type.shape == Type::Shape::Union ? is_contained(type.fields[variantOf(value)], path.front())
-                                                    : !isNone(value);
-  return isThere && isInUse(value.parts[path.front()], path.drop_front());
+  bool isThere = type.isSequence() ? path[1] < tagOrLengthOf(value)
+                 : type.shape == Type::Shape::Union
+                     ? is_contained(type.partsOfUnionTag[tagOrLengthOf(value)], path.front())
+                     : !isNone(value);
+  return isThere && partExists(value.parts[path.front()], path.drop_front());
 }
 
 /// Resolves an access path to an lvalue. The step fails if an index is outside its array.
-Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathStep> steps, ArrayRef<Datum> indices) {
-  Place place = rootOf(root, steps, indices);
-  assert((place.variable || surroundings) && "Sema has resolved all names");
+Machine::Lvalue Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathStep> steps, ArrayRef<Datum> indices) {
+  Lvalue place = locateRootVariable(root, steps, indices);
+  assert((place.variable || componentVariables) && "Sema has resolved all names");
   if (!place.variable)
     return place;
   if (place.exists && !ignoresValues && !isBindingReference) // Check that the target of a reference still exists.
-    place.exists = isInUse(place.variable->value, place.cell.path);
+    place.exists = partExists(place.variable->value, place.address.path);
   if (!place.exists)
     fail();
   ArrayRef<ast::LabelPart> declared; // The indices of a shared channel need not begin at 0.
-  if (auto channel = file().queues.find(root.name); channel != file().queues.end() && place.cell.leaf == Cell::Shared)
+  if (auto channel = file().queueChannelsByName.find(root.name);
+      channel != file().queueChannelsByName.end() && place.address.leaf == VariableAddress::SharedLeaf)
     declared = channel->second.indices;
-  // For a channel that is not `shared`, fetch the buffer's contents first, since they decide which elements exist.
+  // For a channel that is not `sharedVariables`, fetch the buffer's contents first, since they decide which elements
+  // exist.
   Variable *variable = place.variable;
   std::optional<Variable> looked;
-  if (place.cell.leaf == Cell::Shared && instance && instance->readBuffers &&
-      file().isReadableBuffer(place.cell.name->name)) {
+  if (place.address.leaf == VariableAddress::SharedLeaf && instance && instance->readBuffers &&
+      file().isReadableBuffer(place.address.name->name)) {
     place.variable = &looked.emplace(*variable);
-    instance->readBuffers(place.cell.name->name, looked->value);
+    instance->readBuffers(place.address.name->name, looked->value);
   }
   for (const ast::PathStep &step : steps) {
     Datum index = step.index ? std::exchange(indices, indices.drop_front()).front() : Datum();
-    if (size_t depth = place.cell.path.size(); depth < declared.size() && index.kind == Datum::Kind::Number &&
-                                               none_of(Machine(file().globalScope).valuesOf(declared[depth]),
-                                                       [&](const Datum &one) { return one.number == index.number; }))
+    if (size_t depth = place.address.path.size(); depth < declared.size() && index.kind == Datum::Kind::Number &&
+                                                  none_of(Machine(file().globalScope).valuesOf(declared[depth]),
+                                                          [&](const Datum &one) { return one.number == index.number; }))
       index = Datum::ofInt(-1);
     selectPart(place, step, index);
   }
@@ -249,26 +261,27 @@ static Datum &partAt(Datum &whole, ArrayRef<uint32_t> path) {
 }
 
 /// Reads an lvalue. If it is still uninitialized, sets StepPaths::addressToInitialize and returns nullopt.
-std::optional<Datum> Machine::load(const Place &place) {
-  noteAccess(place, /*isWrite=*/false);
-  if (place.cell.leaf == Cell::Shared) {
-    found->usesShared = true;
+std::optional<Datum> Machine::load(const Lvalue &place) {
+  recordAccess(place, /*isWrite=*/false);
+  if (place.address.leaf == VariableAddress::SharedLeaf) {
+    foundPaths->usesShared = true;
     hasReadShared = hasReadShared || !isWithinRemainderByOne();
   }
   if (!place.exists || (ignoresValues && !place.variable->isConstant()))
-    return Datum::filled(*place.type, Datum::Kind::Undefined);
-  if (place.cell.leaf == Cell::Shared && instance->readBuffers && file().isReadableBuffer(place.cell.name->name)) {
+    return Datum::filledWithKind(*place.type, Datum::Kind::Undefined);
+  if (place.address.leaf == VariableAddress::SharedLeaf && instance->readBuffers &&
+      file().isReadableBuffer(place.address.name->name)) {
     Datum queues = place.variable->value;
-    instance->readBuffers(place.cell.name->name, queues);
-    return partAt(queues, place.cell.path);
+    instance->readBuffers(place.address.name->name, queues);
+    return partAt(queues, place.address.path);
   }
-  const Datum *value = &partAt(place.variable->value, place.cell.path);
-  if (!value->has(Datum::Kind::Unset))
+  const Datum *value = &partAt(place.variable->value, place.address.path);
+  if (!value->containsKind(Datum::Kind::Unset))
     return *value;
-  Cell &cell = found->missingCell.emplace(place.cell);
+  VariableAddress &address = foundPaths->addressToInitialize.emplace(place.address);
   while (value->kind == Datum::Kind::Parts) {
-    auto part = find_if(value->parts, [](const Datum &one) { return one.has(Datum::Kind::Unset); });
-    cell.path.push_back(part - value->parts.begin());
+    auto part = find_if(value->parts, [](const Datum &one) { return one.containsKind(Datum::Kind::Unset); });
+    address.path.push_back(part - value->parts.begin());
     value = &*part;
   }
   status = Status::Blocked;
@@ -276,31 +289,33 @@ std::optional<Datum> Machine::load(const Place &place) {
 }
 
 /// Writes a value to an lvalue. The step fails if the value is outside the lvalue's range.
-void Machine::store(const Place &place, const Datum &value) {
+void Machine::store(const Lvalue &place, const Datum &value) {
   bool hadFailed = failsUnlessCut;
   Datum stored = convertOrFail(value, *place.type);
   if (failsUnlessCut && mayLeaveRangeInStep(place))
     failsUnlessCut = hadFailed;
   if (!place.variable || ignoresValues)
     return;
-  noteAccess(place, /*isWrite=*/true);
+  recordAccess(place, /*isWrite=*/true);
   Variable *variable = place.variable;
-  if (place.cell.leaf == Cell::Shared) {
-    size_t number = findShared(place.cell.name->name) - shared->data();
-    shared = std::make_shared<Variables>(*shared);
-    variable = &(*shared)[number];
-    hasWrittenShared = found->usesShared = true;
+  if (place.address.leaf == VariableAddress::SharedLeaf) {
+    size_t number = findShared(place.address.name->name) - sharedVariables->data();
+    sharedVariables = std::make_shared<Variables>(*sharedVariables);
+    variable = &(*sharedVariables)[number];
+    hasWrittenShared = foundPaths->usesShared = true;
   }
   // If the place does not exist, the step has already failed, and the whole variable becomes undefined.
   if (place.exists)
-    partAt(variable->value, place.cell.path) = std::move(stored);
+    partAt(variable->value, place.address.path) = std::move(stored);
   else
-    variable->value = Datum::filled(*variable->value.type, Datum::Kind::Undefined);
+    variable->value = Datum::filledWithKind(*variable->value.type, Datum::Kind::Undefined);
 }
 
 Datum Machine::convertOrFail(const Datum &value, const Type &type) {
   std::optional<Datum> converted = convert(value, type);
-  return converted ? std::move(*converted) : defersRangeChecks() ? keepOutOfRange(value, type) : *convert(fail(), type);
+  return converted             ? std::move(*converted)
+         : defersRangeChecks() ? convertWithOverflow(value, type)
+                               : *convert(fail(), type);
 }
 
 //===----------------------------------------------------------------------===//
@@ -309,7 +324,7 @@ Datum Machine::convertOrFail(const Datum &value, const Type &type) {
 
 const Type &Machine::typeOf(const ast::TypeName &name, ArrayRef<const ast::Expr *> sizes) const {
   using Kind = ast::TypeName::Kind;
-  auto number = [&](const ast::Expr *e) { return compute(*e).number.numerator; };
+  auto number = [&](const ast::Expr *e) { return evaluateStatically(*e).number.numerator; };
   auto size = [&](const ast::Expr *e) { return static_cast<uint32_t>(static_cast<int64_t>(number(e))); };
   const Type *type = name.kind == Kind::Real    ? &realType()
                      : name.kind == Kind::Bool  ? &boolType()
@@ -326,18 +341,18 @@ const Type &Machine::typeOf(const ast::TypeName &name, ArrayRef<const ast::Expr 
   for (ArrayRef<const ast::Expr *> dimensions : {name.sizes, sizes})
     for (const ast::Expr *length : reverse(dimensions)) {
       const auto *word = dyn_cast<ast::NameExpr>(length);
-      const Type *index = word ? valuesNamed({word->name, word->range}) : nullptr;
+      const Type *index = word ? rangeOrEnumTypeNamed({word->name, word->range}) : nullptr;
       type = &file().intern({.kind = Type::Kind::Array,
                              .size = index ? Domain(*index).size() : size(length),
                              .parts = {type},
-                             .index = index});
+                             .indexType = index});
     }
   return *type;
 }
 
-const Type *Machine::valuesNamed(const ast::Identifier &name) const {
+const Type *Machine::rangeOrEnumTypeNamed(const ast::Identifier &name) const {
   const Source &source = file().source;
-  if (source.constants.contains(name.name) || find(name.name))
+  if (source.constants.contains(name.name) || findVariable(name.name))
     return nullptr;
   if (source.ranges.contains(name.name))
     return &namedType(name.name);
@@ -348,7 +363,7 @@ const Type *Machine::valuesNamed(const ast::Identifier &name) const {
 
 /// Whether an expression such as `s | t == u` has sets as operands. It is then read as `(s | t) == u`, because on sets,
 /// `|` and `&` have higher precedence than comparisons.
-bool Machine::isOverSets(const ast::BinaryExpr &e) const {
+bool Machine::parsesAsSetComparison(const ast::BinaryExpr &e) const {
   return e.overSets && (isa<ast::ListExpr>(e.besideComparison()) || isContainer(typeOf(e.besideComparison())));
 }
 
@@ -356,8 +371,10 @@ bool Machine::isOverSets(const ast::BinaryExpr &e) const {
 /// names).
 const Type &Machine::namedType(StringRef name) const {
   for (StringRef word : {ast::ThreadWord, ast::MutexWord, ast::CondWord})
-    if (file().isBuiltin(name, word))
-      return word == ast::ThreadWord ? file().threadType() : word == ast::CondWord ? file().condType() : boolType();
+    if (file().isBuiltinTypeName(name, word))
+      return word == ast::ThreadWord ? file().threadType()
+             : word == ast::CondWord ? file().conditionVariableType()
+                                     : boolType();
   if (const ast::TypedefDefinition *named = file().typedefNamed(name))
     return Machine(file().globalScope).typeOf(*named->type, named->sizes);
   const Source &source = file().source;
@@ -366,7 +383,8 @@ const Type &Machine::namedType(StringRef name) const {
   const auto *definition = file().find<ast::StructDefinition>(name);
   if (!definition)
     return *file().membersOf(source.sets.at(name)).front().type;
-  Type record{.kind = Type::Kind::Record, .primitive = source.library.contains("struct " + name.str()) ? name : ""};
+  Type record{.kind = Type::Kind::Record,
+              .libraryTypeName = source.libraryDefinitionNames.contains("struct " + name.str()) ? name : ""};
   // Members of a union with the same name and type share one part.
   auto add = [&](ArrayRef<ast::Declaration> members) {
     std::vector<uint32_t> positions;
@@ -374,10 +392,10 @@ const Type &Machine::namedType(StringRef name) const {
       for (const ast::Declarator &item : declaration.items) {
         const Type *type = &Machine(file().globalScope).typeOf(declaration.type, item.sizes);
         uint32_t &at = positions.emplace_back(0);
-        while (at < record.parts.size() && (record.members[at] != item.name.name || record.parts[at] != type))
+        while (at < record.parts.size() && (record.memberNames[at] != item.name.name || record.parts[at] != type))
           ++at;
-        record.members.resize(std::max<size_t>(at + 1, record.members.size()), item.name.name);
-        record.parts.resize(record.members.size(), type);
+        record.memberNames.resize(std::max<size_t>(at + 1, record.memberNames.size()), item.name.name);
+        record.parts.resize(record.memberNames.size(), type);
       }
     return positions;
   };
@@ -387,10 +405,12 @@ const Type &Machine::namedType(StringRef name) const {
   if (tags.empty())
     add(definition->members);
   else
-    record = {
-        .kind = Type::Kind::Record, .members = {""}, .parts = {&file().enumType(tags)}, .shape = Type::Shape::Union};
+    record = {.kind = Type::Kind::Record,
+              .memberNames = {""},
+              .parts = {&file().enumType(tags)},
+              .shape = Type::Shape::Union};
   for (const ast::StructDefinition::Alternative &one : definition->alternatives)
-    record.fields.push_back(add(one.members));
+    record.partsOfUnionTag.push_back(add(one.members));
   return file().intern(std::move(record));
 }
 
@@ -402,7 +422,7 @@ Machine Machine::signatureScopeOf(const ast::FunctionStatement &function) const 
   return scope;
 }
 
-const Type &Machine::parametersOf(const ast::FunctionStatement &function) const {
+const Type &Machine::parameterRecordTypeOf(const ast::FunctionStatement &function) const {
   Machine scope = signatureScopeOf(function);
   Type parameters{Type::Kind::Record};
   for (const ast::Formal &formal : function.formals)
@@ -410,7 +430,7 @@ const Type &Machine::parametersOf(const ast::FunctionStatement &function) const 
   return file().intern(std::move(parameters));
 }
 
-const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
+const Type *Machine::resultTypeOf(const ast::FunctionStatement &function) const {
   Machine scope = signatureScopeOf(function);
   return function.result.kind == ast::TypeName::Kind::Void ? nullptr : &scope.typeOf(function.result);
 }
@@ -419,17 +439,18 @@ const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
 const Type *Machine::typeOf(const ast::Expr &e) const {
   using Op = ast::BinaryOperator;
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
-    const Variable *own = find(name->name), *variable = own ? own : findShared(name->name);
-    return variable && variable->lifetime != Variable::Lifetime::Index ? variable->value.type : compute(e).type;
+    const Variable *own = findVariable(name->name), *variable = own ? own : findShared(name->name);
+    return variable && variable->lifetime != Variable::Lifetime::FspParameterOrIndex ? variable->value.type
+                                                                                     : evaluateStatically(e).type;
   }
   if (const auto *path = dyn_cast<ast::PathExpr>(&e))
     return typeOf(path->root, path->steps);
   if (const auto *part = dyn_cast<ast::PartExpr>(&e))
-    return typeAfter(part->steps, typeOf(*part->whole));
+    return typeAtEndOfPath(part->steps, typeOf(*part->whole));
   if (const auto *value = dyn_cast<ast::ContainerExpr>(&e))
     return value->form == ast::ContainerExpr::Form::Is      ? &boolType()
            : value->form == ast::ContainerExpr::Form::Slice ? stripOption(typeOf(*value->operands.front()))
-                                                            : unionWith(value->tag.name, nullptr);
+                                                            : unionTypeWithTag(value->tag.name, nullptr);
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
     return typeOf(*paren->inner);
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
@@ -437,35 +458,37 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
            : unary->op == ast::UnaryOperator::Size ? &intType()
                                                    : typeOf(*unary->operand);
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e); both && both->op >= Op::Add && both->op <= Op::Remainder)
-    return commonType(promoted(typeOf(*both->lhs)), promoted(typeOf(*both->rhs)));
+    return commonType(promotedType(typeOf(*both->lhs)), promotedType(typeOf(*both->rhs)));
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e))
-    return both->op == Op::Or || both->op == Op::And || both->op == Op::In || isOverSets(*both) ||
+    return both->op == Op::Or || both->op == Op::And || both->op == Op::In || parsesAsSetComparison(*both) ||
                    (both->op >= Op::Equal && both->op <= Op::GreaterEqual)
                ? &boolType()
-           : takesCount(both->op) ? commonType(&intType(), typeOf(*both->lhs))
-                                  : commonType(typeOf(*both->lhs), typeOf(*both->rhs));
+           : isShiftOrPower(both->op) ? commonType(&intType(), typeOf(*both->lhs))
+                                      : commonType(typeOf(*both->lhs), typeOf(*both->rhs));
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
     return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
   if (const auto *called = dyn_cast<ast::CallExpr>(&e)) {
     if (file().find<ast::MacroDefinition>(called->callee.name))
       return nullptr;
-    if (oldSurroundings && file().isOld(e))
+    if (oldComponentVariables && file().isOldCall(e))
       return typeOf(*called->arguments.front());
     if (called->width)
-      return &file().bitsType(static_cast<uint32_t>(static_cast<int64_t>(compute(*called->width).number.numerator)));
+      return &file().bitsType(
+          static_cast<uint32_t>(static_cast<int64_t>(evaluateStatically(*called->width).number.numerator)));
     if (!called->label)
       return called->callee.name == "real" ? &realType() : &intType();
-    if (Builtin builtin = builtinAt(*called->label); builtin != Builtin::None)
-      return resultOf(builtin, *called);
-    const ast::FunctionStatement *function = functionAt(*called->label);
-    return resultOf(function ? *function : *file().operation(called->callee.name));
+    if (Builtin builtin = resolveBuiltin(*called->label); builtin != Builtin::None)
+      return resultTypeOf(builtin, *called);
+    const ast::FunctionStatement *function = resolveFunction(*called->label);
+    return resultTypeOf(function ? *function : *file().operation(called->callee.name));
   }
   if (const auto *all = dyn_cast<ast::QuantifierExpr>(&e); all && all->word >= ast::QuantifierExpr::Word::Set)
     return all->word == ast::QuantifierExpr::Word::First
-               ? typeOfOperand(*all)
-               : &file().sequenceType(Type::Shape::SortedSet, *typeOfOperand(*all), 0);
+               ? typeOfQuantifierBody(*all)
+               : &file().sequenceType(Type::Shape::SortedSet, *typeOfQuantifierBody(*all), 0);
   if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
-    const Type *extreme = quantifier->word >= ast::QuantifierExpr::Word::Min ? typeOfOperand(*quantifier) : &intType();
+    const Type *extreme =
+        quantifier->word >= ast::QuantifierExpr::Word::Min ? typeOfQuantifierBody(*quantifier) : &intType();
     return !quantifier->isAggregate() ? &boolType() : extreme->kind == Type::Kind::Int ? &intType() : extreme;
   }
   return isa<ast::DecimalExpr>(e) ? &realType() : isa<ast::IntegerExpr, ast::SetSizeExpr>(e) ? &intType() : nullptr;
@@ -476,10 +499,10 @@ const Type *Machine::typeOf(const ast::Identifier &root, ArrayRef<ast::PathStep>
   std::vector<Datum> values;
   for (const ast::PathStep &step : steps)
     if (step.index)
-      values.push_back(surroundings ? constant(*step.index).value_or(Datum::ofLabel("")) : Datum());
+      values.push_back(componentVariables ? constantValueOf(*step.index).value_or(Datum::ofLabel("")) : Datum());
   ArrayRef<Datum> indices = values;
-  const Type *type = rootOf(root, steps, indices).type;
-  return typeAfter(steps, type);
+  const Type *type = locateRootVariable(root, steps, indices).type;
+  return typeAtEndOfPath(steps, type);
 }
 
 } // namespace tenon::reference

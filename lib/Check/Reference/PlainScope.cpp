@@ -14,19 +14,19 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-std::vector<Words> Renaming::imagesOf(WordsRef label) const {
-  std::vector<Words> images;
-  for (Words old = label; !old.empty() && images.empty(); old.pop_back())
+std::vector<LabelWords> Renaming::imagesOf(LabelWordsRef label) const {
+  std::vector<LabelWords> images;
+  for (LabelWords old = label; !old.empty() && images.empty(); old.pop_back())
     if (auto clause = oldToNew.find(old); clause != oldToNew.end())
-      for (const Words &image : clause->second)
-        images.push_back(followedBy(image, label.drop_front(old.size())));
+      for (const LabelWords &image : clause->second)
+        images.push_back(concatLabels(image, label.drop_front(old.size())));
   if (images.empty())
     images.push_back(label);
   return images;
 }
 
-bool HidingSet::hides(Words label) const {
-  while (!label.empty() && !listed.contains(label))
+bool HidingSet::hides(LabelWords label) const {
+  while (!label.empty() && !labelPrefixes.contains(label))
     label.pop_back();
   return label.empty() == isInterface;
 }
@@ -34,17 +34,17 @@ bool HidingSet::hides(Words label) const {
 Variables variablesOf(const Bindings &bindings) {
   Variables variables;
   for (const auto &[name, value] : bindings)
-    variables.push_back({name, Datum::ofIndex(value), Variable::Lifetime::Index});
+    variables.push_back({name, Datum::ofNumberOrLabel(value), Variable::Lifetime::FspParameterOrIndex});
   return variables;
 }
 
 PlainScope::PlainScope(Definitions &file, const ast::Definition &definition, ArrayRef<ast::Parameter> parameters,
-                       ArrayRef<Words> arguments)
+                       ArrayRef<LabelWords> arguments)
     : file(&file), definition(&definition) {
   for (auto [i, parameter] : enumerate(parameters))
-    bindings.emplace_back(&parameter.name, i < arguments.size()
-                                               ? arguments[i]
-                                               : file.source.defaults.lookup(parameter.name.range.Start.getPointer()));
+    bindings.emplace_back(&parameter.name, i < arguments.size() ? arguments[i]
+                                                                : file.source.parameterDefaults.lookup(
+                                                                      parameter.name.range.Start.getPointer()));
 }
 
 //===----------------------------------------------------------------------===//
@@ -52,16 +52,16 @@ PlainScope::PlainScope(Definitions &file, const ast::Definition &definition, Arr
 //===----------------------------------------------------------------------===//
 
 /// Converts a number to an FSP value. FSP computes with 32-bit integers that wrap around.
-static Words wrapped(int64_t number) {
+static LabelWords wrapToInt32Label(int64_t number) {
   return {std::to_string(static_cast<int32_t>(number))};
 }
 
-int32_t PlainScope::noValue() const {
+int32_t PlainScope::giveUpOnMissingValue() const {
   file->giveUp("an expression of a process has no value");
   return 0;
 }
 
-const Words *PlainScope::find(StringRef name) const {
+const LabelWords *PlainScope::find(StringRef name) const {
   for (const auto &[declared, value] : reverse(bindings))
     if (declared->name == name)
       return &value;
@@ -69,12 +69,12 @@ const Words *PlainScope::find(StringRef name) const {
 }
 
 int32_t PlainScope::numberOf(const ast::Expr &e) const {
-  Words value = valueOf(e);
+  LabelWords value = valueOf(e);
   int32_t number = 0;
-  return value.size() != 1 || StringRef(value.front()).getAsInteger(10, number) ? noValue() : number;
+  return value.size() != 1 || StringRef(value.front()).getAsInteger(10, number) ? giveUpOnMissingValue() : number;
 }
 
-int64_t PlainScope::compute(const ast::BinaryExpr &e) const {
+int64_t PlainScope::evaluateBinary(const ast::BinaryExpr &e) const {
   using Op = ast::BinaryOperator;
   if (e.op == Op::Equal || e.op == Op::NotEqual)
     return (valueOf(*e.lhs) == valueOf(*e.rhs)) == (e.op == Op::Equal);
@@ -84,54 +84,55 @@ int64_t PlainScope::compute(const ast::BinaryExpr &e) const {
   if (e.op == Op::ShiftLeft || e.op == Op::ShiftRight)
     return e.op == Op::ShiftLeft ? left << (right & 31) : left >> (right & 31);
   std::optional<Datum> value = e.op < Op::Power ? apply(e.op, Datum::ofInt(left), Datum::ofInt(right)) : std::nullopt;
-  return value ? static_cast<int64_t>(value->number.numerator) : noValue();
+  return value ? static_cast<int64_t>(value->number.numerator) : giveUpOnMissingValue();
 }
 
-Words PlainScope::elementOf(ArrayRef<Words> labels, int64_t position) const {
-  if (file->source.isLikeLtsa && position == std::ssize(labels))
+LabelWords PlainScope::elementOf(ArrayRef<LabelWords> labels, int64_t position) const {
+  if (file->source.isLtsaCompatible && position == std::ssize(labels))
     --position;
-  return position >= 0 && position < std::ssize(labels) ? labels[position] : wrapped(noValue());
+  return position >= 0 && position < std::ssize(labels) ? labels[position] : wrapToInt32Label(giveUpOnMissingValue());
 }
 
-Words PlainScope::valueOf(const ast::Expr &e) const {
+LabelWords PlainScope::valueOf(const ast::Expr &e) const {
   if (const auto *integer = dyn_cast<ast::IntegerExpr>(&e))
-    return wrapped(integer->value);
+    return wrapToInt32Label(integer->value);
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
-    Words value = find(name->name) ? *find(name->name) : file->source.constants.lookup(name->name);
-    if (value.empty() && !isUpper(name->name.front())) // A lowercase name such as `true` is a literal argument for a component.
+    LabelWords value = find(name->name) ? *find(name->name) : file->source.constants.lookup(name->name);
+    if (value.empty() &&
+        !isUpper(name->name.front())) // A lowercase name such as `true` is a literal argument for a component.
       return {name->name == "true" ? "1" : name->name == "false" ? "0" : name->name.str()};
-    return value.empty() ? wrapped(noValue()) : value;
+    return value.empty() ? wrapToInt32Label(giveUpOnMissingValue()) : value;
   }
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
     return valueOf(*paren->inner);
   if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
-    return wrapped(compute(*binary));
+    return wrapToInt32Label(evaluateBinary(*binary));
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e)) {
     int64_t operand = numberOf(*unary->operand);
     if (unary->op == ast::UnaryOperator::Not)
-      return wrapped(file->source.isLikeLtsa ? operand <= 0 : operand == 0);
-    return wrapped(unary->op == ast::UnaryOperator::Minus ? -operand : operand);
+      return wrapToInt32Label(file->source.isLtsaCompatible ? operand <= 0 : operand == 0);
+    return wrapToInt32Label(unary->op == ast::UnaryOperator::Minus ? -operand : operand);
   }
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
     return valueOf(numberOf(*choice->condition) != 0 ? *choice->whenTrue : *choice->whenFalse);
   if (const auto *quoted = dyn_cast<ast::LabelConstantExpr>(&e))
     return elementOf(labelsOf(*quoted->label), 0);
   if (const auto *size = dyn_cast<ast::SetSizeExpr>(&e))
-    return wrapped(std::ssize(membersOf(*size->set)));
+    return wrapToInt32Label(std::ssize(membersOf(*size->set)));
   if (const auto *element = dyn_cast<ast::SetElementExpr>(&e))
     return elementOf(membersOf(*element->set), numberOf(*element->position));
   const auto *call = dyn_cast<ast::CallExpr>(&e);
   const auto *macro = call ? file->find<ast::MacroDefinition>(call->callee.name) : nullptr;
   if (!macro)
-    return wrapped(noValue());
+    return wrapToInt32Label(giveUpOnMissingValue());
   PlainScope within(*file, *macro);
   for (auto [formal, argument] : zip(macro->formals, call->arguments))
     within.bindings.emplace_back(&formal, valueOf(*argument));
   return within.valueOf(*macro->value);
 }
 
-std::vector<Words> PlainScope::valuesOf(ArrayRef<const ast::Expr *> list) const {
-  std::vector<Words> values;
+std::vector<LabelWords> PlainScope::valuesOf(ArrayRef<const ast::Expr *> list) const {
+  std::vector<LabelWords> values;
   for (const ast::Expr *e : list)
     values.push_back(valueOf(*e));
   return values;
@@ -142,7 +143,7 @@ std::vector<Words> PlainScope::valuesOf(ArrayRef<const ast::Expr *> list) const 
 //===----------------------------------------------------------------------===//
 
 /// Returns the values of an index. A name is looked up as a set, a range, a parameter and a constant, in this order.
-std::vector<Words> PlainScope::domainOf(const ast::IndexSpec &index) const {
+std::vector<LabelWords> PlainScope::domainOf(const ast::IndexSpec &index) const {
   if (index.kind == ast::IndexSpec::Kind::Set)
     return membersOf(*index.set);
   const Type *range = nullptr;
@@ -155,45 +156,45 @@ std::vector<Words> PlainScope::domainOf(const ast::IndexSpec &index) const {
     range = &file->rangeType(name->name);
   else
     return {valueOf(*index.low)};
-  Domain all = arbitraryValuesOf(*range);
-  std::vector<Words> values;
+  Domain all = canonicalValuesOf(*range);
+  std::vector<LabelWords> values;
   for (uint32_t position = 0, count = all.size(); position < count && file->canContinue(values.size()); ++position)
-    values.push_back(all[position].words());
+    values.push_back(all[position].labelWords());
   return values;
 }
 
-void PlainScope::forEach(ArrayRef<ast::IndexSpec> indices, Visitor visit, const Words &before) const {
+void PlainScope::forEachExpansion(ArrayRef<ast::IndexSpec> indices, Visitor visit, const LabelWords &before) const {
   if (indices.empty())
     return visit(before, *this);
-  for (const Words &value : domainOf(indices.front())) {
+  for (const LabelWords &value : domainOf(indices.front())) {
     if (!file->canContinue())
       return;
     PlainScope within = *this;
     if (indices.front().variable)
       within.bindings.emplace_back(&*indices.front().variable, value);
-    within.forEach(indices.drop_front(), visit, followedBy(before, value));
+    within.forEachExpansion(indices.drop_front(), visit, concatLabels(before, value));
   }
 }
 
-void PlainScope::forEach(ArrayRef<ast::LabelPart> parts, Visitor visit, const Words &before) const {
+void PlainScope::forEachExpansion(ArrayRef<ast::LabelPart> parts, Visitor visit, const LabelWords &before) const {
   if (parts.empty())
     return visit(before, *this);
-  auto goOn = [&](const Words &words, const PlainScope &within) {
+  auto goOn = [&](const LabelWords &words, const PlainScope &within) {
     if (file->canContinue())
-      within.forEach(parts.drop_front(), visit, followedBy(before, words));
+      within.forEachExpansion(parts.drop_front(), visit, concatLabels(before, words));
   };
   const ast::LabelPart &part = parts.front();
   if (part.kind == ast::LabelPart::Kind::Name)
     return goOn({part.name.str()}, *this);
   if (part.kind == ast::LabelPart::Kind::Index)
-    return forEach(part.index, goOn);
-  for (const Words &member : membersOf(*part.set))
+    return forEachExpansion(part.index, goOn);
+  for (const LabelWords &member : membersOf(*part.set))
     goOn(member, *this);
 }
 
-std::vector<Words> PlainScope::labelsOf(const ast::LabelElement &label) const {
-  std::vector<Words> labels;
-  forEach(label.parts, [&](const Words &words, const PlainScope &) {
+std::vector<LabelWords> PlainScope::labelsOf(const ast::LabelElement &label) const {
+  std::vector<LabelWords> labels;
+  forEachExpansion(label.parts, [&](const LabelWords &words, const PlainScope &) {
     if (file->canContinue(labels.size()))
       labels.push_back(words);
   });
@@ -201,48 +202,49 @@ std::vector<Words> PlainScope::labelsOf(const ast::LabelElement &label) const {
 }
 
 /// Returns the labels of a set in source order, without duplicates.
-std::vector<Words> PlainScope::membersOf(const ast::LabelSet &set) const {
+std::vector<LabelWords> PlainScope::membersOf(const ast::LabelSet &set) const {
   if (set.kind == ast::LabelSet::Kind::Named)
     return file->setNamed(set.name.name) ? file->source.sets.at(set.name.name)
-                                         : std::vector<Words>(1, {set.name.name.str()});
-  std::vector<Words> labels;
-  std::set<Words> known;
+                                         : std::vector<LabelWords>(1, {set.name.name.str()});
+  std::vector<LabelWords> labels;
+  std::set<LabelWords> known;
   if (set.kind == ast::LabelSet::Kind::Difference) {
     labels = membersOf(*set.left);
-    for (const Words &removed : membersOf(*set.right))
+    for (const LabelWords &removed : membersOf(*set.right))
       known.insert(removed);
   }
   for (const ast::LabelElement *element : set.elements)
     append_range(labels, labelsOf(*element));
-  llvm::erase_if(labels, [&](const Words &label) { return !known.insert(label).second; });
+  llvm::erase_if(labels, [&](const LabelWords &label) { return !known.insert(label).second; });
   return labels;
 }
 
-void PlainScope::addClauses(ArrayRef<const ast::RelabelClause *> clauses, Renaming &renaming) const {
+void PlainScope::addRelabelClauses(ArrayRef<const ast::RelabelClause *> clauses, Renaming &renaming) const {
   for (const ast::RelabelClause *clause : clauses)
     if (clause->isForall())
-      forEach(clause->indices,
-              [&](const Words &, const PlainScope &within) { within.addClauses(clause->clauses, renaming); });
+      forEachExpansion(clause->indices, [&](const LabelWords &, const PlainScope &within) {
+        within.addRelabelClauses(clause->clauses, renaming);
+      });
     else
-      forEach(clause->newLabel->parts, [&](const Words &image, const PlainScope &within) {
-        for (const Words &old : within.labelsOf(*clause->oldLabel))
+      forEachExpansion(clause->newLabel->parts, [&](const LabelWords &image, const PlainScope &within) {
+        for (const LabelWords &old : within.labelsOf(*clause->oldLabel))
           renaming.oldToNew[old].insert(image);
       });
 }
 
 Renaming PlainScope::renamingOf(ArrayRef<const ast::RelabelClause *> clauses) const {
   Renaming renaming;
-  addClauses(clauses, renaming);
+  addRelabelClauses(clauses, renaming);
   return renaming;
 }
 
 HidingSet PlainScope::hidingSetOf(const ast::HidingClause &clause) const {
-  std::vector<Words> listed = membersOf(*clause.set);
+  std::vector<LabelWords> listed = membersOf(*clause.set);
   // An interface `@` never hides the internal channel of a library `Chan`, which must act like a shared variable.
   for (const ast::Definition *definition : file->source.definitions)
     if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
         channel && clause.expose && channel->type.name.name == "ChanHandOver" &&
-        file->source.library.contains("struct ChanHandOver"))
+        file->source.libraryDefinitionNames.contains("struct ChanHandOver"))
       listed.push_back({channel->names.front()->parts.front().name.str()});
   return {{listed.begin(), listed.end()}, clause.expose};
 }

@@ -1,8 +1,8 @@
 //===- Ports.h - Prefix, sharing, relabelling and hiding ------------------===//
 //
-// A *port* is one action or channel end of a process, component or buffer. An operand of a composition is represented by
-// the list of its ports. Each FSP operator transforms that list, as in Magee and Kramer, "Concurrency: State Models &
-// Java Programs". The ports of `P || Q` are the union of those of P and Q.
+// A *port* is one action or channel end of a process, component or buffer. An operand of a composition is represented
+// by the list of its ports. Each FSP operator transforms that list, as in Magee and Kramer, "Concurrency: State Models
+// & Java Programs". The ports of `P || Q` are the union of those of P and Q.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,56 +13,62 @@
 
 namespace tenon::reference {
 
-/// An action or channel end of a process, component or buffer, with the name that prefixes and relabellings have given it.
+/// An action or channel end of a process, component or buffer, with the name that prefixes and relabellings have given
+/// it.
 struct Port {
-  enum class Role : uint8_t { Joins, Reads, Writes };
-  enum class Owner : uint8_t { Component, Buffer, Process, Property };
+  enum class Role : uint8_t { Synchronizes, Reads, Writes };
+  enum class OwnerKind : uint8_t { Component, Buffer, Process, Property };
   uint32_t leaf = 0;
-  Owner owner = Owner::Component;
-  Role role = Role::Joins;
-  Name own = nullptr; ///< The action's name in the leaf's code, before prefixes and relabellings.
-  const Channel *channel = nullptr; ///< Null for a plain action.
+  OwnerKind ownerKind = OwnerKind::Component;
+  Role role = Role::Synchronizes;
+  InternedLabel originalName = nullptr; ///< The action's name in the leaf's code, before prefixes and relabellings.
+  const Channel *channel = nullptr;     ///< Null for a plain action.
 
-  Words name = *own;
-  uint32_t scope = 0; ///< The scope number of the composition that hides the port, or 0. A hidden port is never renamed.
+  LabelWords name = *originalName;
+  uint32_t hidingScope =
+      0; ///< The scope number of the composition that hides the port, or 0. A hidden port is never renamed.
   /// The scope numbers of the enclosing named compositions, innermost first, each with the port's name within it.
-  std::vector<std::pair<uint32_t, Words>> enclosingScopes = {};
-  /// If a relabelling or hiding names a single message, such as `c[1]`, the port is split. The new port for that message
-  /// has `onlyMessage` set, and the port for all other messages lists it in `excludedMessages`.
+  std::vector<std::pair<uint32_t, LabelWords>> enclosingScopes = {};
+  /// If a relabelling or hiding names a single message, such as `c[1]`, the port is split. The new port for that
+  /// message has `onlyMessage` set, and the port for all other messages lists it in `excludedMessages`.
   std::optional<Message> onlyMessage = {};
   std::set<Message> excludedMessages = {};
 
-  /// Identifies a tentative buffer. Each user of a buffered channel gets ports for a buffer of its own. Once all names in
-  /// the system are known, one buffer is kept for each name.
-  struct Candidate {
-    Role use = Role::Joins;
-    uint32_t user = 0;
-    size_t position = 0;           ///< The channel's index in source order.
-    std::vector<size_t> copy = {}; ///< For each sharing operator `{a, b}::` applied, the index of the prefix taken.
+  /// Identifies a tentative buffer. Each user of a buffered channel gets ports for a buffer of its own. Once all names
+  /// in the system are known, one buffer is kept for each name.
+  struct BufferCandidate {
+    Role userRole = Role::Synchronizes;
+    uint32_t userLeaf = 0;
+    size_t channelIndex = 0; ///< The channel's index in source order.
+    std::vector<size_t> sharingPrefixIndices =
+        {}; ///< For each sharing operator `{a, b}::` applied, the index of the prefix taken.
 
-    friend auto operator<=>(const Candidate &, const Candidate &) = default;
+    friend auto operator<=>(const BufferCandidate &, const BufferCandidate &) = default;
   };
-  Candidate candidate = {};
+  BufferCandidate bufferCandidate = {};
   const Channel *clearedChannel = nullptr; ///< If the port is the action `c.clear`, the channel `c`.
-  bool isClearing = false; ///< True for a `c.clear` that no relabelling has separated from `c`.
+  bool isBufferClearAction = false;        ///< True for a `c.clear` that no relabelling has separated from `c`.
   bool tracksClearedChannel =
       false; ///< True for a pseudo-port that only tracks how `c` is renamed, in a component with `c.clear`.
-  bool isStep = false;       ///< True if the port is the name of a `step`.
-  bool isBufferRead = false; ///< True for a pseudo-port that only tracks how `c` is renamed, for a read like `c.length`.
+  bool isStepName = false; ///< True if the port is the name of a `step`.
+  bool isBufferRead =
+      false; ///< True for a pseudo-port that only tracks how `c` is renamed, for a read like `c.length`.
 
-  /// Whether the leaf sends or receives this message through this port, and not through one split off for another message.
-  bool passes(const Message &message) const {
+  /// Whether the leaf sends or receives this message through this port, and not through one split off for another
+  /// message.
+  bool passesMessage(const Message &message) const {
     return onlyMessage ? message == *onlyMessage : !excludedMessages.contains(message);
   }
 };
 using Ports = std::vector<Port>;
 
 /// Applies `a:P` or `{a, b}::P`. The `shared` channels and their messages get no prefix.
-void applyPrefixes(Ports &ports, llvm::ArrayRef<Words> prefixes, const Channels &shared);
+void applyPrefixes(Ports &ports, llvm::ArrayRef<LabelWords> prefixes, const Channels &shared);
 /// Applies `P/{new/old}`.
 void applyRenaming(Ports &ports, const Renaming &renaming);
-/// Wraps the ports in the named composition `||N = P \ S.`, and hides those in S. `number` identifies this instance of N.
-void applyDefinition(Ports &ports, uint32_t number, HidingSet concealment);
+/// Wraps the ports in the named composition `||N = P \ S.`, and hides those in S. `number` identifies this instance of
+/// N.
+void applyNamedComposition(Ports &ports, uint32_t number, HidingSet concealment);
 
 } // namespace tenon::reference
 

@@ -7,8 +7,9 @@
 
 namespace tenon::reference {
 
-/// Builds the LTS of a definition with these arguments. `file` caches the result. Calls Definitions::giveUp() on failure.
-const Process &processOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
+/// Builds the LTS of a definition with these arguments. `file` caches the result. Calls Definitions::giveUp() on
+/// failure.
+const Process &processOf(const ast::Definition &definition, llvm::ArrayRef<LabelWords> arguments, Definitions &file);
 
 /// Turns a process into a property: adds a step to ERROR wherever a state lacks an action of the alphabet, and makes
 /// END an ordinary state.

@@ -13,40 +13,43 @@ using namespace llvm;
 namespace tenon::reference {
 
 namespace {
-enum QueueMember { QueueLength, QueueItems, QueueTwice };
+enum QueueMember { QueueLength, QueueItems, QueueDuplicateFlags };
 } // namespace
 
-static size_t smallNumberOf(const Datum &value) {
+static size_t toSize(const Datum &value) {
   return static_cast<size_t>(static_cast<int64_t>(value.number.numerator));
 }
 
 /// Returns the shared variable that represents a buffer, with the members `length` and `item`.
-Variable Machine::initially(const SharedChannel &channel) const {
-  Datum capacity = compute(*channel.definition->capacity);
+Variable Machine::makeInitialVariable(const SharedChannel &channel) const {
+  Datum capacity = evaluateStatically(*channel.definition->capacity);
   Type queue{Type::Kind::Record};
-  queue.members = {"length", "item", "twice"};
+  queue.memberNames = {"length", "item", "twice"};
   queue.parts = {&file().rangeType(Integer(0), capacity.number.numerator),
-                 &file().arrayType(typeOf(channel.definition->type), smallNumberOf(capacity))};
+                 &file().arrayType(typeOf(channel.definition->type), toSize(capacity))};
   if (channel.definition->duplicating)
-    queue.parts.push_back(&file().arrayType(boolType(), smallNumberOf(capacity)));
+    queue.parts.push_back(&file().arrayType(boolType(), toSize(capacity)));
   const Type *type = &file().intern(std::move(queue));
   for (const ast::LabelPart &part : reverse(channel.indices))
-    type = &file().arrayType(*type, smallNumberOf(valuesOf(part).back()) + 1);
-  return {&channel.name, Datum::filled(*type, Datum::Kind::Number)};
+    type = &file().arrayType(*type, toSize(valuesOf(part).back()) + 1);
+  return {&channel.name, Datum::filledWithKind(*type, Datum::Kind::Number)};
 }
 
-const SharedChannel *Machine::queueOf(const ast::LabelElement &label) const {
-  auto channel = file().queues.find(label.parts.front().name);
-  return channel == file().queues.end() || !channel->second.unsharedBuffers.empty() || find(channel->first)
+const SharedChannel *Machine::sharedChannelNamedBy(const ast::LabelElement &label) const {
+  auto channel = file().queueChannelsByName.find(label.parts.front().name);
+  return channel == file().queueChannelsByName.end() || !channel->second.unsharedBuffers.empty() ||
+                 findVariable(channel->first)
              ? nullptr
              : &channel->second;
 }
 
-/// Like evaluateIndices(), but for the indices of a shared channel. It expects their declared types, so an enumeration's
-/// member takes precedence over a shared variable of the same name. Returns true at once if `name` is no such channel.
+/// Like evaluateIndices(), but for the indices of a shared channel. It expects their declared types, so an
+/// enumeration's member takes precedence over a shared variable of the same name. Returns true at once if `name` is no
+/// such channel.
 bool Machine::evaluateQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathStep> steps) {
-  auto channel = file().queues.find(name);
-  if (channel == file().queues.end() || find(name) || (file().isReadableBuffer(name) && !findShared(name)))
+  auto channel = file().queueChannelsByName.find(name);
+  if (channel == file().queueChannelsByName.end() || findVariable(name) ||
+      (file().isReadableBuffer(name) && !findShared(name)))
     return true;
   ArrayRef<ast::LabelPart> indices = channel->second.indices;
   for (size_t i = 0; i < std::min(indices.size(), steps.size()); ++i) {
@@ -63,8 +66,8 @@ bool Machine::evaluateQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::P
 }
 
 /// Returns the queue that the indices of a shared channel select. The step fails if an index is not declared.
-Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::PathStep> steps,
-                                    ArrayRef<Datum> indices) {
+Machine::Lvalue Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::PathStep> steps,
+                                     ArrayRef<Datum> indices) {
   std::vector<Datum> positions;
   for (auto [part, index] : zip(channel.indices, indices)) {
     std::vector<Datum> all = Machine(file().globalScope).valuesOf(part);
@@ -75,12 +78,12 @@ Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::
 }
 
 /// Whether a place is an item at or after the length of its buffer. Reading such an item is an ERROR.
-bool Machine::isBeyondQueueLength(const Place &place) const {
-  ArrayRef<uint32_t> path = place.cell.path;
-  if (place.variable->messages)
-    return !path.empty() && path.front() >= *place.variable->messages;
-  auto channel = file().queues.find(place.cell.name->name);
-  if (place.cell.leaf != Cell::Shared || channel == file().queues.end())
+bool Machine::isBeyondQueueLength(const Lvalue &place) const {
+  ArrayRef<uint32_t> path = place.address.path;
+  if (place.variable->bufferedMessageCount)
+    return !path.empty() && path.front() >= *place.variable->bufferedMessageCount;
+  auto channel = file().queueChannelsByName.find(place.address.name->name);
+  if (place.address.leaf != VariableAddress::SharedLeaf || channel == file().queueChannelsByName.end())
     return false;
   size_t depth = channel->second.indices.size();
   if (path.size() < depth + 2 || path[depth] != QueueItems)
@@ -89,33 +92,34 @@ bool Machine::isBeyondQueueLength(const Place &place) const {
   for (uint32_t position : path.take_front(depth))
     queue = &queue->parts[position];
   const Datum &length = queue->parts[QueueLength];
-  return length.kind == Datum::Kind::Number && path[depth + 1] >= smallNumberOf(length);
+  return length.kind == Datum::Kind::Number && path[depth + 1] >= toSize(length);
 }
 
 /// Runs `c!e`, `c?x` or `c.clear` on a shared channel. Each of them is one atomic access.
-void Machine::useQueue(Frame &frame, const ast::SimpleStatement &simple, const SharedChannel &channel) {
+void Machine::runSharedChannelStatement(Frame &frame, const ast::SimpleStatement &simple,
+                                        const SharedChannel &channel) {
   size_t indices = channel.indices.size();
-  Path steps = pathOf(*simple.target), into = simple.place ? pathOf(*simple.place) : Path();
+  AccessPath steps = pathOf(*simple.target), into = simple.place ? pathOf(*simple.place) : AccessPath();
   steps.resize(indices);
   if (!evaluateQueueIndices(frame, channel.name.name, steps) || !evaluateIndices(frame, into, indices))
     return;
   if (simple.value && frame.values.size() == indices)
     return evaluate(*simple.value, &typeOf(channel.name, steps)->part(QueueItems).part(0));
   if (frame.count == 0) {
-    frame.count = beginsAccess() ? 1 : 0;
+    frame.count = tryBeginAccess() ? 1 : 0;
     return;
   }
-  Place place = locateQueue(channel, steps, frame.values);
-  Place target = simple.place
-                     ? locate({simple.place->parts.front().name, {}}, into, ArrayRef(frame.values).drop_front(indices))
-                     : Place();
+  Lvalue place = locateQueue(channel, steps, frame.values);
+  Lvalue target = simple.place
+                      ? locate({simple.place->parts.front().name, {}}, into, ArrayRef(frame.values).drop_front(indices))
+                      : Lvalue();
   if (simple.value)
     enqueue(place, convertOrFail(frame.values.back(), place.type->part(QueueItems).part(0)), *channel.definition);
   else if (simple.place)
     dequeue(place, target, *channel.definition);
   else
-    store(place, Datum::filled(*place.type, Datum::Kind::Number));
-  drop();
+    store(place, Datum::filledWithKind(*place.type, Datum::Kind::Number));
+  popFrame();
   endStep();
 }
 
@@ -124,12 +128,12 @@ static bool comesBefore(const Datum &a, const Datum &b) {
 }
 
 /// Adds a value to a shared buffer, and blocks while that is full. A `reordering` buffer keeps its values sorted.
-void Machine::enqueue(const Place &place, const Datum &value, const ast::ChannelDefinition &channel) {
+void Machine::enqueue(const Lvalue &place, const Datum &value, const ast::ChannelDefinition &channel) {
   Datum queue = *load(place);
-  size_t length = smallNumberOf(queue.parts[QueueLength]), position = length;
+  size_t length = toSize(queue.parts[QueueLength]), position = length;
   ArrayRef<Datum> items = queue.parts[QueueItems].parts;
-  bool isKnown = !hasFailed && !queue.has(Datum::Kind::Undefined);
-  if (!waitsUntil(isKnown ? Datum::ofBool(length < items.size()) : Datum()) || !isKnown)
+  bool isKnown = !hasFailed && !queue.containsKind(Datum::Kind::Undefined);
+  if (!passOrBlock(isKnown ? Datum::ofBool(length < items.size()) : Datum()) || !isKnown)
     return store(place, {});
   size_t fate = choose(1 + channel.lossy + channel.duplicating);
   if (channel.lossy && fate == 1)
@@ -139,24 +143,24 @@ void Machine::enqueue(const Place &place, const Datum &value, const ast::Channel
   for (size_t row = QueueItems; row < queue.parts.size(); ++row) {
     std::vector<Datum> &values = queue.parts[row].parts;
     values.pop_back();
-    values.insert(values.begin() + ptrdiff_t(position), row == QueueTwice ? Datum::ofBool(fate != 0) : value);
+    values.insert(values.begin() + ptrdiff_t(position), row == QueueDuplicateFlags ? Datum::ofBool(fate != 0) : value);
   }
   queue.parts[QueueLength] = Datum::ofInt(int64_t(length) + 1);
   store(place, queue);
 }
 
-void Machine::dequeue(const Place &place, const Place &target, const ast::ChannelDefinition &channel) {
+void Machine::dequeue(const Lvalue &place, const Lvalue &target, const ast::ChannelDefinition &channel) {
   Datum queue = *load(place), value;
-  size_t length = smallNumberOf(queue.parts[QueueLength]);
-  bool isKnown = !hasFailed && !queue.has(Datum::Kind::Undefined);
-  if (waitsUntil(isKnown ? Datum::ofBool(length > 0) : Datum()) && isKnown) {
+  size_t length = toSize(queue.parts[QueueLength]);
+  bool isKnown = !hasFailed && !queue.containsKind(Datum::Kind::Undefined);
+  if (passOrBlock(isKnown ? Datum::ofBool(length > 0) : Datum()) && isKnown) {
     size_t position = choose(channel.reordering ? length : 1);
     value = queue.parts[QueueItems].parts[position];
     if (!channel.duplicating ||
-        !isTrue(std::exchange(queue.parts[QueueTwice].parts[position], Datum::ofBool(false)).number)) {
+        !isTrue(std::exchange(queue.parts[QueueDuplicateFlags].parts[position], Datum::ofBool(false)).number)) {
       for (Datum &row : drop_begin(queue.parts)) {
         row.parts.erase(row.parts.begin() + ptrdiff_t(position));
-        row.parts.push_back(Datum::filled(row.type->part(0), Datum::Kind::Number));
+        row.parts.push_back(Datum::filledWithKind(row.type->part(0), Datum::Kind::Number));
       }
       queue.parts[QueueLength] = Datum::ofInt(int64_t(length) - 1);
     }

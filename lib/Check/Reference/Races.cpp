@@ -14,53 +14,54 @@ using namespace llvm;
 namespace tenon::reference {
 
 /// Truncates an address at the first list, option or union on its path, since each counts as one memory location.
-static Cell withoutPartsOfContainers(Cell cell) {
+static VariableAddress truncateAtContainer(VariableAddress address) {
   size_t depth = 0;
-  for (const Type *type = cell.type; depth < cell.path.size() && type->shape == Type::Shape::Plain; ++depth)
-    type = &type->part(cell.path[depth]);
-  cell.path.resize(depth);
-  return cell;
+  for (const Type *type = address.type; depth < address.path.size() && type->shape == Type::Shape::Plain; ++depth)
+    type = &type->part(address.path[depth]);
+  address.path.resize(depth);
+  return address;
 }
 
-/// Whether an address is the member named `order` of a library type. Reads of that member never count as atomic, so that
-/// an `add` that raises a wait group from 0 races with a `wait`.
-static bool isOrder(const Cell &cell) {
-  const Type *type = cell.type;
-  for (uint32_t position : cell.path) {
-    if (!type->primitive.empty())
-      return type->members[position] == "order";
+/// Whether an address is the member named `order` of a library type. Reads of that member never count as atomic, so
+/// that an `add` that raises a wait group from 0 races with a `wait`.
+static bool isLibraryOrderMember(const VariableAddress &address) {
+  const Type *type = address.type;
+  for (uint32_t position : address.path) {
+    if (!type->libraryTypeName.empty())
+      return type->memberNames[position] == "order";
     type = &type->part(position);
   }
   return false;
 }
 
-void Machine::noteAccess(const Place &place, bool isWrite) {
-  if (!recordsAccesses || place.cell.leaf != Cell::Shared || isInfeasible || (hasFailed && !place.isInContainer))
+void Machine::recordAccess(const Lvalue &place, bool isWrite) {
+  if (!recordsAccesses || place.address.leaf != VariableAddress::SharedLeaf || isInfeasible ||
+      (hasFailed && !place.isInContainer))
     return;
   // Mutexes, condition variables, shared channels and the internal variables of `spawn` and `join` never race.
-  const ast::Identifier &variable = *place.cell.name;
-  if (file().isMutex(variable.name) || &place.cell.type->innermost() == &file().condType() ||
-      file().queues.contains(variable.name) || !variable.range.isValid())
+  const ast::Identifier &variable = *place.address.name;
+  if (file().isMutex(variable.name) || &place.address.type->innermostElement() == &file().conditionVariableType() ||
+      file().queueChannelsByName.contains(variable.name) || !variable.range.isValid())
     return;
-  accesses.push_back({withoutPartsOfContainers(place.cell), isWrite,
-                      (isAtomic() || isInAtomicUpdate) && (isWrite || !isOrder(place.cell))});
+  accesses.push_back({truncateAtContainer(place.address), isWrite,
+                      (isAtomic() || isInAtomicUpdate) && (isWrite || !isLibraryOrderMember(place.address))});
   if (!isWrite && !failsUnlessCut)
-    found->reads.push_back(accesses.back());
+    foundPaths->sharedReads.push_back(accesses.back());
 }
 
-void addReadsOfNamedSteps(StepPaths &ways) {
-  for (const Machine &machine : ways.waiting) {
-    if (ways.missingCell || !machine.thread.frames.back().asStatement<ast::AtomicStatement>())
+void addReadsOfNamedSteps(StepPaths &paths) {
+  for (const Machine &machine : paths.waitingMachines) {
+    if (paths.addressToInitialize || !machine.thread.frames.back().asStatement<ast::AtomicStatement>())
       continue;
     StepPaths rest = machine.resume({});
-    append_range(ways.reads, rest.reads);
-    ways.missingCell = rest.missingCell;
+    append_range(paths.sharedReads, rest.sharedReads);
+    paths.addressToInitialize = rest.addressToInitialize;
   }
 }
 
 static bool areInConflict(const Access &a, const Access &b) {
-  return a.cell.name == b.cell.name && (a.isWrite || b.isWrite) && !(a.isAtomic && b.isAtomic) &&
-         all_of(zip(a.cell.path, b.cell.path), [](auto pair) { return std::get<0>(pair) == std::get<1>(pair); });
+  return a.address.name == b.address.name && (a.isWrite || b.isWrite) && !(a.isAtomic && b.isAtomic) &&
+         all_of(zip(a.address.path, b.address.path), [](auto pair) { return std::get<0>(pair) == std::get<1>(pair); });
 }
 
 namespace {
@@ -80,18 +81,19 @@ struct NextAccesses {
 
 /// Returns the accesses of a combined step, or nullopt if a participant fails. If the step cannot complete, only its
 /// reads count.
-static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
-  auto onlyReads = [](const CombinedStep::Part &part) { return part.outcome.onlyReads; };
-  auto isAnswer = [](const CombinedStep::Part &part) { return part.offer->kind == Offer::Kind::Answer; };
-  bool isStep = none_of(meeting.parts, onlyReads);
+static std::optional<NextAccesses> accessesIn(const CombinedStep &jointStep) {
+  auto onlyReads = [](const CombinedStep::Participant &part) { return part.outcome.isUnfinished; };
+  auto isAnswer = [](const CombinedStep::Participant &part) { return part.offer->kind == Offer::Kind::AnswerCall; };
+  bool isStep = none_of(jointStep.participants, onlyReads);
   // An operation's body runs before its caller continues, and a channel's writer finishes before the reader.
-  auto comesFirst = [&](const CombinedStep::Part &part) {
+  auto comesFirst = [&](const CombinedStep::Participant &part) {
     return isAnswer(part) || part.offer->kind == Offer::Kind::Write;
   };
-  bool isFirstDone =
-      none_of(meeting.parts, [&](const CombinedStep::Part &part) { return comesFirst(part) && onlyReads(part); });
+  bool isFirstDone = none_of(jointStep.participants, [&](const CombinedStep::Participant &part) {
+    return comesFirst(part) && onlyReads(part);
+  });
   NextAccesses next;
-  for (const CombinedStep::Part &part : meeting.parts) {
+  for (const CombinedStep::Participant &part : jointStep.participants) {
     if (!onlyReads(part) && (part.outcome.hasFailed || part.outcome.failsUnlessCut))
       return std::nullopt;
     // An operation's accesses count as the caller's, so they can race with the next access of the providing component.
@@ -106,12 +108,13 @@ static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
 /// A thread's next accesses are those of each step that is enabled and does not fail, plus the reads that it makes
 /// before it waits or fails. Reads after a communication count only if all partners arrive there, and the partners that
 /// run earlier finish their parts.
-bool isRace(ArrayRef<LeafOffers> leafOffers, const CombinedSteps &meetings) {
+bool hasDataRace(ArrayRef<LeafOffers> leafOffers, const CombinedSteps &jointSteps) {
   std::vector<NextAccesses> all;
   for (uint32_t leaf = 0; leaf < leafOffers.size(); ++leaf)
-    all.push_back({{leaf}, leafOffers[leaf].reads});
-  for (const CombinedStep &meeting : concat<const CombinedStep>(meetings.all, meetings.unfinished))
-    if (std::optional<NextAccesses> next = accessesIn(meeting))
+    all.push_back({{leaf}, leafOffers[leaf].sharedReads});
+  for (const CombinedStep &jointStep :
+       concat<const CombinedStep>(jointSteps.completedSteps, jointSteps.unfinishedSteps))
+    if (std::optional<NextAccesses> next = accessesIn(jointStep))
       all.push_back(std::move(*next));
   return std::ranges::find_first_of(all, all, &NextAccesses::raceWith) != all.end();
 }

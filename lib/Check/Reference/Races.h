@@ -9,10 +9,10 @@ namespace tenon::reference {
 
 /// For each path that has stopped at the name of a `step`, runs the body and adds its reads to StepPaths::sharedReads.
 /// The name needs no partner, so the thread can always make those reads.
-void addReadsOfNamedSteps(StepPaths &ways);
+void addReadsOfNamedSteps(StepPaths &paths);
 
 /// Whether the state with these offers and steps has a data race. The time is quadratic in their accesses.
-bool isRace(llvm::ArrayRef<LeafOffers> leafOffers, const CombinedSteps &meetings);
+bool hasDataRace(llvm::ArrayRef<LeafOffers> leafOffers, const CombinedSteps &jointSteps);
 
 } // namespace tenon::reference
 

@@ -3,7 +3,7 @@
 // The rules that this file implements are in docs/semantics.md and docs/components.md. Further rules:
 // - `x = y = e;` stores into y, and then the same value into x, which makes two writes.
 // - Within code, `const` declares a variable that cannot be assigned.
-// - A step that has failed goes to ERROR even if a later `assume` in it is false.
+// - A step that has failed goes to ERROR even if a later `runAssume` in it is false.
 // - A step that fails does not reach the target of a goal, while `a -> ERROR` does reach the target `a`.
 // - `idle { f(); }` covers only the first statement of f.
 //
@@ -21,32 +21,32 @@ namespace tenon::reference {
 /// Runs the top-level statements of a component, which reaches END after the last one.
 void Machine::run(Frame &frame, const ast::ComponentDefinition &component) {
   if (frame.count < component.items.size())
-    isDeclaring &= isa<ast::DeclareStatement, ast::FunctionStatement>(component.items[frame.count]);
-  sequence(frame, component.items);
+    isInLeadingDeclarations &= isa<ast::DeclareStatement, ast::FunctionStatement>(component.items[frame.count]);
+  runSequence(frame, component.items);
 }
 
 void Machine::run(Frame &frame, const ast::Statement &statement) {
   using Kind = ast::Statement::Kind;
   switch (statement.kind()) {
   case Kind::Block:
-    return sequence(frame, cast<ast::BlockStatement>(statement).items);
+    return runSequence(frame, cast<ast::BlockStatement>(statement).items);
   case Kind::Function:
   case Kind::Empty:
-    return pop();
+    return popAndEndAtomicStep();
   case Kind::Declare:
     recordExecution(frame);
     frame.node = &cast<ast::DeclareStatement>(statement).declaration;
     return;
   case Kind::If:
-    return branch(frame, cast<ast::IfStatement>(statement));
+    return runIf(frame, cast<ast::IfStatement>(statement));
   case Kind::Loop:
-    return loop(frame, cast<ast::LoopStatement>(statement));
+    return runLoop(frame, cast<ast::LoopStatement>(statement));
   case Kind::Select:
-    return select(frame, cast<ast::SelectStatement>(statement));
+    return runSelect(frame, cast<ast::SelectStatement>(statement));
   case Kind::Switch:
     return runSwitch(frame, cast<ast::SwitchStatement>(statement));
   case Kind::Jump:
-    return jump(cast<ast::JumpStatement>(statement));
+    return runJump(cast<ast::JumpStatement>(statement));
   case Kind::Return:
     return runReturn(frame, cast<ast::ReturnStatement>(statement));
   case Kind::Claim:
@@ -54,32 +54,32 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
   case Kind::Step:
     return run(frame, cast<ast::StepStatement>(statement).step);
   case Kind::Synchronized:
-    return synchronize(frame, cast<ast::SynchronizedStatement>(statement));
+    return runSynchronized(frame, cast<ast::SynchronizedStatement>(statement));
   case Kind::Atomic: // An `atomic` block is one step.
-    if (!beginsStep())
+    if (!tryBeginStep())
       return;
     frame.isAtomic = true;
     if (!emitStepName(frame, cast<ast::AtomicStatement>(statement)))
       return;
-    return sequence(frame, cast<ast::AtomicStatement>(statement).body->items);
+    return runSequence(frame, cast<ast::AtomicStatement>(statement).body->items);
   case Kind::When:
-    return when(frame, cast<ast::WhenStatement>(statement));
+    return runWhen(frame, cast<ast::WhenStatement>(statement));
   case Kind::ForEach:
-    return forEach(frame, cast<ast::ForEachStatement>(statement));
+    return runForEach(frame, cast<ast::ForEachStatement>(statement));
   case Kind::Choose:
     return choose(frame, cast<ast::ChooseStatement>(statement));
   case Kind::Fair:
-    return fair(frame, cast<ast::FairStatement>(statement));
+    return runFairnessStatement(frame, cast<ast::FairStatement>(statement));
   case Kind::Unfair:
-    return unfair(frame, cast<ast::UnfairStatement>(statement));
+    return runUnfair(frame, cast<ast::UnfairStatement>(statement));
   case Kind::Idle:
-    return idle(frame, cast<ast::IdleStatement>(statement));
+    return runIdle(frame, cast<ast::IdleStatement>(statement));
   }
 }
 
-void Machine::sequence(Frame &frame, ArrayRef<const ast::Statement *> items) {
+void Machine::runSequence(Frame &frame, ArrayRef<const ast::Statement *> items) {
   if (frame.count == items.size())
-    return pop();
+    return popAndEndAtomicStep();
   push(items[frame.count++]);
 }
 
@@ -89,7 +89,7 @@ void Machine::sequence(Frame &frame, ArrayRef<const ast::Statement *> items) {
 
 void Machine::run(Frame &frame, const ast::Declaration &declaration) {
   if (frame.count == declaration.items.size())
-    return pop();
+    return popAndEndAtomicStep();
   const ast::Declarator &item = declaration.items[frame.count];
   Frame &block = *find_if(drop_begin(reverse(thread.frames)),
                           [](const Frame &outer) { return !outer.asStatement<ast::IdleStatement>(); });
@@ -100,47 +100,50 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
   // A `const` whose initializer is constant takes no step.
   if (std::optional<Variable> fixed = asConstant(declaration, item)) {
     if (isAtTop)
-      ++thread.declared;
+      ++thread.declaredCount;
     else
       block.locals.push_back(std::move(*fixed));
     ++frame.count;
     return;
   }
   // The constant initializers at the very beginning of a component take no step.
-  isDeclaring = isDeclaring && (!item.initial || constant(*item.initial, &initializerType(*item.initial, type)));
-  if (isAtTop && (isDeclaring || !item.initial)) {
-    ++thread.declared;
+  isInLeadingDeclarations = isInLeadingDeclarations &&
+                            (!item.initial || constantValueOf(*item.initial, &initializerType(*item.initial, type)));
+  if (isAtTop && (isInLeadingDeclarations || !item.initial)) {
+    ++thread.declaredCount;
     ++frame.count;
     return;
   }
   if (!item.initial) {
-    // Within one step (an operation, `atomic` or `when`), a variable without an initializer starts with the value nearest to
-    // zero each time. Elsewhere it starts with an arbitrary value, and keeps its value between executions.
-    Variable variable{&item.name, Datum::filled(type, Datum::Kind::Number)};
-    if (!isWithinStep())
+    // Within one step (an operation, `atomic` or `runWhen`), a variable without an initializer starts with the value
+    // nearest to zero each time. Elsewhere it starts with an arbitrary value, and keeps its value between executions.
+    Variable variable{&item.name, Datum::filledWithKind(type, Datum::Kind::Number)};
+    if (!isInsideLargerStep())
       variable = {&item.name,
-                  Datum::filled(type, thread.hasRestarted || &type.innermost() == &file().threadType()
-                                          ? Datum::Kind::Number
-                                          : Datum::Kind::Unset),
-                  Variable::Lifetime::Kept};
-    if (auto earlier = find_if(thread.kept, isDeclared); earlier != thread.kept.end() && !isWithinStep()) {
+                  Datum::filledWithKind(type, thread.hasRestarted || &type.innermostElement() == &file().threadType()
+                                                  ? Datum::Kind::Number
+                                                  : Datum::Kind::Unset),
+                  Variable::Lifetime::Persistent};
+    if (auto earlier = find_if(thread.savedLocals, isDeclared);
+        earlier != thread.savedLocals.end() && !isInsideLargerStep()) {
       variable = std::move(*earlier);
-      thread.kept.erase(earlier);
+      thread.savedLocals.erase(earlier);
     }
     block.locals.push_back(std::move(variable));
     ++frame.count;
     return;
   }
 
-  if (frame.values.empty() && item.name.name == ast::PollFlag && isPolling())
+  if (frame.values.empty() && item.name.name == ast::PollVariableName && isInNonblockingCall())
     frame.values.push_back(Datum::ofBool(true));
   // All remaining initializers are assignments, which run whenever control reaches them.
   if (frame.values.empty())
-    return beginsStep() ? evaluate(*item.initial, &initializerType(*item.initial, type)) : void();
-  Datum value = ignoresValues ? Datum::filled(type, Datum::Kind::Undefined) : convertOrFail(frame.values.front(), type);
-  bool canContinue = !isAtTop && !isWithinStep() && sharesStepWithBranch(*item.initial, type);
+    return tryBeginStep() ? evaluate(*item.initial, &initializerType(*item.initial, type)) : void();
+  Datum value =
+      ignoresValues ? Datum::filledWithKind(type, Datum::Kind::Undefined) : convertOrFail(frame.values.front(), type);
+  bool canContinue = !isAtTop && !isInsideLargerStep() && sharesStepWithBranch(*item.initial, type);
   if (isAtTop)
-    thread.variables[thread.declared++].value = std::move(value);
+    thread.variables[thread.declaredCount++].value = std::move(value);
   else
     block.locals.push_back({&item.name, std::move(value)});
   frame.values.clear();
@@ -152,40 +155,40 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
 // Control
 //===----------------------------------------------------------------------===//
 
-/// Evaluates the condition of an `if` or a loop, and returns nullopt until that is done. The test takes one step, unless
-/// the condition is constant.
-std::optional<bool> Machine::evaluateTest(Frame &frame, const ast::Expr &condition) {
+/// Evaluates the condition of an `if` or a loop, and returns nullopt until that is done. The test takes one step,
+/// unless the condition is constant.
+std::optional<bool> Machine::evaluateBranchCondition(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
-    if (std::optional<Datum> value = isWithinStep() ? std::nullopt : constant(condition)) {
+    if (std::optional<Datum> value = isInsideLargerStep() ? std::nullopt : constantValueOf(condition)) {
       // The variable of a `choose` is a constant in each branch, but an `if` still takes a step to test it.
       if (frame.asStatement<ast::IfStatement>() && mentionsChooseVariable(condition)) {
-        if (!beginsStep())
+        if (!tryBeginStep())
           return std::nullopt;
         endStep();
       }
       return isTrue(value->number);
     }
-    if (beginsStep())
+    if (tryBeginStep())
       evaluate(condition);
     return std::nullopt;
   }
   bool outcome = testCondition(frame.values.front());
-  if (frame.rounds > 0 && frame.values.front().kind == Datum::Kind::Number && !constant(condition))
-    ++frame.testedIterations;
-  if (isWithinStep() && mayReachMark())
-    noteBranch(condition, effectsOf(*innermostCall()->as<ast::FunctionStatement>(), callers()));
+  if (frame.iterationCount > 0 && frame.values.front().kind == Datum::Kind::Number && !constantValueOf(condition))
+    ++frame.definedIterationCount;
+  if (isInsideLargerStep() && mayStillReachIdleOrAccept())
+    recordConditionalSteps(condition, effectsOf(*innermostCall()->as<ast::FunctionStatement>(), callers()));
   frame.values.clear();
   endStep();
   return outcome;
 }
 
-void Machine::branch(Frame &frame, const ast::IfStatement &statement) {
+void Machine::runIf(Frame &frame, const ast::IfStatement &statement) {
   enum { Testing, Taken };
   if (frame.phase == Taken)
-    return pop();
+    return popAndEndAtomicStep();
   const ast::Statement *body = statement.otherwise;
   if (frame.count < statement.branches.size()) {
-    std::optional<bool> outcome = evaluateTest(frame, *statement.branches[frame.count].condition);
+    std::optional<bool> outcome = evaluateBranchCondition(frame, *statement.branches[frame.count].condition);
     if (outcome != true) {
       if (outcome)
         ++frame.count;
@@ -198,8 +201,8 @@ void Machine::branch(Frame &frame, const ast::IfStatement &statement) {
     push(body);
 }
 
-void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
-  enum { First, Entry, Head, Test, Body, Third, Repeat };
+void Machine::runLoop(Frame &frame, const ast::LoopStatement &statement) {
+  enum { First, Entry, Head, Test, Body, Increment, Repeat };
   bool testsFirst = statement.form != ast::LoopStatement::Form::DoWhile;
   switch (frame.phase) {
   case First:
@@ -210,23 +213,24 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
       push(&*statement.initial);
     return;
   case Entry:
-    frame.hasIdleHead = isIdle();
+    frame.isLoopHeadIdle = isIdle();
     frame.phase = Head;
     return;
   case Head:
-    if (continuesLoop(frame, statement))
+    if (tryPassLoopHead(frame, statement))
       frame.phase = testsFirst ? Test : Body;
     return;
   case Test:
   case Repeat:
-    if (std::optional<bool> canContinue = statement.condition ? evaluateTest(frame, *statement.condition) : true;
+    if (std::optional<bool> canContinue =
+            statement.condition ? evaluateBranchCondition(frame, *statement.condition) : true;
         canContinue == false)
-      pop();
+      popAndEndAtomicStep();
     else if (canContinue)
       frame.phase = frame.phase == Test ? Body : Head;
     return;
   case Body:
-    frame.phase = Third;
+    frame.phase = Increment;
     push(statement.body);
     return;
   default: // Run the `i++` of a `for`. A `continue` also gets here.
@@ -237,54 +241,56 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
 }
 
 /// Called at the head of a loop. Returns false if the step must end here: an iteration without any step counts as one
-/// silent step, or blocks if it has taken a branch of a `select`. A loop inside an atomic step is known to terminate, but
-/// can seem endless once values are undefined, so those may decide at most 256 iterations.
-bool Machine::continuesLoop(Frame &frame, const ast::LoopStatement &statement) {
-  constexpr uint32_t MaxOpenRounds = 256, MaxRounds = 1 << 16;
-  frame.isIdle = frame.hasIdleHead;
-  if (isWithinStep()) {
+/// silent step, or blocks if it has taken a branch of a `runSelect`. A loop inside an atomic step is known to
+/// terminate, but can seem endless once values are undefined, so those may decide at most 256 iterations.
+bool Machine::tryPassLoopHead(Frame &frame, const ast::LoopStatement &statement) {
+  constexpr uint32_t MaxUndefinedIterations = 256, MaxIterations = 1 << 16;
+  frame.isIdle = frame.isLoopHeadIdle;
+  if (isInsideLargerStep()) {
     if (!ignoresValues && (hasFailed || branchedOnUndefined) &&
-        (frame.rounds++ > frame.testedIterations + MaxOpenRounds || frame.rounds > MaxRounds))
+        (frame.iterationCount++ > frame.definedIterationCount + MaxUndefinedIterations ||
+         frame.iterationCount > MaxIterations))
       status = Status::Blocked;
     return true;
   }
-  if (!is_contained(rounds, &statement)) {
-    rounds.push_back(&statement);
+  if (!is_contained(loopsEnteredSinceLastStep, &statement)) {
+    loopsEnteredSinceLastStep.push_back(&statement);
     return true;
   }
-  if (beginsStep() && hasTakenBranch)
+  if (tryBeginStep() && hasPassedSelectOrGuard)
     status = Status::Blocked;
   endStep();
   return false;
 }
 
-/// Runs a `select`, which takes any one branch whose first step is enabled. For a branch without steps, the first step
-/// after the `select` must be enabled.
-void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
+/// Runs a `runSelect`, which takes any one branch whose first step is enabled. For a branch without steps, the first
+/// step after the `runSelect` must be enabled.
+void Machine::runSelect(Frame &frame, const ast::SelectStatement &statement) {
   if (frame.phase == 0) {
-    if (leadsToStep())
+    if (continueUnlessStepOver())
       frame.phase = 1 + choose(statement.branches.size());
-    hasTakenBranch = true;
+    hasPassedSelectOrGuard = true;
     return;
   }
   ArrayRef<const ast::Statement *> items = statement.branches[frame.phase - 1];
-  if (frame.count == items.size() && !isWithinStep())
+  if (frame.count == items.size() && !isInsideLargerStep())
     consumeIdleMarks();
-  sequence(frame, items);
+  runSequence(frame, items);
 }
 
-/// Runs a `switch`, which takes one step to find its case. After that, `frame.count` is the index of the next case to run.
+/// Runs a `switch`, which takes one step to find its case. After that, `frame.count` is the index of the next case to
+/// run.
 void Machine::runSwitch(Frame &frame, const ast::SwitchStatement &statement) {
   enum { Testing, Found };
   ArrayRef<ast::SwitchStatement::Case> cases = statement.cases;
   if (frame.phase == Found) {
     if (frame.count == cases.size())
-      return pop();
+      return popAndEndAtomicStep();
     push(static_cast<const ast::Statement *>(cases[frame.count++].body));
     return;
   }
   if (frame.values.empty())
-    return beginsStep() ? evaluate(*statement.value) : void();
+    return tryBeginStep() ? evaluate(*statement.value) : void();
   Datum value = resolveLabel(frame.values.front(), statement.range.Start);
   const auto *taken = find_if(cases, [](const auto &one) { return !one.value; });
   if (value.kind == Datum::Kind::Undefined) {
@@ -296,7 +302,7 @@ void Machine::runSwitch(Frame &frame, const ast::SwitchStatement &statement) {
   }
   for (const ast::SwitchStatement::Case &one : cases)
     if (one.value && value.kind == Datum::Kind::Number &&
-        resolveLabel(compute(*one.value, value.type), one.head.Start, value).number == value.number)
+        resolveLabel(evaluateStatically(*one.value, value.type), one.head.Start, value).number == value.number)
       taken = &one;
   frame.phase = Found;
   frame.count = taken - cases.begin();
@@ -304,17 +310,17 @@ void Machine::runSwitch(Frame &frame, const ast::SwitchStatement &statement) {
   endStep();
 }
 
-void Machine::jump(const ast::JumpStatement &statement) {
+void Machine::runJump(const ast::JumpStatement &statement) {
   if (statement.word == ast::JumpStatement::Word::Accept) {
     // `accept;` marks the state in which the next step begins as accepting.
-    if (instance->locals.empty() && isStepOver)
-      thread.mark = ast::LocalProcess::Mark::Accept;
-    else if (instance->locals.empty())
-      found->accepts = true;
-    return pop();
+    if (instance->localProcesses.empty() && isStepOver)
+      thread.acceptanceMark = ast::LocalProcess::Mark::Accept;
+    else if (instance->localProcesses.empty())
+      foundPaths->beginsAtAccept = true;
+    return popAndEndAtomicStep();
   }
   unwindTo(statement.word == ast::JumpStatement::Word::Break ? Exit::Break : Exit::Continue);
-  if (!isWithinStep())
+  if (!isInsideLargerStep())
     consumeIdleMarks();
 }
 
@@ -328,14 +334,14 @@ void Machine::unwindTo(Exit exit) {
            (exit == Exit::Break && frame.asStatement<ast::SwitchStatement>());
   };
   while (!thread.frames.empty() && !isTarget(thread.frames.back())) {
-    if (defersJumpToLock(exit))
+    if (deferJumpUntilUnlock(exit))
       return;
     if (const Frame &left = thread.frames.back();
         !left.isAtomic &&
         isa_and_nonnull<ast::ChooseStatement, ast::UnfairStatement, ast::FairStatement, ast::WhenStatement>(
             left.as<ast::Statement>()))
-      endOpenStep();
-    pop();
+      endStepUnlessEnded();
+    popAndEndAtomicStep();
   }
   if (exit != Exit::Break)
     return;
@@ -343,72 +349,73 @@ void Machine::unwindTo(Exit exit) {
   if (const auto *left = thread.frames.back().asStatement<ast::ForEachStatement>())
     for (Frame &frame : MutableArrayRef(thread.frames).take_back(left->indices.size()))
       frame.count = UINT32_MAX;
-  pop();
+  popAndEndAtomicStep();
 }
 
 //===----------------------------------------------------------------------===//
 // Waiting
 //===----------------------------------------------------------------------===//
 
-/// Runs an `assert` or an `assume`. `assert(e);` goes to ERROR unless e holds.
+/// Runs an `assert` or an `runAssume`. `assert(e);` goes to ERROR unless e holds.
 void Machine::runAssertOrAssume(Frame &frame, const ast::ClaimStatement &statement) {
   if (!statement.isAssert)
-    return assume(frame, *statement.condition);
+    return runAssume(frame, *statement.condition);
   if (frame.values.empty())
-    return beginsStep() ? evaluate(*statement.condition) : void();
+    return tryBeginStep() ? evaluate(*statement.condition) : void();
   const Datum &value = frame.values.front();
   if (value.kind == Datum::Kind::Number && !isTrue(value.number))
     fail();
-  // The code after an `assert` runs only if the condition holds. With `ignoresValues`, that counts as an undecided branch.
+  // The code after an `assert` runs only if the condition holds. With `ignoresValues`, that counts as an undecided
+  // branch.
   branchedOnUndefined |= ignoresValues && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
-  drop();
+  popFrame();
   endStep();
 }
 
 /// Runs a guarded statement. `when (free > 0) connect;` tests the condition and does the action in one step.
-void Machine::when(Frame &frame, const ast::WhenStatement &statement) {
-  if (!isWithinStep() && !isOneStep(statement)) {
-    if (frame.count == 1) // The body has finished, and its last step ends together with the `when`.
-      endOpenStep();
-    if (frame.count == 1 || passesGuard(frame, *statement.condition))
-      sequence(frame, statement.step);
+void Machine::runWhen(Frame &frame, const ast::WhenStatement &statement) {
+  if (!isInsideLargerStep() && !isOneStep(statement)) {
+    if (frame.count == 1) // The body has finished, and its last step ends together with the `runWhen`.
+      endStepUnlessEnded();
+    if (frame.count == 1 || evaluateGuard(frame, *statement.condition))
+      runSequence(frame, statement.step);
     return;
   }
   if (frame.values.empty()) {
-    if (!beginsStep())
+    if (!tryBeginStep())
       return;
     frame.isAtomic = true;
     return evaluate(*statement.condition);
   }
-  if (waitsUntil(frame.values.front()))
-    sequence(frame, statement.step);
+  if (passOrBlock(frame.values.front()))
+    runSequence(frame, statement.step);
 }
 
-/// Runs a statement marked `idle`, at which waiting forever is not a deadlock. Directly before a function call, the mark
-/// covers all waiting inside that call.
-void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
+/// Runs a statement marked `runIdle`, at which waiting forever is not a deadlock. Directly before a function call, the
+/// mark covers all waiting inside that call.
+void Machine::runIdle(Frame &frame, const ast::IdleStatement &statement) {
   if (frame.count == 0) {
     const auto *marked = dyn_cast<ast::StepStatement>(statement.marked);
     frame.isIdle = true;
     frame.staysIdle = marked && marked->step.kind == ast::SimpleStatement::Kind::Call &&
-                      (functionAt(*marked->step.target) || builtinAt(*marked->step.target) != Builtin::None);
+                      (resolveFunction(*marked->step.target) || resolveBuiltin(*marked->step.target) != Builtin::None);
   }
-  sequence(frame, statement.marked);
+  runSequence(frame, statement.marked);
 }
 
-/// Runs an `unfair` statement. Fairness does not force a step that enters such a statement or begins within it.
-void Machine::unfair(Frame &frame, const ast::UnfairStatement &statement) {
-  if (frame.count == 0 && !leadsToStep())
+/// Runs an `runUnfair` statement. Fairness does not force a step that enters such a statement or begins within it.
+void Machine::runUnfair(Frame &frame, const ast::UnfairStatement &statement) {
+  if (frame.count == 0 && !continueUnlessStepOver())
     return;
   isUnfair |= frame.count == 0;
   // A silent step that leaves the body is unfair only if it jumps out, reads a shared variable, takes a branch of a
-  // `select` or `choose`, or lies within another `unfair`. Otherwise fairness forces it.
-  if (frame.count == 1 && !isStepOver && !hasTakenBranch && !hasAccessed)
+  // `runSelect` or `choose`, or lies within another `runUnfair`. Otherwise fairness forces it.
+  if (frame.count == 1 && !isStepOver && !hasPassedSelectOrGuard && !hasMadeAccess)
     isUnfair =
         any_of(drop_end(thread.frames), [](const Frame &outer) { return outer.asStatement<ast::UnfairStatement>(); });
-  if (frame.count == 1) // The body has finished, and its last step ends together with the `unfair`.
-    endOpenStep();
-  sequence(frame, statement.body);
+  if (frame.count == 1) // The body has finished, and its last step ends together with the `runUnfair`.
+    endStepUnlessEnded();
+  runSequence(frame, statement.body);
 }
 
 //===----------------------------------------------------------------------===//
@@ -419,22 +426,22 @@ void Machine::unfair(Frame &frame, const ast::UnfairStatement &statement) {
 void Machine::run(Frame &frame, const ast::SimpleStatement &simple) {
   using Kind = ast::SimpleStatement::Kind;
   if (simple.kind == Kind::Call && !callsMutex(*simple.target))
-    return call(frame, *simple.target, simple.arguments);
+    return runCall(frame, *simple.target, simple.arguments);
   if (frame.phase == 0) {
-    frame.phase = beginsStep() ? 1 : 0;
+    frame.phase = tryBeginStep() ? 1 : 0;
     return;
   }
   if (simple.kind == Kind::Call)
-    return callMutex(frame, *simple.target);
-  if (const SharedChannel *channel = queueOf(*simple.target))
-    return useQueue(frame, simple, *channel);
+    return runMutexCall(frame, *simple.target);
+  if (const SharedChannel *channel = sharedChannelNamedBy(*simple.target))
+    return runSharedChannelStatement(frame, simple, *channel);
   if (simple.kind == Kind::Label)
     return runAction(frame, simple);
   if (simple.kind == Kind::Write)
-    return send(frame, simple);
+    return runSend(frame, simple);
   if (simple.kind == Kind::Read)
-    return receive(frame, simple);
-  assign(frame, simple);
+    return runReceive(frame, simple);
+  runAssignment(frame, simple);
 }
 
 static ast::Identifier rootName(const ast::LabelElement &place) {
@@ -445,10 +452,11 @@ static size_t indexCount(ArrayRef<ast::PathStep> steps) {
   return count_if(steps, [](const ast::PathStep &step) { return step.index; });
 }
 
-/// Runs an assignment. The indices on the left side are evaluated first. Then `x += e` reads x, evaluates e, and writes x.
-void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
+/// Runs an assignment. The indices on the left side are evaluated first. Then `x += e` reads x, evaluates e, and writes
+/// x.
+void Machine::runAssignment(Frame &frame, const ast::SimpleStatement &simple) {
   ast::Identifier root = rootName(*simple.target);
-  Path steps = pathOf(*simple.target);
+  AccessPath steps = pathOf(*simple.target);
   if (!evaluateIndices(frame, steps, 0))
     return;
   size_t indices = indexCount(steps), operands = frame.values.size() - indices;
@@ -457,40 +465,41 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   if (isContainer(whole) && (isAtomic() || !isShared(root))) {
     if (operands == 0)
       return evaluate(*simple.value, &whole->element());
-    Place place = locate(root, steps, frame.values);
+    Lvalue place = locate(root, steps, frame.values);
     bool hadRead = hasReadShared;
     std::optional<Datum> set = load(place);
     if (!set)
       return;
     hasReadShared = hadRead;
-    store(place, withMember(unwrapOption(*set), frame.values.back(), simple.op == ast::BinaryOperator::Add));
-    drop();
+    store(place, addOrRemoveMember(unwrapOption(*set), frame.values.back(), simple.op == ast::BinaryOperator::Add));
+    popFrame();
     return endStep();
   }
   if (simple.op && operands == 0) {
-    if (isShared(root) && !beginsAccess())
+    if (isShared(root) && !tryBeginAccess())
       return;
-    Place place = locate(root, steps, frame.values);
+    Lvalue place = locate(root, steps, frame.values);
     if (std::optional<Datum> old = load(place)) {
-      recordRead({*old, place.cell});
+      recordRead({*old, place.address});
       frame.values.push_back(packWithIndices(unwrapOption(*old), {root, steps}, frame.values));
     }
     return;
   }
   if (simple.value && operands == (simple.op ? 1 : 0))
-    return evaluate(*simple.value, isContainer(whole)                    ? &whole->element()
-                                   : simple.op && takesCount(*simple.op) ? nullptr
-                                   : simple.op                           ? stripOption(typeOf(root, steps))
-                                                                         : typeOf(root, steps));
-  if (isShared(root) && !beginsAccess())
+    return evaluate(*simple.value, isContainer(whole)                        ? &whole->element()
+                                   : simple.op && isShiftOrPower(*simple.op) ? nullptr
+                                   : simple.op                               ? stripOption(typeOf(root, steps))
+                                                                             : typeOf(root, steps));
+  if (isShared(root) && !tryBeginAccess())
     return;
   Datum value = simple.value ? frame.values.back() : Datum::ofInt(1);
   if (isContainer(whole))
-    value = withMember(frame.values[indices].parts.front(), value, simple.op == ast::BinaryOperator::Add);
+    value = addOrRemoveMember(frame.values[indices].parts.front(), value, simple.op == ast::BinaryOperator::Add);
   else if (simple.op)
     value = applyBinary(*simple.op, frame.values[indices].parts.front(), value);
-  store(simple.op ? locateAgain({root, steps}, frame.values[indices]) : locate(root, steps, frame.values), value);
-  drop();
+  store(simple.op ? locatePackedLvalue({root, steps}, frame.values[indices]) : locate(root, steps, frame.values),
+        value);
+  popFrame();
   endStep();
 }
 
@@ -501,65 +510,65 @@ void Machine::runAction(Frame &frame, const ast::SimpleStatement &simple) {
     return;
   }
   // `c[i].clear` with an undeclared index must fail at once. Treat it as a send, which fails in the same way.
-  bool isLost = file().clearsUndeclared(frame.values.front().label);
+  bool isLost = file().clearsUndeclaredChannel(frame.values.front().label);
   if (!communicate({isLost ? Communication::Kind::Write : Communication::Kind::Action, frame.values.front()}))
     return;
-  drop();
+  popFrame();
   endStep();
 }
 
-/// Returns the channel that a label refers to within the call `called`, which may be null. In `m.f()`, all labels get the
-/// prefix `m`, but shared channels do not, so the prefix is removed from those.
-static Datum channelNamed(const Datum &label, const Frame *called, Definitions &file) {
+/// Returns the channel that a label refers to within the call `called`, which may be null. In `m.f()`, all labels get
+/// the prefix `m`, but shared channels do not, so the prefix is removed from those.
+static Datum unprefixSharedChannel(const Datum &label, const Frame *called, Definitions &file) {
   if (!called || label.kind != Datum::Kind::Label)
     return label;
-  Words own = WordsRef(label.label).drop_front(called->values.front().label.size());
-  return file.sharedChannels.contains(own) ? Datum::ofPath(std::move(own)) : label;
+  LabelWords own = LabelWordsRef(label.label).drop_front(called->values.front().label.size());
+  return file.sharedChannels.contains(own) ? Datum::ofLabelWords(std::move(own)) : label;
 }
 
 /// Runs `c!e`. The step fails if the value is outside the range of the channel's type.
-void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
+void Machine::runSend(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.empty()) {
     push(simple.target);
     return;
   }
-  Datum name = channelNamed(frame.values.front(), innermostCall(), file());
+  Datum name = unprefixSharedChannel(frame.values.front(), innermostCall(), file());
   const Channel *channel = file().channel(name.label);
   const Type *type = channel ? channel->type : nullptr;
   if (frame.values.size() == 1)
     return evaluate(*simple.value, type);
   // Check the value's range in the step of the communication, and no sooner.
-  bool isNow = !hasAccessed || isAtomic();
+  bool isNow = !hasMadeAccess || isAtomic();
   SaveAndRestore atOnce(file().hasBound, false);
   Datum message = type && isNow ? convertOrFail(frame.values.back(), *type) : Datum();
   if (!communicate({Communication::Kind::Write, name, std::move(message)}))
     return;
-  drop();
+  popFrame();
   endStep();
 }
 
 /// Runs `c?x`. If x is shared, that takes two steps: the communication, and then the write.
-void Machine::receive(Frame &frame, const ast::SimpleStatement &simple) {
+void Machine::runReceive(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.empty()) {
     push(simple.target);
     return;
   }
   ast::Identifier root = rootName(*simple.place);
-  Path steps = pathOf(*simple.place);
+  AccessPath steps = pathOf(*simple.place);
   if (!evaluateIndices(frame, steps, 1))
     return;
   if (frame.values.size() == 1 + indexCount(steps)) {
     const Type *type = typeOf(root, steps);
-    Datum name = channelNamed(frame.values.front(), innermostCall(), file());
+    Datum name = unprefixSharedChannel(frame.values.front(), innermostCall(), file());
     // Check the value's range in the step that receives it. If that step also stores it, store() does the check.
     if (std::optional<Datum> value = communicate({Communication::Kind::Read, name, {}, type}))
       frame.values.push_back(isShared(root) && !isAtomic() ? convertOrFail(*value, *type) : *value);
     return;
   }
-  if (isShared(root) && !beginsAccess())
+  if (isShared(root) && !tryBeginAccess())
     return;
   store(locate(root, steps, ArrayRef(frame.values).drop_front()), frame.values.back());
-  drop();
+  popFrame();
   endStep();
 }
 

@@ -9,28 +9,29 @@ using namespace llvm;
 namespace tenon::reference {
 
 /// `savedLocals` stays sorted, so that the order in which blocks were left does not distinguish states.
-void Thread::keep(Variable variable) {
-  auto place = partition_point(kept, [&](const Variable &other) { return std::less()(other.name, variable.name); });
-  kept.insert(place, std::move(variable));
+void Thread::saveLocal(Variable variable) {
+  auto place =
+      partition_point(savedLocals, [&](const Variable &other) { return std::less()(other.name, variable.name); });
+  savedLocals.insert(place, std::move(variable));
 }
 
-void Thread::set(const Cell &cell, const Datum &value) {
-  SmallVector<Variables *, 8> lists{&variables, &kept};
+void Thread::setInitialValue(const VariableAddress &address, const Datum &value) {
+  SmallVector<Variables *, 8> lists{&variables, &savedLocals};
   for (Frame &frame : frames)
     lists.push_back(&frame.locals);
   for (Variables *list : lists)
     for (Variable &variable : *list) {
-      if (variable.name != cell.name || variable.isConstant())
+      if (variable.name != address.name || variable.isConstant())
         continue;
       Datum *part = &variable.value;
-      for (uint32_t position : cell.path)
+      for (uint32_t position : address.path)
         part = &part->parts[position];
       *part = value;
       return;
     }
   // Control has not reached the declaration yet, so store the value until it does.
-  keep({cell.name, Datum::filled(*cell.type, Datum::Kind::Unset), Variable::Lifetime::Kept});
-  set(cell, value);
+  saveLocal({address.name, Datum::filledWithKind(*address.type, Datum::Kind::Unset), Variable::Lifetime::Persistent});
+  setInitialValue(address, value);
 }
 
 template <typename Plain> static void appendBytes(std::string &key, Plain value) {
@@ -38,14 +39,14 @@ template <typename Plain> static void appendBytes(std::string &key, Plain value)
 }
 
 static void appendKey(std::string &key, const Datum &value) {
-  constexpr int64_t Small = int64_t(1) << 30;
+  constexpr int64_t MaxCompactMagnitude = int64_t(1) << 30;
   const Rational &number = value.number;
   appendBytes(key, value.kind);
   if (value.kind == Datum::Kind::Parts) {
     for (const Datum &part : value.parts)
       appendKey(key, part);
-  } else if (value.kind == Datum::Kind::Number && number.denominator == 1 && number.numerator > -Small &&
-             number.numerator < Small) {
+  } else if (value.kind == Datum::Kind::Number && number.denominator == 1 && number.numerator > -MaxCompactMagnitude &&
+             number.numerator < MaxCompactMagnitude) {
     key += '#';
     appendBytes(key, static_cast<int32_t>(static_cast<int64_t>(number.numerator)));
   } else {
@@ -60,9 +61,9 @@ static void appendKey(std::string &key, const Variables &variables) {
     appendBytes(key, reinterpret_cast<uintptr_t>(variable.name));
     appendBytes(key, variable.isConstant()); // The same parameter can be a constant in one call and not in another.
     appendKey(key, variable.value);
-    if (const Referent *referent = variable.referent.get()) {
+    if (const ReferenceTarget *referent = variable.referenceTarget.get()) {
       appendBytes(key, referent->exists);
-      for (uint32_t position : referent->cell.path)
+      for (uint32_t position : referent->address.path)
         appendBytes(key, referent->exists || referent->isInContainer ? position : ~uint32_t(0));
     }
   }
@@ -70,25 +71,25 @@ static void appendKey(std::string &key, const Variables &variables) {
 
 std::string Thread::key() const {
   std::string key;
-  appendBytes(key, mark);
+  appendBytes(key, acceptanceMark);
   for (bool flag : {hasCrashed, hasRestarted, isUnstarted, hasFinished})
     appendBytes(key, flag);
   appendKey(key, variables);
-  appendKey(key, kept);
+  appendKey(key, savedLocals);
   for (const Frame &frame : frames) {
     appendBytes(key, static_cast<uint8_t>(frame.node.index()));
     std::visit([&](const void *node) { appendBytes(key, reinterpret_cast<uintptr_t>(node)); }, frame.node);
     for (uint32_t number : {frame.phase, frame.count, static_cast<uint32_t>(frame.values.size())})
       appendBytes(key, number);
-    for (bool flag : {frame.isAtomic, frame.isIdle, frame.hasIdleHead})
+    for (bool flag : {frame.isAtomic, frame.isIdle, frame.isLoopHeadIdle})
       appendBytes(key, flag);
     for (const Datum &value : frame.values)
       appendKey(key, value);
     appendKey(key, frame.locals);
     appendBytes(key, static_cast<uint32_t>(frame.recordedReads.size()));
     for (const RecordedRead &reading : frame.recordedReads) {
-      appendBytes(key, reinterpret_cast<uintptr_t>(reading.cell.name));
-      for (uint32_t position : reading.cell.path)
+      appendBytes(key, reinterpret_cast<uintptr_t>(reading.address.name));
+      for (uint32_t position : reading.address.path)
         appendBytes(key, position);
       for (const Datum *part : {&reading.value, &reading.operation, &reading.arguments})
         appendKey(key, *part);

@@ -14,27 +14,27 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-static bool isOpen(const Words &argument) {
-  return argument == Words{"?"};
+static bool isNonConstantArgument(const LabelWords &argument) {
+  return argument == LabelWords{"?"};
 }
 
-static Datum argumentAs(const Type &type, const Words &argument) {
+static Datum convertArgument(const Type &type, const LabelWords &argument) {
   if (type.kind == Type::Kind::Bool)
     return Datum::ofBool(argument.front() != "0" && argument.front() != "false");
-  return convert(Datum::ofIndex(argument), type).value_or(Datum());
+  return convert(Datum::ofNumberOrLabel(argument), type).value_or(Datum());
 }
 
 /// Returns a value whose scalars are all uninitialized, for a parameter without an argument. Unlike a variable without
 /// an initializer, such a parameter can start as any list, option or union, and not only as an empty one.
-static Datum openValueOf(const Type &type) {
-  Datum value = Datum::filled(type, Datum::Kind::Unset);
+static Datum uninitializedValueOf(const Type &type) {
+  Datum value = Datum::filledWithKind(type, Datum::Kind::Unset);
   for (Datum &part : value.parts)
-    if (!type.setOf)
-      part = openValueOf(*part.type);
+    if (!type.setElementType)
+      part = uninitializedValueOf(*part.type);
   return value;
 }
 
-const Type &Machine::recordOf(const ast::ComponentDefinition &component) const {
+const Type &Machine::threadRecordTypeOf(const ast::ComponentDefinition &component) const {
   Type record{.kind = Type::Kind::Record, .parts = {&intType()}};
   for (const ast::Parameter &parameter : component.parameters)
     record.parts.push_back(parameter.variable ? &Machine(file().globalScope).typeOf(parameter.variable->type)
@@ -54,19 +54,20 @@ void Machine::declareParameters() {
     Machine evaluator(file().globalScope);
     const Type &type = evaluator.typeOf(parameter.variable->type);
     bool isAssigned = is_contained(file().source.assignedParameters, parameter.name.range.Start.getPointer());
-    if (Words argument = given.value.words(); isOpen(argument))
-      thread.variables.push_back(
-          {&parameter.name, instance->record ? Datum::filled(type, Datum::Kind::Number) : openValueOf(type)});
+    if (LabelWords argument = given.value.labelWords(); isNonConstantArgument(argument))
+      thread.variables.push_back({&parameter.name, instance->threadRecord
+                                                       ? Datum::filledWithKind(type, Datum::Kind::Number)
+                                                       : uninitializedValueOf(type)});
     else
-      thread.variables.push_back({&parameter.name, argumentAs(type, argument),
+      thread.variables.push_back({&parameter.name, convertArgument(type, argument),
                                   isAssigned ? Variable::Lifetime::Scoped : Variable::Lifetime::Constant});
-    ++thread.declared;
+    ++thread.declaredCount;
   }
 }
 
-Machine::Place Machine::statusOf(const ast::Identifier &record) {
-  Place place = locate(record, {}, {});
-  place.cell.path.push_back(0);
+Machine::Lvalue Machine::locateThreadStatus(const ast::Identifier &record) {
+  Lvalue place = locate(record, {}, {});
+  place.address.path.push_back(0);
   place.type = &intType();
   return place;
 }
@@ -78,78 +79,79 @@ static bool hasStatus(const std::optional<Datum> &value, ThreadStatus status) {
 /// Runs a `spawn`, and returns the thread's handle. It starts the first unstarted thread that the ThreadPlan lists for
 /// this statement and these arguments.
 Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments) {
-  const Type &type = recordOf(*file().find<ast::ComponentDefinition>(callee.parts.front().name));
-  Datum empty = Datum::filled(type, Datum::Kind::Number), record = empty;
+  const Type &type = threadRecordTypeOf(*file().find<ast::ComponentDefinition>(callee.parts.front().name));
+  Datum empty = Datum::filledWithKind(type, Datum::Kind::Number), record = empty;
   record.parts.front() = Datum::ofInt(Started);
   for (auto [part, argument] : zip(drop_begin(record.parts), arguments))
     part = convertOrFail(argument, *part.type);
   hasWrittenShared = true;
-  if (ignoresValues || hasFailed || record.has(Datum::Kind::Undefined))
+  if (ignoresValues || hasFailed || record.containsKind(Datum::Kind::Undefined))
     return {};
-  for (auto [position, child] : enumerate(instance->children)) {
-    bool isMeant = child.planEntry->site == callee.range.Start && hasStatus(load(statusOf(*child.record)), Unstarted);
+  for (auto [position, child] : enumerate(instance->spawnedThreads)) {
+    bool isMeant = child.planEntry->spawnLocation == callee.range.Start &&
+                   hasStatus(load(locateThreadStatus(*child.threadRecord)), Unstarted);
     Datum passed = record;
     for (size_t i = 0; isMeant && i < arguments.size(); ++i)
-      if (const Words &planned = child.planEntry->arguments[i]; !isOpen(planned))
+      if (const LabelWords &planned = child.planEntry->arguments[i]; !isNonConstantArgument(planned))
         isMeant = std::exchange(passed.parts[1 + i], empty.parts[1 + i]).number ==
-                  argumentAs(type.part(1 + i), planned).number;
+                  convertArgument(type.part(1 + i), planned).number;
     if (isMeant) {
-      store(locate(*child.record, {}, {}), passed);
+      store(locate(*child.threadRecord, {}, {}), passed);
       return Datum::ofNumber(Integer(static_cast<int64_t>(position) + 1), file().threadType());
     }
   }
-  // The ThreadPlan lacks this thread, which is a bug in the translation. Fail, so that comparing the interpreter with the
-  // translation reveals the bug.
+  // The ThreadPlan lacks this thread, which is a bug in the translation. Fail, so that comparing the interpreter with
+  // the translation reveals the bug.
   return fail();
 }
 
 /// A spawned thread takes one step to start, in which it gets its arguments. If its parent joins threads, it takes one
 /// more step at its end.
-StepPaths Machine::startOrFinish() && {
-  StepPaths ways;
-  found = &ways;
-  Place place = locate(*instance->record, {}, {});
-  Datum record = load(place).value_or(Datum()), next = Datum::filled(*place.type, Datum::Kind::Number);
+StepPaths Machine::runThreadStartOrFinish() && {
+  StepPaths paths;
+  foundPaths = &paths;
+  Lvalue place = locate(*instance->threadRecord, {}, {});
+  Datum record = load(place).value_or(Datum()), next = Datum::filledWithKind(*place.type, Datum::Kind::Number);
   if (hasStatus(record.parts.front(), Unstarted))
-    return ways;
+    return paths;
   thread.hasFinished = !std::exchange(thread.isUnstarted, false);
   for (auto [given, value] : zip(instance->parameters, drop_begin(record.parts)))
     for (Variable &variable : thread.variables)
-      if (variable.name == given.name && !thread.hasFinished && isOpen(given.value.words()))
+      if (variable.name == given.name && !thread.hasFinished && isNonConstantArgument(given.value.labelWords()))
         variable.value = value;
   next.parts.front() = Datum::ofInt(thread.hasFinished ? Ended : Started);
   store(place, next);
-  found = nullptr;
-  ways.done.push_back(std::move(*this));
-  return ways;
+  foundPaths = nullptr;
+  paths.finishedMachines.push_back(std::move(*this));
+  return paths;
 }
 
-/// Blocks until the thread with this handle has ended. If `handle` is null, blocks until all spawned children have ended.
-/// Joining a handle that refers to no thread fails.
-bool Machine::awaitEnd(const Datum *handle) {
+/// Blocks until the thread with this handle has ended. If `handle` is null, blocks until all spawned children have
+/// ended. Joining a handle that refers to no thread fails.
+bool Machine::joinThreads(const Datum *handle) {
   if (ignoresValues || (handle && handle->kind == Datum::Kind::Undefined))
-    return waitsUntil({});
+    return passOrBlock({});
   if (handle && handle->number.numerator == 0)
     fail();
   bool isOneRunning = false;
-  for (auto [position, child] : enumerate(instance->children))
+  for (auto [position, child] : enumerate(instance->spawnedThreads))
     if (!handle || handle->number.numerator == static_cast<int64_t>(position) + 1)
-      isOneRunning |= hasStatus(load(statusOf(*child.record)), Started);
-  return waitsUntil(Datum::ofBool(!isOneRunning));
+      isOneRunning |= hasStatus(load(locateThreadStatus(*child.threadRecord)), Started);
+  return passOrBlock(Datum::ofBool(!isOneRunning));
 }
 
-Machine::Place Machine::condAt(const Place &object) {
-  const ast::Identifier *own = file().condsOfMutexes.lookup(object.cell.name->name);
+Machine::Lvalue Machine::locateConditionVariable(const Lvalue &object) {
+  const ast::Identifier *own = file().conditionVariableOfMutex.lookup(object.address.name->name);
   if (!own)
     return object;
-  Place place = locate(*own, {}, {});
-  place.cell.path = object.cell.path;
-  return {place.variable, place.cell, &file().condType(), object.exists};
+  Lvalue place = locate(*own, {}, {});
+  place.address.path = object.address.path;
+  return {place.variable, place.address, &file().conditionVariableType(), object.exists};
 }
 
 /// Runs a wait on a condition variable, and returns true once it is done. The first step releases the mutex, and either
 /// sleeps or wakes spuriously. A sleeping thread takes a step when it is woken. The last step takes the mutex again.
-bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
+bool Machine::waitOnConditionVariable(Frame &frame, const Lvalue &cond, const Lvalue &mutex) {
   using Op = ast::BinaryOperator;
   enum { Releasing, Sleeping, Taking };
   bool sleeps = frame.count == Releasing && choose(2) == 0;
@@ -158,12 +160,13 @@ bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
   if (frame.count == Releasing && isHeld.kind == Datum::Kind::Number && !isTrue(isHeld.number))
     fail();
   // An `idle` mark does not cover waiting for the mutex after the thread has been woken.
-  found->isIdle &= frame.count != Taking;
-  // Wait for a signal, or for the mutex. A new wait cannot begin until all signalled threads have taken their wakeup step.
-  if (!waitsUntil(frame.count == Sleeping ? woken
-                                          : apply(ast::UnaryOperator::Not, frame.count == Taking ? isHeld : woken)))
+  foundPaths->isIdle &= frame.count != Taking;
+  // Wait for a signal, or for the mutex. A new wait cannot begin until all signalled threads have taken their wakeup
+  // step.
+  if (!passOrBlock(frame.count == Sleeping ? woken
+                                           : apply(ast::UnaryOperator::Not, frame.count == Taking ? isHeld : woken)))
     return false;
-  isSpurious = frame.count == Releasing && !sleeps;
+  isSpuriousWakeup = frame.count == Releasing && !sleeps;
   if (frame.count == Sleeping)
     woken = applyBinary(Op::Subtract, woken, one);
   else
@@ -180,7 +183,7 @@ bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
 }
 
 /// Wakes any one of the threads that sleep on a condition variable, or all of them. The signal is lost if none sleeps.
-void Machine::wakeSleepers(const Place &cond, bool wakesAll) {
+void Machine::wakeSleepers(const Lvalue &cond, bool wakesAll) {
   Datum counts = load(cond).value_or(Datum());
   Datum &asleep = counts.parts[0], &woken = counts.parts[1];
   Datum number = wakesAll ? asleep : Datum::ofInt(isTrue(asleep.number) ? 1 : 0);

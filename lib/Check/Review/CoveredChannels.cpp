@@ -9,12 +9,12 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the channels `c` for which the labels include `c[v]` for every value v.
-static DenseSet<LabelId> coveredChannels(ArrayRef<LabelId> named, const ChannelNames &channels) {
+static DenseSet<LabelId> channelsWithAllValuesNamed(ArrayRef<LabelId> named, const ChannelNames &channels) {
   DenseMap<LabelId, DenseSet<LabelId>> values;
   for (LabelId label : named)
-    if (std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
-        suffix && suffix->isWhole() && suffix->channel->carries(suffix->message->values))
-      values[suffix->name].insert(label);
+    if (std::optional<ChannelNames::SplitLabel> suffix = channels.splitAtChannel(label);
+        suffix && suffix->isDeliveredMessage() && suffix->channel->carries(suffix->message->values))
+      values[suffix->channelName].insert(label);
   DenseSet<LabelId> covered;
   for (const auto &[name, all] : values)
     if (channels.find(name)->messageCount() == static_cast<int64_t>(all.size()))
@@ -24,7 +24,8 @@ static DenseSet<LabelId> coveredChannels(ArrayRef<LabelId> named, const ChannelN
 
 /// Reports a plain channel name that matches no message. In a requirement it is a remark, since it can only cause a
 /// violation. In the system it is an error, since it would block the message.
-static void reportCovered(LabelId written, StringRef process, bool isRequirement, SMRange place, Lowering &lowering) {
+static void reportUnmatchedChannelName(LabelId written, StringRef process, bool isRequirement, SMRange place,
+                                       Lowering &lowering) {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   std::string text = "this plain '" + sourceName(lowering.theModel().labels->path(written)) +
                      "' matches no message, because " + process.str() + " names every value of that channel elsewhere";
@@ -33,45 +34,45 @@ static void reportCovered(LabelId written, StringRef process, bool isRequirement
   finding.note("a plain name stands only for the values that its process does not name; write the values here, too");
 }
 
-static void reportCoveredIn(ArrayRef<Participant> participants, bool areRequirements, StringRef system,
-                            Lowering &lowering) {
+static void reportUnmatchedNamesIn(ArrayRef<Participant> participants, bool areRequirements, StringRef system,
+                                   Lowering &lowering) {
   const ChannelNames &channels = lowering.channelsOf(system);
   const Model &model = lowering.theModel();
   for (const Participant &who : participants) {
     if (channels.empty() || who.leaf.kind != DefinitionKind::Process)
       continue;
     std::vector<LabelId> named;
-    for (const Participant::Part &part : who.parts)
-      append_range(named, labelsInSystem(part.written, who.leaf, *model.labels));
-    DenseSet<LabelId> covered = coveredChannels(named, channels);
+    for (const Participant::ParticipantAction &part : who.actions)
+      append_range(named, labelsInSystem(part.labelInDefinition, who.leaf, *model.labels));
+    DenseSet<LabelId> covered = channelsWithAllValuesNamed(named, channels);
     auto isCovered = [&](LabelId label) { return covered.contains(label); };
-    for (const Participant::Part &part : who.parts)
-      if (part.hasTransition && any_of(labelsInSystem(part.written, who.leaf, *model.labels), isCovered))
-        reportCovered(part.written, who.leaf.definition, areRequirements || who.isProperty,
-                      placeOfAction(who, part.written, model), lowering);
+    for (const Participant::ParticipantAction &part : who.actions)
+      if (part.hasTransition && any_of(labelsInSystem(part.labelInDefinition, who.leaf, *model.labels), isCovered))
+        reportUnmatchedChannelName(part.labelInDefinition, who.leaf.definition, areRequirements || who.isProperty,
+                                   sourceRangeOfAction(who, part.labelInDefinition, model), lowering);
   }
 }
 
-void reviewCoveredChannels(ArrayRef<Participant> participants, StringRef system, Lowering &lowering) {
-  reportCoveredIn(participants, /*areRequirements=*/false, system, lowering);
+void reviewUnmatchedChannelNames(ArrayRef<Participant> participants, StringRef system, Lowering &lowering) {
+  reportUnmatchedNamesIn(participants, /*areRequirements=*/false, system, lowering);
 }
 
-static void reportCoveredIn(const BoundObserver &observer, const ChannelNames &channels, Lowering &lowering) {
-  DenseSet<LabelId> covered = coveredChannels(observer.alphabet, channels);
+static void reportUnmatchedNamesIn(const BoundObserver &observer, const ChannelNames &channels, Lowering &lowering) {
+  DenseSet<LabelId> covered = channelsWithAllValuesNamed(observer.alphabet, channels);
   for (const ObserverState &state : observer.states)
     for (const ObserverTransition &transition : state.transitions)
       for (LabelId label : transition.labels)
         if (transition.target != ErrorTarget && covered.erase(label))
-          reportCovered(label, observer.name, observer.isProperty, transition.range, lowering);
+          reportUnmatchedChannelName(label, observer.name, observer.isProperty, transition.range, lowering);
 }
 
-void reviewCoveredChannels(const Question &question, Lowering &lowering) {
-  bool isReversed = question.aim == Goal::Kind::Simulates;
+void reviewUnmatchedChannelNames(const Question &question, Lowering &lowering) {
+  bool isReversed = question.goalKind == Goal::Kind::Simulates;
   const std::string &system = isReversed ? question.property : question.system;
   if (lowering.channelsOf(system).empty())
     return;
   if (question.observer())
-    reportCoveredIn(*question.observer(), lowering.channelsOf(system), lowering);
+    reportUnmatchedNamesIn(*question.observer(), lowering.channelsOf(system), lowering);
   std::vector<StringRef> watchers{isReversed ? question.system : question.property};
   if (const ContractModel *contract = question.goal ? question.goal->contract.get() : nullptr) {
     watchers.clear();
@@ -82,7 +83,7 @@ void reviewCoveredChannels(const Question &question, Lowering &lowering) {
   }
   for (StringRef name : watchers)
     if (lowering.theModel().findDefinition(name) && !isTarget(name))
-      reportCoveredIn(participantsOf(name, lowering), /*areRequirements=*/true, system, lowering);
+      reportUnmatchedNamesIn(participantsOf(name, lowering), /*areRequirements=*/true, system, lowering);
 }
 
 } // namespace tenon

@@ -13,10 +13,11 @@
 
 namespace tenon {
 
-/// Reports each plain channel name `c` in a process of `system` that matches nothing, since the process names every `c[v]`.
-void reviewCoveredChannels(llvm::ArrayRef<Participant> participants, llvm::StringRef system, Lowering &lowering);
+/// Reports each plain channel name `c` in a process of `system` that matches nothing, since the process names every
+/// `c[v]`.
+void reviewUnmatchedChannelNames(llvm::ArrayRef<Participant> participants, llvm::StringRef system, Lowering &lowering);
 /// Reports plain channel names that match no message in a question's property, specification or contract clauses.
-void reviewCoveredChannels(const Question &question, Lowering &lowering);
+void reviewUnmatchedChannelNames(const Question &question, Lowering &lowering);
 
 } // namespace tenon
 

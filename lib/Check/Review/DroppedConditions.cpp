@@ -15,25 +15,26 @@ using namespace llvm;
 namespace tenon {
 
 /// Whether an instance is a copy of the component `owner`, or has `owner` as its first prefix.
-static bool isOwnedBy(const SystemLeaf &leaf, StringRef owner) {
+static bool hasComponentOrPrefixName(const SystemLeaf &leaf, StringRef owner) {
   return leaf.component &&
          (leaf.component->declaredName == owner || (!leaf.prefix.empty() && leaf.prefix.front().text() == owner));
 }
 
-static bool isOwner(StringRef name, const Model &model) {
+static bool namesComponentOrPrefix(StringRef name, const Model &model) {
   return model.findComponent(name) || any_of(model.systems, [&](const SystemModel &system) {
-           return any_of(system.leaves, [&](const SystemLeaf &leaf) { return isOwnedBy(leaf, name); });
+           return any_of(system.leaves, [&](const SystemLeaf &leaf) { return hasComponentOrPrefixName(leaf, name); });
          });
 }
 
 /// Collects the components and prefixes that a condition names, as `Worker` in `Worker.x`, including those in the
 /// functions, fluents and formulas that it uses.
-static void addOwners(ast::Node code, const Model &model, StringSet<> &called, SetVector<StringRef> &owners) {
+static void collectComponentsAndPrefixes(ast::Node code, const Model &model, StringSet<> &called,
+                                         SetVector<StringRef> &owners) {
   ast::walk(code, [&](ast::Node node) {
     if (const auto *path = node.as<ast::PathExpr>()) {
       StringRef owner = path->root.name;
       for (const ast::PathStep &step : path->steps)
-        if (!step.index && isOwner(owner, model))
+        if (!step.index && namesComponentOrPrefix(owner, model))
           owners.insert(std::exchange(owner, step.name.name));
         else if (!step.index)
           owner = step.name.name;
@@ -44,19 +45,20 @@ static void addOwners(ast::Node code, const Model &model, StringSet<> &called, S
       for (const ast::Definition *definition : model.source.definitions)
         if (isa<ast::FunctionDefinition, ast::FluentDefinition, ast::FormulaDefinition>(definition) &&
             definition->name.name == used)
-          addOwners(definition, model, called, owners);
+          collectComponentsAndPrefixes(definition, model, called, owners);
     return true;
   });
 }
 
-static bool refuseIfMeantFor(const SystemModel &system, const ast::Definition &condition, const Twine &subject,
-                             Lowering &lowering) {
-  constexpr size_t MaxListed = 8;
+static bool reportIfMeantForSystem(const SystemModel &system, const ast::Definition &condition, const Twine &subject,
+                                   Lowering &lowering) {
+  constexpr size_t MaxListedInstances = 8;
   StringSet<> called;
   SetVector<StringRef> owners, copies;
-  addOwners(&condition, lowering.theModel(), called, owners);
+  collectComponentsAndPrefixes(&condition, lowering.theModel(), called, owners);
   for (StringRef owner : owners) {
-    auto owned = make_filter_range(system.leaves, [&](const SystemLeaf &leaf) { return isOwnedBy(leaf, owner); });
+    auto owned =
+        make_filter_range(system.leaves, [&](const SystemLeaf &leaf) { return hasComponentOrPrefixName(leaf, owner); });
     if (owned.empty())
       return false;
     for (const SystemLeaf &leaf : owned)
@@ -70,7 +72,8 @@ static bool refuseIfMeantFor(const SystemModel &system, const ast::Definition &c
   lowering.theDiagnostics()
       .refuse(Warning::DroppedCondition, place,
               subject + " does not apply to " + system.name + ", which has " +
-                  join(copies.getArrayRef().take_front(MaxListed), ", ") + (copies.size() > MaxListed ? ", …" : ""))
+                  join(copies.getArrayRef().take_front(MaxListedInstances), ", ") +
+                  (copies.size() > MaxListedInstances ? ", …" : ""))
       .note("name these as they are called there; `forall` can go through an index");
   return true;
 }
@@ -80,7 +83,7 @@ bool refuseDroppedConditions(ArrayRef<Question> questions, Lowering &lowering) {
   MapVector<const SystemModel *, bool> takesInvariants;
   for (const Question &question : questions)
     if (const SystemModel *system = question.isAboutClosedSystem() ? model.findSystem(question.system) : nullptr)
-      takesInvariants[system] |= question.goal ? question.goal->isPart : !question.aim;
+      takesInvariants[system] |= question.goal ? question.goal->isPart : !question.goalKind;
 
   const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
   std::vector<const ast::Definition *> standalone = standaloneRequirements(model.source.definitions, model);
@@ -91,16 +94,16 @@ bool refuseDroppedConditions(ArrayRef<Question> questions, Lowering &lowering) {
       fitting = invariantsOf(system->name, model, sources);
     for (const ast::Definition *requirement : standalone)
       if (StringRef name = requirement->name.name; takesAll && !hasVariablesFor(name, system->name, model, sources))
-        refuses |= refuseIfMeantFor(*system, *requirement, "the " + requirementKind(*requirement) + " '" + name + "'",
-                                    lowering);
-    auto applied = map_range(system->restrictions, std::mem_fn(&Restriction::written));
+        refuses |= reportIfMeantForSystem(*system, *requirement,
+                                          "the " + requirementKind(*requirement) + " '" + name + "'", lowering);
+    auto applied = map_range(system->restrictions, std::mem_fn(&Restriction::sourceDefinition));
     for (const ast::Definition *definition : model.source.definitions) {
       StringRef name = definition->name.name;
       if (takesAll && isa<ast::InvariantDefinition>(definition) && !is_contained(fitting, model.findObserver(name)))
-        refuses |= refuseIfMeantFor(*system, *definition, "the invariant '" + name + "'", lowering);
+        refuses |= reportIfMeantForSystem(*system, *definition, "the invariant '" + name + "'", lowering);
       if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition);
           restriction && !is_contained(applied, restriction))
-        refuses |= refuseIfMeantFor(*system, *definition, "this `" + restriction->word() + "`", lowering);
+        refuses |= reportIfMeantForSystem(*system, *definition, "this `" + restriction->word() + "`", lowering);
     }
   }
   return refuses;

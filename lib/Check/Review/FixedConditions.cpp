@@ -3,6 +3,7 @@
 #include "FixedConditions.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Support/Tuning.h"
 
 #include <map>
 #include <set>
@@ -10,8 +11,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-constexpr uint64_t MaxEvaluated = 20'000;
 
 /// Returns an upper bound on the number of subterms that one evaluation visits.
 static uint64_t evaluationCost(Term term) {
@@ -26,7 +25,7 @@ static uint64_t evaluationCost(Term term) {
     if (!isBinder(part->op()))
       continue;
     const auto &[least, most] = part->operand(0)->range();
-    if (!least || !most || *most - *least > int64_t(MaxEvaluated))
+    if (!least || !most || *most - *least > int64_t(tuning::MaxSubtermsForTrivialCondition))
       return UINT64_MAX;
     if (*most > *least)
       cost = SaturatingMultiply<uint64_t>(cost, int64_t(*most - *least) + 1);
@@ -36,7 +35,7 @@ static uint64_t evaluationCost(Term term) {
 
 /// If an integer variable is only compared with constants, returns c - 1, c and c + 1 for each such constant c. These
 /// cover all outcomes of the comparisons. Otherwise returns an empty set.
-static std::set<Rational> borderValues(Term variable, Term condition) {
+static std::set<Rational> comparisonBoundaryValues(Term variable, Term condition) {
   std::set<Rational> values;
   for (Term part : subtermsOf(condition)) {
     if (!is_contained(part->operands(), variable))
@@ -56,21 +55,22 @@ static std::set<Rational> borderValues(Term variable, Term condition) {
 static std::vector<Rational> valuesToTry(Term variable, const ProgramVariable &type, Term condition) {
   std::vector<Rational> values;
   if (type.sort.kind == SortKind::Int)
-    for (const Rational &value : borderValues(variable, condition))
+    for (const Rational &value : comparisonBoundaryValues(variable, condition))
       values.push_back(type.low ? std::clamp(value, *type.low, *type.high) : value);
   values.erase(std::unique(values.begin(), values.end()), values.end());
   if (std::optional<SmallDomain> domain = smallDomainOf(type);
-      values.empty() && domain && domain->size() < MaxEvaluated)
+      values.empty() && domain && domain->size() < tuning::MaxSubtermsForTrivialCondition)
     for (int64_t value = domain->low; value <= domain->high; ++value)
       values.emplace_back(DynamicAPInt(value));
   return values;
 }
 
-static bool isAlwaysWithin(uint64_t &allowance, bool value, Term condition, const ProgramSystem &system) {
+static bool hasFixedValueWithinAllowance(uint64_t &allowance, bool value, Term condition, const ProgramSystem &system) {
   if (condition->op() == TermOp::Not)
-    return isAlwaysWithin(allowance, !value, condition->operand(0), system);
+    return hasFixedValueWithinAllowance(allowance, !value, condition->operand(0), system);
   if (condition->op() == (value ? TermOp::And : TermOp::Or))
-    return all_of(condition->operands(), [&](Term part) { return isAlwaysWithin(allowance, value, part, system); });
+    return all_of(condition->operands(),
+                  [&](Term part) { return hasFixedValueWithinAllowance(allowance, value, part, system); });
   uint64_t cost = evaluationCost(condition), rows = 1;
   if (cost > allowance)
     return false;
@@ -99,12 +99,12 @@ static bool isAlwaysWithin(uint64_t &allowance, bool value, Term condition, cons
 }
 
 bool hasFixedValue(bool value, Term condition, const ProgramSystem &system) {
-  uint64_t allowance = MaxEvaluated;
-  return isAlwaysWithin(allowance, value, condition, system);
+  uint64_t allowance = tuning::MaxSubtermsForTrivialCondition;
+  return hasFixedValueWithinAllowance(allowance, value, condition, system);
 }
 
 bool hasInitialValue(bool value, Term condition, const ProgramSystem &system) {
-  return evaluationCost(condition) <= MaxEvaluated &&
+  return evaluationCost(condition) <= tuning::MaxSubtermsForTrivialCondition &&
          hasFixedValue(value,
                        system.terms->substitute(condition, [&](VariableId id) { return system.variables[id].initial; }),
                        system);

@@ -20,50 +20,52 @@ namespace tenon {
 
 namespace {
 
-class LoneActions {
+class LoneActionChecker {
 public:
-  LoneActions(const SystemActions &actions, Lowering &lowering) : actions(actions), lowering(lowering) {}
+  LoneActionChecker(const SystemActions &actions, Lowering &lowering) : actions(actions), lowering(lowering) {}
 
   StringSet<> run(function_ref<bool(ArrayRef<LabelId>)> neverDoes) {
     std::vector<Use> lone;
     for (const Participant &who : actions.participants)
-      for (const Participant::Part &part : who.parts) {
-        ArrayRef<Use> uses = actions.usesOf(part.label);
+      for (const Participant::ParticipantAction &part : who.actions) {
+        ArrayRef<Use> uses = actions.usesOf(part.labelInSystem);
         if (part.role != Role::Plain || (who.leaf.component && who.leaf.component->isBuffer))
           checkCall({&who, &part}, uses);
         else if (!who.isProperty && uses.size() > 1)
-          joined.insert(familyOf({&who, &part}));
-        else if (!who.isProperty && uses.front().part == &part && !isCrash(who, part))
+          familiesWithPartner.insert(familyOf({&who, &part}));
+        else if (!who.isProperty && uses.front().action == &part && !isCrash(who, part))
           lone.push_back(uses.front());
       }
-    // Try the most convincing explanations first. A match also explains the partner's action, so each cause is reported once.
-    for (auto sign : {&LoneActions::misspelt, &LoneActions::speltTwoWays, &LoneActions::misprefixed,
-                      &LoneActions::misindexed, &LoneActions::sharedWithNobody, &LoneActions::blockingNobody})
+    // Try the most convincing explanations first. A match also explains the partner's action, so each cause is reported
+    // once.
+    for (auto sign : {&LoneActionChecker::checkMisspelling, &LoneActionChecker::checkInconsistentSpelling,
+                      &LoneActionChecker::checkWrongPrefix, &LoneActionChecker::checkOffByOneIndex,
+                      &LoneActionChecker::checkSharingWithoutUser, &LoneActionChecker::checkUselessExtension})
       for (const Use &use : lone)
-        if (!explained.contains(use.part->label))
+        if (!explainedLabels.contains(use.action->labelInSystem))
           (this->*sign)(use);
     // Do not report an off-by-one index that no run reaches, since ranges often include values that never occur.
     for (const Finding &finding : findings)
       if (finding.advice != IndexAdvice ||
-          !neverDoes(to_vector_of<LabelId>(concat<const LabelId>(finding.labels, finding.partnersOwn))))
+          !neverDoes(to_vector_of<LabelId>(concat<const LabelId>(finding.labels, finding.partnerLoneLabels))))
         warn(finding);
     StringSet<> names;
     for (const Use &use : lone)
-      if (explained.contains(use.part->label))
+      if (explainedLabels.contains(use.action->labelInSystem))
         names.insert(nameOf(use));
     return names;
   }
 
 private:
-  using Use = SystemActions::Use;
-  using Role = Participant::Part::Role;
+  using Use = SystemActions::ActionUse;
+  using Role = Participant::ParticipantAction::Role;
   /// The name of a definition, and the name of one of its actions without indices. So `a[1]` and `a[2]` are one family.
-  using Family = std::pair<StringRef, std::string>;
+  using ActionFamily = std::pair<StringRef, std::string>;
   struct Finding {
     Use use, partner; ///< The action without a partner, and its likely intended partner, if one was found.
     StringRef advice;
-    std::vector<LabelId> labels, meant;
-    std::vector<LabelId> partnersOwn; ///< The actions that the partner does alone for the same reason.
+    std::vector<LabelId> labels, likelyIntendedLabels;
+    std::vector<LabelId> partnerLoneLabels; ///< The actions that the partner does alone for the same reason.
   };
   static constexpr StringLiteral SpellingAdvice = "processes act together only where the names are spelt alike";
   static constexpr StringLiteral SharingAdvice =
@@ -72,54 +74,59 @@ private:
   static constexpr StringLiteral IndexAdvice =
       "is an index one too far? If the action is not to happen, another process has to block it with `+ {...}`";
 
-  StringRef nameOf(const Use &use) const { return actions.nameOf(use.part->label); }
-  LabelPath pathOf(const Use &use) const { return actions.pathOf(use.part->label); }
-  Family familyOf(const Use &use) const {
-    return {use.who->leaf.definition, dottedText(wordsOfPath(actions.pathOf(use.part->written)))};
+  StringRef nameOf(const Use &use) const { return actions.nameOf(use.action->labelInSystem); }
+  LabelPath pathOf(const Use &use) const { return actions.pathOf(use.action->labelInSystem); }
+  ActionFamily familyOf(const Use &use) const {
+    return {use.participant->leaf.definition, dottedText(wordsOfPath(actions.pathOf(use.action->labelInDefinition)))};
   }
-  static bool isCrash(const Participant &who, const Participant::Part &part) {
+  static bool isCrash(const Participant &who, const Participant::ParticipantAction &part) {
     return who.leaf.component && who.leaf.component->crash &&
-           is_contained(who.leaf.component->crash->labels, part.written);
+           is_contained(who.leaf.component->crash->labels, part.labelInDefinition);
   }
-  bool isLone(LabelId label) const { return actions.usesOf(label).size() == 1; }
-  bool does(const Participant *who, LabelId label) const {
-    return any_of(actions.usesOf(label), [&](const Use &use) { return use.who == who && use.part->hasTransition; });
+  bool hasSingleParticipant(LabelId label) const { return actions.usesOf(label).size() == 1; }
+  bool hasTransitionOn(const Participant *who, LabelId label) const {
+    return any_of(actions.usesOf(label),
+                  [&](const Use &use) { return use.participant == who && use.action->hasTransition; });
   }
-  /// Returns a participant that does `label` and is an instance of another definition than that of `use`, or null. Copies
-  /// of one process are skipped, since they have similar actions by design.
-  const Use *strangerIn(LabelId label, const Use &use) const {
+  /// Returns a participant that does `label` and is an instance of another definition than that of `use`, or null.
+  /// Copies of one process are skipped, since they have similar actions by design.
+  const Use *findUserInOtherDefinition(LabelId label, const Use &use) const {
     for (const Use &other : actions.usesOf(label))
-      if (other.who->leaf.definition != use.who->leaf.definition && other.part->hasTransition)
+      if (other.participant->leaf.definition != use.participant->leaf.definition && other.action->hasTransition)
         return &other;
     return nullptr;
   }
-  /// Whether `label` lacks a working partner: only one process has it, or the process of `use` has it but never does it.
+  /// Whether `label` lacks a working partner: only one process has it, or the process of `use` has it but never does
+  /// it.
   bool lacksPartner(LabelId label, const Use &use) const {
-    return isLone(label) || any_of(actions.usesOf(label), [&](const Use &other) {
-             return other.who == use.who && !other.part->hasTransition;
+    return hasSingleParticipant(label) || any_of(actions.usesOf(label), [&](const Use &other) {
+             return other.participant == use.participant && !other.action->hasTransition;
            });
   }
-  static bool isShared(const Use &use) {
-    return any_of(use.who->leaf.operations,
+  static bool isUnderSharingOperator(const Use &use) {
+    return any_of(use.participant->leaf.operations,
                   [](const auto &operation) { return operation->kind == LabelOperation::Kind::Share; });
   }
 
-  SMRange placeOf(const Use &use) const { return placeOfAction(*use.who, use.part->written, lowering.theModel()); }
+  SMRange locationOf(const Use &use) const {
+    return sourceRangeOfAction(*use.participant, use.action->labelInDefinition, lowering.theModel());
+  }
   /// Whether the action's last word is written literally in the source, and does not come from a named set or an index.
-  bool isSpeltOut(const Use &use) const {
-    SMRange place = placeOf(use);
+  bool isWrittenLiterally(const Use &use) const {
+    SMRange place = locationOf(use);
     StringRef text(place.Start.getPointer(), place.End.getPointer() - place.Start.getPointer());
-    size_t at = text.rfind(lastWordOf(actions.pathOf(use.part->written)));
+    size_t at = text.rfind(lastWordOf(actions.pathOf(use.action->labelInDefinition)));
     return at != StringRef::npos && text.take_front(at).count('[') == text.take_front(at).count(']');
   }
 
   /// Whether `provider` offers the operation to `caller`. A component that both calls and offers an operation has the
   /// role Call, and answers only the calls of other components.
-  bool serves(const Use &provider, const Participant *caller) const {
-    if (provider.part->role != Role::Call)
-      return provider.part->role == Role::Offer;
-    return provider.who != caller &&
-           is_contained(provider.who->leaf.component->reads, lowering.theModel().findChannel(provider.part->written));
+  bool providesOperationTo(const Use &provider, const Participant *caller) const {
+    if (provider.action->role != Role::Call)
+      return provider.action->role == Role::ProvidedOperation;
+    return provider.participant != caller &&
+           is_contained(provider.participant->leaf.component->reads,
+                        lowering.theModel().findChannel(provider.action->labelInDefinition));
   }
 
   /// Reports a call that no component answers, and a process that waits for an operation that nobody calls. An uncalled
@@ -127,93 +134,98 @@ private:
   void checkCall(const Use &use, ArrayRef<Use> uses) {
     auto withRole = [&](Role role) {
       return find_if(uses, [&](const Use &other) {
-        return other.who != use.who && other.part->role == role && other.part->hasTransition;
+        return other.participant != use.participant && other.action->role == role && other.action->hasTransition;
       });
     };
-    if (use.part->role == Role::Call && !isSingle && uses.end() == withRole(Role::Offer) &&
-        none_of(use.who->parts, [&](const Participant::Part &part) {
-          return familyOf({use.who, &part}) == familyOf(use) &&
-                 any_of(actions.usesOf(part.label), [&](const Use &other) { return serves(other, use.who); });
+    if (use.action->role == Role::Call && !isSingleProcess && uses.end() == withRole(Role::ProvidedOperation) &&
+        none_of(use.participant->actions, [&](const Participant::ParticipantAction &part) {
+          return familyOf({use.participant, &part}) == familyOf(use) &&
+                 any_of(actions.usesOf(part.labelInSystem),
+                        [&](const Use &other) { return providesOperationTo(other, use.participant); });
         }))
-      found(use, {}, "no other component offers this operation");
-    if (const Use *waiting = withRole(Role::Plain); use.part->role == Role::Offer && use.part->isChannel &&
-                                                    waiting != uses.end() && withRole(Role::Call) == uses.end() &&
-                                                    !isShared(*waiting) && lowering.isFirstWarningAt(placeOf(*waiting)))
-      report(/*isSure=*/true, placeOf(*waiting),
-             "in " + actions.system + ", " + waiting->who->leaf.definition + " waits for the operation " +
-                 actions.describe(use.part->label) + ", which nobody calls")
+      addFinding(use, {}, "no other component offers this operation");
+    if (const Use *waiting = withRole(Role::Plain);
+        use.action->role == Role::ProvidedOperation && use.action->isChannel && waiting != uses.end() &&
+        withRole(Role::Call) == uses.end() && !isUnderSharingOperator(*waiting) &&
+        lowering.isFirstWarningAt(locationOf(*waiting)))
+      report(/*isSure=*/true, locationOf(*waiting),
+             "in " + actions.system + ", " + waiting->participant->leaf.definition + " waits for the operation " +
+                 actions.describe(use.action->labelInSystem) + ", which nobody calls")
           .note("only a component can call an operation; a process joins in");
   }
 
-  void misspelt(const Use &use) {
+  void checkMisspelling(const Use &use) {
     for (auto [likeness, label] : actions.similarlySpelled(pathOf(use)))
-      if (const Use *other = strangerIn(label, use);
+      if (const Use *other = findUserInOtherDefinition(label, use);
           other && (likeness == LabelSpelling::Likeness::Typo || lacksPartner(label, use)))
-        return found(use, *other, SpellingAdvice);
+        return addFinding(use, *other, SpellingAdvice);
   }
 
   /// Reports an action that one definition spells in two ways. This works even if the right spelling is renamed, or
   /// only a goal has it.
-  void speltTwoWays(const Use &use) {
-    auto [known, isNew] = spellings.try_emplace(use.who);
+  void checkInconsistentSpelling(const Use &use) {
+    auto [known, isNew] = spellingsOfParticipant.try_emplace(use.participant);
     auto &[spelling, parts] = known->second;
     if (isNew)
-      for (const Participant::Part &part : use.who->parts) {
-        spelling.add(actions.pathOf(part.written));
-        parts[actions.nameOf(part.written)] = &part;
+      for (const Participant::ParticipantAction &part : use.participant->actions) {
+        spelling.add(actions.pathOf(part.labelInDefinition));
+        parts[actions.nameOf(part.labelInDefinition)] = &part;
       }
-    for (auto [likeness, name] : spelling.respellings(actions.pathOf(use.part->written)))
-      if (const Participant::Part *part = parts.lookup(name); part && likeness == LabelSpelling::Likeness::Typo)
-        return found(use, {use.who, part}, SpellingAdvice);
+    for (auto [likeness, name] : spelling.similarLabels(actions.pathOf(use.action->labelInDefinition)))
+      if (const Participant::ParticipantAction *part = parts.lookup(name);
+          part && likeness == LabelSpelling::Likeness::Typo)
+        return addFinding(use, {use.participant, part}, SpellingAdvice);
   }
 
   /// Whether both uses are plain actions of components, and at least one is in a spawned thread. Such actions are not
   /// meant to synchronize.
-  static bool areThreadsOfOneModel(const Use &a, const Use &b) {
-    return (a.who->leaf.parent || b.who->leaf.parent) && a.who->leaf.component && b.who->leaf.component &&
-           !a.part->isChannel;
+  static bool involvesSpawnedThreadAction(const Use &a, const Use &b) {
+    return (a.participant->leaf.parentLeafIndex || b.participant->leaf.parentLeafIndex) &&
+           a.participant->leaf.component && b.participant->leaf.component && !a.action->isChannel;
   }
 
-  void misprefixed(const Use &use) {
-    if (!use.part->hasTransition && !isSpeltOut(use))
+  void checkWrongPrefix(const Use &use) {
+    if (!use.action->hasTransition && !isWrittenLiterally(use))
       return; // checkUselessExtension() handles a named set in an alphabet extension as a whole.
-    for (LabelId label : actions.withOtherPrefix(pathOf(use)))
-      if (const Use *other = strangerIn(label, use);
-          other && !areThreadsOfOneModel(use, *other) &&
-          (lacksPartner(label, use) || (does(use.who, label) && !joined.contains(familyOf(use)) && isSpeltOut(*other))))
-        found(use, *other, "a prefix or an index is part of the name");
+    for (LabelId label : actions.labelsWithOtherPrefix(pathOf(use)))
+      if (const Use *other = findUserInOtherDefinition(label, use);
+          other && !involvesSpawnedThreadAction(use, *other) &&
+          (lacksPartner(label, use) || (hasTransitionOn(use.participant, label) &&
+                                        !familiesWithPartner.contains(familyOf(use)) && isWrittenLiterally(*other))))
+        addFinding(use, *other, "a prefix or an index is part of the name");
   }
 
   /// Reports an action that has a partner if one of its indices is changed by one.
-  void misindexed(const Use &use) {
-    if (!use.part->hasTransition)
+  void checkOffByOneIndex(const Use &use) {
+    if (!use.action->hasTransition)
       return;
-    for (LabelId label : actions.withIndexOffByOne(pathOf(use)))
-      if (const Use *other = strangerIn(label, use);
+    for (LabelId label : actions.labelsWithIndexOffByOne(pathOf(use)))
+      if (const Use *other = findUserInOtherDefinition(label, use);
           other && any_of(actions.usesOf(label), [&](const Use &own) { return familyOf(own) == familyOf(use); }))
-        return found(use, *other, IndexAdvice);
+        return addFinding(use, *other, IndexAdvice);
   }
 
   /// Reports an action of a process that is shared with `::`, if no other process takes part in it. For example,
   /// `{a, b}::LOCK` expects the users a and b to take part, unless the actions are renamed afterwards.
-  void sharedWithNobody(const Use &use) {
-    // Skip a component with operations. It is shared so that all users can call those, and its plain actions need no partner.
-    if (use.who->leaf.component && !use.who->leaf.component->operations.empty())
+  void checkSharingWithoutUser(const Use &use) {
+    // Skip a component with operations. It is shared so that all users can call those, and its plain actions need no
+    // partner.
+    if (use.participant->leaf.component && !use.participant->leaf.component->operations.empty())
       return;
-    if (use.part->hasTransition && !isSingle && isShared(use) &&
-        endsWith(pathOf(use).drop_front(), actions.pathOf(use.part->written)))
-      found(use, {}, SharingAdvice);
+    if (use.action->hasTransition && !isSingleProcess && isUnderSharingOperator(use) &&
+        endsWith(pathOf(use).drop_front(), actions.pathOf(use.action->labelInDefinition)))
+      addFinding(use, {}, SharingAdvice);
   }
 
   bool isExtensionUsed(const Participant &who, const ProcessModel &process) {
-    auto [known, isNew] = usedExtensions.try_emplace(&who, true);
+    auto [known, isNew] = extensionUsageCache.try_emplace(&who, true);
     std::vector<LabelId> members;
     if (isNew && lowering.theEvaluator().expandSet(
                      *process.extension,
                      Lowering::environmentFor(process.parameters, who.leaf.arguments, process.slotCount), members)) {
       DenseSet<LabelId> listed(members.begin(), members.end());
-      known->second = any_of(who.parts, [&](const Participant::Part &part) {
-        return listed.contains(part.written) && !isLone(part.label);
+      known->second = any_of(who.actions, [&](const Participant::ParticipantAction &part) {
+        return listed.contains(part.labelInDefinition) && !hasSingleParticipant(part.labelInSystem);
       });
     }
     return known->second;
@@ -221,14 +233,14 @@ private:
 
   /// Whether a fluent, an assertion or a goal's property names the label. An alphabet extension may exist only so that
   /// they can refer to the label.
-  bool isWatched(LabelId label) {
+  bool isNamedByRequirement(LabelId label) {
     struct Watched : std::optional<DenseSet<LabelId>> {};
     auto &watched = lowering.memo<Watched>();
     if (!watched) {
       const Model &model = lowering.theModel();
       watched.emplace();
       for (const Fluent &fluent : model.fluents)
-        for (const std::vector<LabelId> *labels : {&fluent.starting, &fluent.ending})
+        for (const std::vector<LabelId> *labels : {&fluent.initiatingLabels, &fluent.terminatingLabels})
           set_union(*watched, *labels);
       for (const AssertionModel &assertion : model.assertions) {
         std::vector<LabelId> named;
@@ -243,45 +255,51 @@ private:
     return watched->contains(label);
   }
 
-  void blockingNobody(const Use &use) {
-    const ProcessModel *process = lowering.theModel().findProcess(use.who->leaf.definition);
-    if (use.part->hasTransition || isSingle || joined.contains(familyOf(use)) ||
-        !(use.who->leaf.component || (process && process->extension)) || isWatched(use.part->label))
+  void checkUselessExtension(const Use &use) {
+    const ProcessModel *process = lowering.theModel().findProcess(use.participant->leaf.definition);
+    if (use.action->hasTransition || isSingleProcess || familiesWithPartner.contains(familyOf(use)) ||
+        !(use.participant->leaf.component || (process && process->extension)) ||
+        isNamedByRequirement(use.action->labelInSystem))
       return;
     // Several processes may use one named set as their extension, so it is useful if any member has a partner. Skip an
     // action that is written before the extension, since it belongs to an unreachable part of the process.
-    if (!process ? mayBeInExtension(use.part->written, *use.who->leaf.component, lowering.theModel())
-                 : (isSpeltOut(use) ? placeOf(use).Start.getPointer() >= process->extension->range.Start.getPointer()
-                                    : !isExtensionUsed(*use.who, *process)))
-      found(use, {}, ExtensionAdvice);
+    if (!process ? mayBeInAlphabetExtension(use.action->labelInDefinition, *use.participant->leaf.component,
+                                            lowering.theModel())
+                 : (isWrittenLiterally(use)
+                        ? locationOf(use).Start.getPointer() >= process->extension->range.Start.getPointer()
+                        : !isExtensionUsed(*use.participant, *process)))
+      addFinding(use, {}, ExtensionAdvice);
   }
 
-  void found(const Use &use, const Use &partner, StringRef advice) {
+  void addFinding(const Use &use, const Use &partner, StringRef advice) {
     auto isStep = [](const Use &one) {
-      return one.who && one.who->leaf.component && one.who->leaf.component->isStep(one.part->written);
+      return one.participant && one.participant->leaf.component &&
+             one.participant->leaf.component->isStep(one.action->labelInDefinition);
     };
     if (isStep(use) || isStep(partner)) // Named steps do not synchronize.
       return;
     // Merge the findings about the same two definitions, whichever of them has the mistake.
-    StringRef own = use.who->leaf.definition, other = partner.who ? StringRef(partner.who->leaf.definition) : "";
-    auto [number, isNew] = numbers.try_emplace({std::min(own, other), std::max(own, other), advice}, findings.size());
+    StringRef own = use.participant->leaf.definition,
+              other = partner.participant ? StringRef(partner.participant->leaf.definition) : "";
+    auto [number, isNew] =
+        findingIndexByCause.try_emplace({std::min(own, other), std::max(own, other), advice}, findings.size());
     if (isNew)
       findings.push_back({use, partner, advice, {}, {}, {}});
-    explained.insert(use.part->label);
-    if (partner.who)
-      explained.insert(partner.part->label);
+    explainedLabels.insert(use.action->labelInSystem);
+    if (partner.participant)
+      explainedLabels.insert(partner.action->labelInSystem);
     Finding &finding = findings[number->second];
-    if (finding.use.who->leaf.definition != own) {
-      finding.partnersOwn.push_back(use.part->label);
+    if (finding.use.participant->leaf.definition != own) {
+      finding.partnerLoneLabels.push_back(use.action->labelInSystem);
       return;
     }
-    finding.labels.push_back(use.part->label);
-    if (partner.who)
-      finding.meant.push_back(partner.part->label);
+    finding.labels.push_back(use.action->labelInSystem);
+    if (partner.participant)
+      finding.likelyIntendedLabels.push_back(partner.action->labelInSystem);
   }
 
-  /// Reports an error if the mistake is certain and the system has data, and otherwise a warning. A pure FSP system gets
-  /// no errors, because its verdicts must match LTSA's.
+  /// Reports an error if the mistake is certain and the system has data, and otherwise a warning. A pure FSP system
+  /// gets no errors, because its verdicts must match LTSA's.
   Diagnostic &report(bool isSure, SMRange place, const Twine &message) {
     DiagnosticEngine &diagnostics = lowering.theDiagnostics();
     return isSure && lowering.theModel().hasData(actions.system)
@@ -289,57 +307,60 @@ private:
                : diagnostics.warning(Warning::LoneAction, place, message);
   }
 
-  static bool hasOnlyActions(const Use &use) {
-    const ComponentModel *component = use.who->leaf.component;
+  static bool usesOnlyPlainActions(const Use &use) {
+    const ComponentModel *component = use.participant->leaf.component;
     return !component || (component->shared.empty() && component->reads.empty() && component->writes.empty());
   }
 
-  /// Whether the finding is almost certainly a mistake. Similar names are no proof for two declared channels. Nor are they
-  /// for components that also use channels or shared variables, since their actions often just label steps.
-  bool isSure(const Finding &finding) const {
+  /// Whether the finding is almost certainly a mistake. Similar names are no proof for two declared channels. Nor are
+  /// they for components that also use channels or shared variables, since their actions often just label steps.
+  bool isDefiniteMistake(const Finding &finding) const {
     const Use &use = finding.use, &partner = finding.partner;
-    if (!partner.who)
+    if (!partner.participant)
       return finding.advice != SharingAdvice && finding.advice != ExtensionAdvice;
-    if (use.part->isChannel && partner.part->isChannel)
+    if (use.action->isChannel && partner.action->isChannel)
       return finding.advice != SpellingAdvice;
-    return use.who == partner.who ? !isLone(partner.part->label) : hasOnlyActions(use) || hasOnlyActions(partner);
+    return use.participant == partner.participant ? !hasSingleParticipant(partner.action->labelInSystem)
+                                                  : usesOnlyPlainActions(use) || usesOnlyPlainActions(partner);
   }
 
   void warn(const Finding &finding) {
-    SMRange place = placeOf(finding.use);
+    SMRange place = locationOf(finding.use);
     if (place.isValid() && !lowering.isFirstWarningAt(place))
       return;
-    const std::string &who = finding.use.who->leaf.definition;
+    const std::string &who = finding.use.participant->leaf.definition;
     std::string labels = actions.describe(finding.labels);
-    std::string text = finding.use.part->hasTransition ? " does " + labels + " alone"
-                                                       : " blocks " + labels + ", which no process does";
-    if (!finding.partnersOwn.empty())
-      text +=
-          ", and " + finding.partner.who->leaf.definition + " has " + actions.describe(finding.partnersOwn) + " alone";
-    Diagnostic &warning = report(isSure(finding), place, "in " + actions.system + ", " + who + text);
-    if (finding.partner.who)
-      warning.note(placeOf(finding.partner),
-                   finding.partner.who->leaf.definition + " does " + actions.describe(finding.meant));
+    std::string text = finding.use.action->hasTransition ? " does " + labels + " alone"
+                                                         : " blocks " + labels + ", which no process does";
+    if (!finding.partnerLoneLabels.empty())
+      text += ", and " + finding.partner.participant->leaf.definition + " has " +
+              actions.describe(finding.partnerLoneLabels) + " alone";
+    Diagnostic &warning = report(isDefiniteMistake(finding), place, "in " + actions.system + ", " + who + text);
+    if (finding.partner.participant)
+      warning.note(locationOf(finding.partner), finding.partner.participant->leaf.definition + " does " +
+                                                    actions.describe(finding.likelyIntendedLabels));
     warning.note(finding.advice);
   }
 
   const SystemActions &actions;
   Lowering &lowering;
-  std::set<Family> joined; ///< The actions that have a partner for some index, or in some copy of their process.
+  std::set<ActionFamily>
+      familiesWithPartner; ///< The actions that have a partner for some index, or in some copy of their process.
   /// True if the system has at most one process. Its actions are then expected to lack partners.
-  bool isSingle = count_if(actions.participants, [](const Participant &who) { return !who.isProperty; }) < 2;
-  DenseMap<const Participant *, bool> usedExtensions;
-  std::map<const Participant *, std::pair<LabelSpelling, StringMap<const Participant::Part *>>> spellings;
-  DenseSet<LabelId> explained;
+  bool isSingleProcess = count_if(actions.participants, [](const Participant &who) { return !who.isProperty; }) < 2;
+  DenseMap<const Participant *, bool> extensionUsageCache;
+  std::map<const Participant *, std::pair<LabelSpelling, StringMap<const Participant::ParticipantAction *>>>
+      spellingsOfParticipant;
+  DenseSet<LabelId> explainedLabels;
   std::vector<Finding> findings;
-  std::map<std::tuple<StringRef, StringRef, StringRef>, size_t> numbers;
+  std::map<std::tuple<StringRef, StringRef, StringRef>, size_t> findingIndexByCause;
 };
 
 } // namespace
 
 StringSet<> warnOfLoneActions(const SystemActions &actions, Lowering &lowering,
                               function_ref<bool(ArrayRef<LabelId>)> neverDoes) {
-  return actions.hasSimilarityIndex() ? LoneActions(actions, lowering).run(neverDoes) : StringSet<>();
+  return actions.hasSimilarityIndex() ? LoneActionChecker(actions, lowering).run(neverDoes) : StringSet<>();
 }
 
 } // namespace tenon

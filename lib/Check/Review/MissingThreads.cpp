@@ -16,29 +16,32 @@ struct IndexedOperands : std::optional<StringMap<std::vector<const CompositeBody
 } // namespace
 
 /// Whether another copy of the participant synchronizes on this action, and nothing shows that this is intended.
-static bool isJointBySlip(const Participant &who, const Participant::Part &part, const SystemActions &actions) {
+static bool isSynchronizedByAccident(const Participant &who, const Participant::ParticipantAction &part,
+                                     const SystemActions &actions) {
   const ComponentModel &component = *who.leaf.component;
-  ArrayRef<SystemActions::Use> uses = actions.usesOf(part.label);
-  LabelPath written = actions.pathOf(part.written);
+  ArrayRef<SystemActions::ActionUse> uses = actions.usesOf(part.labelInSystem);
+  LabelPath written = actions.pathOf(part.labelInDefinition);
   if (uses.size() < 2 || part.isChannel || !part.hasTransition ||
-      (component.crash && is_contained(component.crash->labels, part.written)) ||
-      actions.pathOf(part.label) != LabelPath(joinedPath(who.leaf.prefix, written)) ||
-      any_of(uses,
-             [](const auto &use) { return use.part->isChannel || use.part->role != Participant::Part::Role::Plain; }))
+      (component.crash && is_contained(component.crash->labels, part.labelInDefinition)) ||
+      actions.pathOf(part.labelInSystem) != LabelPath(joinedPath(who.leaf.prefix, written)) ||
+      any_of(uses, [](const auto &use) {
+        return use.action->isChannel || use.action->role != Participant::ParticipantAction::Role::Plain;
+      }))
     return false;
   // An indexed action may be shared on purpose by copies with different arguments, such as neighbors in a ring.
   bool hasIndex = any_of(written, std::mem_fn(&PathPart::isNumber));
-  return any_of(uses, [&](const SystemActions::Use &use) {
-    const SystemLeaf &other = use.who->leaf;
-    return use.who != &who && other.component && other.definition == who.leaf.definition && use.part->hasTransition &&
-           other.prefix == who.leaf.prefix && use.part->written == part.written &&
+  return any_of(uses, [&](const SystemActions::ActionUse &use) {
+    const SystemLeaf &other = use.participant->leaf;
+    return use.participant != &who && other.component && other.definition == who.leaf.definition &&
+           use.action->hasTransition && other.prefix == who.leaf.prefix &&
+           use.action->labelInDefinition == part.labelInDefinition &&
            (!hasIndex || other.component->name == component.name);
   });
 }
 
-/// Whether the copies of a component look like independent threads. They do not if they differ in their arguments and use
-/// no channels or shared variables, since shared actions are then their only way to cooperate, as in FSP.
-static bool areThreads(const Participant &who, const SystemActions &actions) {
+/// Whether the copies of a component look like independent threads. They do not if they differ in their arguments and
+/// use no channels or shared variables, since shared actions are then their only way to cooperate, as in FSP.
+static bool copiesLookIndependent(const Participant &who, const SystemActions &actions) {
   const ComponentModel &component = *who.leaf.component;
   return !component.shared.empty() || !component.reads.empty() || !component.writes.empty() ||
          any_of(actions.participants, [&](const Participant &other) {
@@ -47,7 +50,7 @@ static bool areThreads(const Participant &who, const SystemActions &actions) {
          });
 }
 
-void reviewJointActions(const SystemActions &actions, Lowering &lowering) {
+void reviewSynchronizedCopies(const SystemActions &actions, Lowering &lowering) {
   auto &reported = lowering.memo<ReportedComponents>();
   for (const Participant &who : actions.participants) {
     const ComponentModel *component = who.leaf.component;
@@ -55,9 +58,9 @@ void reviewJointActions(const SystemActions &actions, Lowering &lowering) {
         lowering.theDiagnostics().allows(Warning::JointAction, who.leaf.range))
       continue;
     std::vector<LabelId> joint;
-    for (const Participant::Part &part : who.parts)
-      if (isJointBySlip(who, part, actions))
-        joint.push_back(part.written);
+    for (const Participant::ParticipantAction &part : who.actions)
+      if (isSynchronizedByAccident(who, part, actions))
+        joint.push_back(part.labelInDefinition);
     if (joint.empty())
       continue;
     reported.insert(component->range.Start.getPointer());
@@ -65,8 +68,9 @@ void reviewJointActions(const SystemActions &actions, Lowering &lowering) {
     std::string text = "in " + actions.system + ", the copies of " + name + " wait for each other at " +
                        actions.describe(joint) + ", and do " + (joint.size() > 1 ? "each" : "it") + " as one step";
     DiagnosticEngine &diagnostics = lowering.theDiagnostics();
-    Diagnostic &finding = areThreads(who, actions) ? diagnostics.refuse(Warning::JointAction, who.leaf.range, text)
-                                                   : diagnostics.remark(Warning::JointAction, who.leaf.range, text);
+    Diagnostic &finding = copiesLookIndependent(who, actions)
+                              ? diagnostics.refuse(Warning::JointAction, who.leaf.range, text)
+                              : diagnostics.remark(Warning::JointAction, who.leaf.range, text);
     finding.note("for each to act alone, start them with `spawn`, or give them prefixes, as in `t[1..2]:" + name + "`");
   }
 }
@@ -86,9 +90,9 @@ static void collectIndexedOperands(const CompositeBodyModel *body, IndexedOperan
   // Skip the body of a `forall`, whose author evidently knows how to make copies.
 }
 
-/// Maps each word in the system's prefixes to the index that follows it, so `w[2]:P` maps `w` to 2. A word that occurs with
-/// several indices is mapped to 0.
-static MapVector<StringRef, int64_t> soleIndices(const SystemActions &actions) {
+/// Maps each word in the system's prefixes to the index that follows it, so `w[2]:P` maps `w` to 2. A word that occurs
+/// with several indices is mapped to 0.
+static MapVector<StringRef, int64_t> uniqueIndexOfPrefixWords(const SystemActions &actions) {
   MapVector<StringRef, int64_t> indices;
   for (const Participant &who : actions.participants)
     for (LabelPath rest = who.leaf.prefix; rest.size() > 1; rest = rest.drop_front())
@@ -98,14 +102,14 @@ static MapVector<StringRef, int64_t> soleIndices(const SystemActions &actions) {
   return indices;
 }
 
-void reviewSingleCopies(const SystemActions &actions, Lowering &lowering) {
+void reviewSingleIndexPrefixes(const SystemActions &actions, Lowering &lowering) {
   auto &operands = lowering.memo<IndexedOperands>();
   if (!operands) {
     operands.emplace();
     for (const CompositeModel &composite : lowering.theModel().composites)
       collectIndexedOperands(composite.body, operands);
   }
-  for (auto [word, number] : soleIndices(actions)) {
+  for (auto [word, number] : uniqueIndexOfPrefixWords(actions)) {
     if (number < 2)
       continue;
     std::vector<const CompositeBodyModel *> namesakes = std::exchange((*operands)[word], {});

@@ -9,11 +9,11 @@ namespace tenon {
 
 /// Reports an error if copies of a component synchronize on an action because they have no prefixes of their own. Gives
 /// only a remark if shared actions are the only way in which the copies can cooperate.
-void reviewJointActions(const SystemActions &actions, Lowering &lowering);
+void reviewSynchronizedCopies(const SystemActions &actions, Lowering &lowering);
 
 /// Reports an error for `w[2]:Worker`, which makes one thread with the index 2 and not two threads, if the model has no
 /// other `w`. A system without components gets only a remark.
-void reviewSingleCopies(const SystemActions &actions, Lowering &lowering);
+void reviewSingleIndexPrefixes(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon
 

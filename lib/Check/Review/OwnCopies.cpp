@@ -18,16 +18,17 @@ struct ChannelCopy {
   bool isRead = false, isWritten = false;
   LabelId label = 0;
 
-  bool connects() const { return isRead && isWritten && users.size() > 1; }
+  bool linksReaderAndWriter() const { return isRead && isWritten && users.size() > 1; }
 };
 
 struct ChannelCopies {
   std::map<std::string, ChannelCopy> byPrefix;
-  bool isWired = false; ///< True if a relabelling or an FSP process uses the copies, so the author knows of them.
+  bool areCopiesIntentional =
+      false; ///< True if a relabelling or an FSP process uses the copies, so the author knows of them.
 };
 
 /// The source positions of the channels and providers that have already been reported.
-struct RefusedCopies : DenseSet<const char *> {};
+struct ReportedCopyLocations : DenseSet<const char *> {};
 
 } // namespace
 
@@ -36,19 +37,20 @@ static MapVector<const ChannelModel *, ChannelCopies> copiesOfChannels(const Sys
                                                                        const Model &model) {
   MapVector<const ChannelModel *, ChannelCopies> channels;
   for (const Participant &who : actions.participants)
-    for (const Participant::Part &part : who.parts) {
-      std::optional<uint32_t> number = part.isChannel ? model.findChannel(part.written) : std::nullopt;
+    for (const Participant::ParticipantAction &part : who.actions) {
+      std::optional<uint32_t> number = part.isChannel ? model.findChannel(part.labelInDefinition) : std::nullopt;
       if (!number || who.leaf.component->isBuffer || model.channels[*number].isOperation())
         continue;
       const ChannelModel &end = model.channels[*number];
       ChannelCopies &copies = channels[end.buffer ? &model.channels[end.buffer->reads.front()] : &end];
-      LabelPath name = actions.pathOf(part.label), written = actions.pathOf(part.written);
-      copies.isWired |= !endsWith(name, written);
-      if (copies.isWired)
+      LabelPath name = actions.pathOf(part.labelInSystem), written = actions.pathOf(part.labelInDefinition);
+      copies.areCopiesIntentional |= !endsWith(name, written);
+      if (copies.areCopiesIntentional)
         continue;
       ChannelCopy &copy = copies.byPrefix[sourceName(name.drop_back(written.size()))];
-      if (std::exchange(copy.label, part.label) != part.label)
-        copies.isWired = any_of(actions.usesOf(part.label), [](const auto &use) { return !use.who->leaf.component; });
+      if (std::exchange(copy.label, part.labelInSystem) != part.labelInSystem)
+        copies.areCopiesIntentional = any_of(actions.usesOf(part.labelInSystem),
+                                             [](const auto &use) { return !use.participant->leaf.component; });
       copy.users.insert(&who);
       copy.isRead |= binary_search(who.leaf.component->reads, *number);
       copy.isWritten |= binary_search(who.leaf.component->writes, *number);
@@ -56,17 +58,17 @@ static MapVector<const ChannelModel *, ChannelCopies> copiesOfChannels(const Sys
   return channels;
 }
 
-static void refuseOwnChannels(const SystemActions &actions, Lowering &lowering) {
+static void refusePerPrefixChannels(const SystemActions &actions, Lowering &lowering) {
   for (const auto &[channel, copies] : copiesOfChannels(actions, lowering.theModel())) {
-    auto loose = find_if(copies.byPrefix, [](const auto &copy) { return !copy.second.connects(); });
-    if (copies.isWired || loose == copies.byPrefix.end())
+    auto loose = find_if(copies.byPrefix, [](const auto &copy) { return !copy.second.linksReaderAndWriter(); });
+    if (copies.areCopiesIntentional || loose == copies.byPrefix.end())
       continue;
     auto other = find_if(copies.byPrefix, [&](const auto &copy) {
       return copy.second.users != loose->second.users &&
              ((loose->second.isRead && copy.second.isWritten) || (loose->second.isWritten && copy.second.isRead));
     });
     if (other == copies.byPrefix.end() ||
-        !lowering.memo<RefusedCopies>().insert(channel->range.Start.getPointer()).second)
+        !lowering.memo<ReportedCopyLocations>().insert(channel->range.Start.getPointer()).second)
       continue;
     const std::string &name = channel->name;
     auto under = [&](const std::string &prefix) { return prefix.empty() ? name : (Twine(prefix) + "." + name).str(); };
@@ -78,22 +80,23 @@ static void refuseOwnChannels(const SystemActions &actions, Lowering &lowering) 
   }
 }
 
-/// Returns the only caller of a component's operations, if the component's prefix begins with that caller's. Otherwise null.
+/// Returns the only caller of a component's operations, if the component's prefix begins with that caller's. Otherwise
+/// null.
 static const Participant *soleCallerOf(const Participant &provider, const SystemActions &actions) {
   const Participant *caller = nullptr;
-  for (const Participant::Part &part : provider.parts)
-    for (const SystemActions::Use &use : actions.usesOf(part.label)) {
-      if (use.who == &provider)
+  for (const Participant::ParticipantAction &part : provider.actions)
+    for (const SystemActions::ActionUse &use : actions.usesOf(part.labelInSystem)) {
+      if (use.participant == &provider)
         continue;
-      if (use.part->role != Participant::Part::Role::Call || (caller && caller != use.who))
+      if (use.action->role != Participant::ParticipantAction::Role::Call || (caller && caller != use.participant))
         return nullptr;
-      caller = use.who;
+      caller = use.participant;
     }
   return caller && !caller->leaf.prefix.empty() && startsWith(provider.leaf.prefix, caller->leaf.prefix) ? caller
                                                                                                          : nullptr;
 }
 
-static void refuseOwnProviders(const SystemActions &actions, Lowering &lowering) {
+static void refusePerPrefixProviders(const SystemActions &actions, Lowering &lowering) {
   // The key is the name of the providing component, and its prefix relative to the caller.
   std::map<std::pair<StringRef, std::string>, const Participant *> firstCallers;
   for (const Participant &who : actions.participants) {
@@ -108,7 +111,7 @@ static void refuseOwnProviders(const SystemActions &actions, Lowering &lowering)
     const Participant *first = firstCallers.try_emplace({who.leaf.definition, inner}, caller).first->second;
     if (first->leaf.prefix == caller->leaf.prefix ||
         lowering.theDiagnostics().allows(Warning::OwnCopy, who.leaf.range) ||
-        !lowering.memo<RefusedCopies>().insert(component->range.Start.getPointer()).second)
+        !lowering.memo<ReportedCopyLocations>().insert(component->range.Start.getPointer()).second)
       continue;
     std::string one = sourceName(first->leaf.prefix), two = sourceName(caller->leaf.prefix);
     std::string provider = (inner.empty() ? "" : inner + ":") + who.leaf.definition;
@@ -123,8 +126,8 @@ static void refuseOwnProviders(const SystemActions &actions, Lowering &lowering)
 }
 
 void refusePerPrefixCopies(const SystemActions &actions, Lowering &lowering) {
-  refuseOwnChannels(actions, lowering);
-  refuseOwnProviders(actions, lowering);
+  refusePerPrefixChannels(actions, lowering);
+  refusePerPrefixProviders(actions, lowering);
 }
 
 } // namespace tenon

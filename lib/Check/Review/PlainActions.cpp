@@ -10,14 +10,14 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::string plainSpellingOf(StringRef word) {
+static std::string lowercaseWithoutUnderscores(StringRef word) {
   std::string name = word.lower();
   llvm::erase(name, '_');
   return name;
 }
 
 /// Whether a name is almost certainly meant as a call. Others, such as `wait` and `exit`, are often real actions.
-static bool isOnlyCall(StringRef name) {
+static bool isAlmostCertainlyCall(StringRef name) {
   return name.starts_with("pthread") ||
          is_contained<StringRef>({"panic", "fatal", "unreachable", "condwait", "notifyone", "notifyall", "signalall",
                                   "semwait", "sempost", "joinall", "cas", "fetchadd"},
@@ -55,13 +55,13 @@ static StringRef adviceForCall(StringRef name) {
 
 namespace {
 /// The words in the labels of processes, properties, formulas, compositions and goals.
-struct WordsOutsideCode : std::optional<DenseSet<StringRef>> {};
+struct WordsOutsideComponents : std::optional<DenseSet<StringRef>> {};
 /// The pairs of a component and an action that have already been reported.
-struct RemarkedActions : DenseSet<std::pair<const char *, StringRef>> {};
+struct ReportedPlainActions : DenseSet<std::pair<const char *, StringRef>> {};
 } // namespace
 
-static bool isNamedOutsideCode(StringRef word, Lowering &lowering) {
-  auto &words = lowering.memo<WordsOutsideCode>();
+static bool isNamedOutsideComponents(StringRef word, Lowering &lowering) {
+  auto &words = lowering.memo<WordsOutsideComponents>();
   if (!words) {
     words.emplace();
     for (const ast::Definition *definition : lowering.theModel().source.definitions)
@@ -81,21 +81,24 @@ void reviewPlainActions(const SystemActions &actions, Lowering &lowering) {
     const ComponentModel *component = who.leaf.component;
     if (!component || component->isBuffer || component->isAutomaton)
       continue;
-    auto isStranger = [&](const SystemActions::Use &use) { return use.who->leaf.definition != who.leaf.definition; };
-    for (const Participant::Part &part : who.parts) {
-      if (part.isChannel || !part.hasTransition || component->isStep(part.written))
+    auto isStranger = [&](const SystemActions::ActionUse &use) {
+      return use.participant->leaf.definition != who.leaf.definition;
+    };
+    for (const Participant::ParticipantAction &part : who.actions) {
+      if (part.isChannel || !part.hasTransition || component->isStep(part.labelInDefinition))
         continue;
-      StringRef word = actions.pathOf(part.written).back().text();
-      std::string name = plainSpellingOf(word);
+      StringRef word = actions.pathOf(part.labelInDefinition).back().text();
+      std::string name = lowercaseWithoutUnderscores(word);
       StringRef advice = adviceForCall(name);
-      if (advice.empty() || any_of(actions.usesOf(part.label), isStranger) || isNamedOutsideCode(word, lowering) ||
-          !lowering.memo<RemarkedActions>().insert({component->range.Start.getPointer(), word}).second)
+      if (advice.empty() || any_of(actions.usesOf(part.labelInSystem), isStranger) ||
+          isNamedOutsideComponents(word, lowering) ||
+          !lowering.memo<ReportedPlainActions>().insert({component->range.Start.getPointer(), word}).second)
         continue;
       DiagnosticEngine &diagnostics = lowering.theDiagnostics();
-      SMRange place = placeOfAction(who, part.written, lowering.theModel());
+      SMRange place = sourceRangeOfAction(who, part.labelInDefinition, lowering.theModel());
       std::string text = ("'" + word + "' is a plain action here, which only gives a step its name").str();
-      Diagnostic &finding = isOnlyCall(name) ? diagnostics.refuse(Warning::PlainAction, place, text)
-                                             : diagnostics.remark(Warning::PlainAction, place, text);
+      Diagnostic &finding = isAlmostCertainlyCall(name) ? diagnostics.refuse(Warning::PlainAction, place, text)
+                                                        : diagnostics.remark(Warning::PlainAction, place, text);
       finding.note(advice);
     }
   }

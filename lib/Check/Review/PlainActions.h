@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// Remarks on plain actions such as `wait;` that have the name of a well-known function, and so look like calls. Actions
-/// that another definition shares or mentions are exempt. A name that is hardly ever an action, such as `panic`, is an
-/// error. The source is scanned once for each model.
+/// Remarks on plain actions such as `wait;` that have the name of a well-known function, and so look like calls.
+/// Actions that another definition shares or mentions are exempt. A name that is hardly ever an action, such as
+/// `panic`, is an error. The source is scanned once for each model.
 void reviewPlainActions(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon

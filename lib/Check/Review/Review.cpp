@@ -35,6 +35,7 @@
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Steps/StepArguments.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -45,21 +46,21 @@ namespace tenon {
 /// A property, with its actions as the system names them.
 struct Review::PropertyAlphabet {
   std::string name;
-  SMRange place;
+  SMRange location;
   /// True if the property is composed into the system. It then does by itself each action that no process has.
-  bool isComposed = false;
-  bool looksAtData = false; ///< True if the property tests a constraint before any action.
-  std::vector<LabelId> allowed = {}, forbidden = {};
+  bool isComposedIntoSystem = false;
+  bool startsWithConstraint = false; ///< True if the property tests a constraint before any action.
+  std::vector<LabelId> allowedActions = {}, forbiddenActions = {};
 };
 
 /// The actions of a system, and what the review has found out about it so far.
 struct Review::ReviewedSystem {
   ReviewedSystem(StringRef system, Lowering &lowering) : actions(system, lowering) {}
   SystemActions actions;
-  std::vector<PropertyAlphabet> watchers;
-  StringSet<> lone;
-  bool hasActiveWatcher = false;
-  bool isSearched = false, hasUncheckedError = false;
+  std::vector<PropertyAlphabet> composedProperties;
+  StringSet<> loneActionNames;
+  bool hasPropertyActingAlone = false;
+  bool hasCheckedPriorityMasking = false, reachesUncheckedError = false;
   StringMap<std::string> shortNames;
 };
 
@@ -78,30 +79,31 @@ Review::ReviewedSystem &Review::reviewedSystemOf(StringRef system) {
   const SystemActions &actions = subject->actions;
   // Skip the systems that Tenon generates to isolate a contract, since their connections are not the user's mistakes.
   if (!lowering.theModel().isolated.contains(system)) {
-    subject->lone = warnOfLoneActions(
-        actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
-    warnOfUnconnectedParts(actions, subject->lone, lowering);
-    reviewCoveredChannels(actions.participants, system, lowering);
+    subject->loneActionNames = warnOfLoneActions(actions, lowering, [&](ArrayRef<LabelId> labels) {
+      return provesActionsUnreachable(actions.system, labels, nullptr);
+    });
+    warnOfUnconnectedParts(actions, subject->loneActionNames, lowering);
+    reviewUnmatchedChannelNames(actions.participants, system, lowering);
     refusePerPrefixCopies(actions, lowering);
-    reviewJointActions(actions, lowering);
-    reviewSingleCopies(actions, lowering);
+    reviewSynchronizedCopies(actions, lowering);
+    reviewSingleIndexPrefixes(actions, lowering);
     reviewPlainActions(actions, lowering);
   }
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;
     PropertyAlphabet &watcher =
-        subject->watchers.emplace_back(PropertyAlphabet{who.leaf.definition, {}, /*isComposed=*/true});
-    for (const Participant::Part &part : who.parts) {
-      (part.hasTransition ? watcher.allowed : watcher.forbidden).push_back(part.label);
-      if (!actions.usesOf(part.label).empty())
+        subject->composedProperties.emplace_back(PropertyAlphabet{who.leaf.definition, {}, /*isComposed=*/true});
+    for (const Participant::ParticipantAction &part : who.actions) {
+      (part.hasTransition ? watcher.allowedActions : watcher.forbiddenActions).push_back(part.labelInSystem);
+      if (!actions.usesOf(part.labelInSystem).empty())
         continue;
-      subject->hasActiveWatcher = true;
-      subject->lone.insert(actions.nameOf(part.label));
-      if (!watcher.place.isValid())
-        watcher.place = placeOfAction(who, part.written, lowering.theModel());
+      subject->hasPropertyActingAlone = true;
+      subject->loneActionNames.insert(actions.nameOf(part.labelInSystem));
+      if (!watcher.location.isValid())
+        watcher.location = sourceRangeOfAction(who, part.labelInDefinition, lowering.theModel());
     }
-    if (watcher.place.isValid() && lowering.isFirstWarningAt(watcher.place))
+    if (watcher.location.isValid() && lowering.isFirstWarningAt(watcher.location))
       warnOfAbsentActions(watcher, actions);
   }
   return *subject;
@@ -121,26 +123,26 @@ bool Review::rejectsQuestions(ArrayRef<Question> questions, bool isWholeFile) {
                 [](const Diagnostic &found) { return found.severity == Severity::Error && !found.name.empty(); });
 }
 
-void Review::warnWithoutAnswer(const Question &question) {
+void Review::warnAboutUnansweredQuestion(const Question &question) {
   warnOfPriorityMasking(question, nullptr);
   reviewTrivialGoals(question, {}, lowering);
 }
 
 void Review::warnOfPriorityMasking(const Question &question, const Answer *result) {
   ReviewedSystem &subject = reviewedSystemOf(question.system);
-  if (!std::exchange(subject.isSearched, true) && subject.actions.hasProcesses())
+  if (!std::exchange(subject.hasCheckedPriorityMasking, true) && subject.actions.hasProcesses())
     warnOfMaskedFaults(question.system, result, lowering, options);
 }
 
-void Review::addUncheckedError(std::vector<Answer> &results, const Question &question, ReviewedSystem &subject) {
+void Review::addImplicitErrorCheck(std::vector<Answer> &results, const Question &question, ReviewedSystem &subject) {
   // Skip a system that has only properties, which reach ERROR by design.
   ArrayRef<Participant> parts = subject.actions.participants;
   if (impliesErrorCheck(question, lowering) && (parts.empty() || !all_of(parts, std::mem_fn(&Participant::isProperty))))
     if (std::optional<Answer> error = findUncheckedError(results.front(), question.method, lowering, options)) {
-      subject.hasUncheckedError = error->verdict == Verdict::Violated;
+      subject.reachesUncheckedError = error->verdict == Verdict::Violated;
       results.push_back(std::move(*error));
     }
-  if (Answer &first = results.front(); subject.hasUncheckedError && first.verdict == Verdict::Holds &&
+  if (Answer &first = results.front(); subject.reachesUncheckedError && first.verdict == Verdict::Holds &&
                                        is_contained({CheckKind::Deadlock, CheckKind::Race}, first.kind))
     if (!StringRef(first.reason).contains(EndsInErrorRemark))
       first.reason += (first.reason.empty() ? "" : "; ") + std::string(EndsInErrorRemark);
@@ -151,11 +153,11 @@ void Review::addUncheckedError(std::vector<Answer> &results, const Question &que
 //===----------------------------------------------------------------------===//
 
 /// Whether lowering the system's components to LTSs would take noticeable time.
-static bool hasLargeParts(StringRef system, Lowering &lowering) {
-  constexpr uint64_t FewTransitions = 10'000;
+static bool areComponentLtssLarge(StringRef system, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(system);
   return data && whyInfinite(*data).empty() &&
-         (staysWhole(system, lowering) || !lowering.hasSmallParts(*data, FewTransitions));
+         (isBetterSearchedWhole(system, lowering) ||
+          !lowering.hasSmallParts(*data, tuning::MaxTransitionsForReviewLts));
 }
 
 /// Returns the property of a question with its alphabet, or nullopt if it cannot be lowered. The alphabet is empty for
@@ -163,8 +165,8 @@ static bool hasLargeParts(StringRef system, Lowering &lowering) {
 std::optional<Review::PropertyAlphabet> Review::propertyAlphabetOf(const Question &question) {
   const Model &model = lowering.theModel();
   PropertyAlphabet watcher{question.property, question.goal ? question.goal->property.range : SMRange()};
-  if (const ProcessModel *process = model.findProcess(watcher.name); process && !watcher.place.isValid())
-    watcher.place = process->name.range; // The property was named on the command line.
+  if (const ProcessModel *process = model.findProcess(watcher.name); process && !watcher.location.isValid())
+    watcher.location = process->name.range; // The property was named on the command line.
   std::vector<LabelId> alphabet;
   DenseSet<LabelId> allowed;
   const SystemModel *system = model.findSystem(question.system);
@@ -176,7 +178,7 @@ std::optional<Review::PropertyAlphabet> Review::propertyAlphabetOf(const Questio
     alphabet = observer->alphabet;
     for (const ObserverState &state : observer->states)
       for (const ObserverTransition &transition : state.transitions) {
-        watcher.looksAtData |= transition.constraint && &state == &observer->states.front();
+        watcher.startsWithConstraint |= transition.constraint && &state == &observer->states.front();
         if (!state.rejecting && transition.target != ErrorTarget && !observer->states[transition.target].rejecting)
           allowed.insert(transition.labels.begin(), transition.labels.end());
       }
@@ -188,19 +190,19 @@ std::optional<Review::PropertyAlphabet> Review::propertyAlphabetOf(const Questio
     allowed = transitionLabelsOf(*property, /*isProperty=*/true);
   }
   for (LabelId label : alphabet)
-    (allowed.contains(label) ? watcher.allowed : watcher.forbidden).push_back(label);
+    (allowed.contains(label) ? watcher.allowedActions : watcher.forbiddenActions).push_back(label);
   if (isTarget(watcher.name)) // The monitor of a target allows only the actions that are not targets.
-    watcher.allowed.clear();
+    watcher.allowedActions.clear();
   return watcher;
 }
 
 void Review::warnOfAbsentActions(const PropertyAlphabet &watcher, const SystemActions &actions) {
-  std::vector<LabelId> absent = watcher.allowed;
+  std::vector<LabelId> absent = watcher.allowedActions;
   // It is fine for the system to lack a forbidden action, unless it has that action under a similar name.
-  copy_if(watcher.forbidden, std::back_inserter(absent), [&](LabelId label) {
+  copy_if(watcher.forbiddenActions, std::back_inserter(absent), [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
-    return watcher.isComposed || isTarget(watcher.name) || !actions.named(name).empty() ||
-           !actions.similarlySpelled(name).empty() || !actions.withOtherPrefix(name).empty();
+    return watcher.isComposedIntoSystem || isTarget(watcher.name) || !actions.labelsWithName(name).empty() ||
+           !actions.similarlySpelled(name).empty() || !actions.labelsWithOtherPrefix(name).empty();
   });
   erase_if(absent, [&](LabelId label) { return !actions.usesOf(label).empty(); });
   if (absent.empty())
@@ -208,15 +210,16 @@ void Review::warnOfAbsentActions(const PropertyAlphabet &watcher, const SystemAc
   std::string labels = actions.describe(absent), likely = actions.describeLikelyIntended(absent);
   if (absent.size() == 1)
     labels = "'" + labels + "'";
-  std::string text = watcher.isComposed
+  std::string text = watcher.isComposedIntoSystem
                          ? "in " + actions.system + ", only the property " + watcher.name + " has " + labels +
                                ", so it does " + (absent.size() > 1 ? "them" : "that") + " alone"
                          : labels + (isTarget(watcher.name) ? "" : " of property '" + watcher.name + "'") + " never " +
                                (absent.size() > 1 ? "occur" : "occurs") + " in " + actions.system;
-  lowering.theDiagnostics().warning(Warning::AbsentAction, watcher.place, likely.empty() ? text : text + "; " + likely);
+  lowering.theDiagnostics().warning(Warning::AbsentAction, watcher.location,
+                                    likely.empty() ? text : text + "; " + likely);
 }
 
-static LtsRef withoutErrors(const Lts &lts) {
+static LtsRef withoutErrorTransitions(const Lts &lts) {
   LtsBuilder builder(lts.alphabet());
   builder.reserveStates(lts.stateCount());
   for (StateId state = 0; state < lts.stateCount(); ++state)
@@ -226,8 +229,7 @@ static LtsRef withoutErrors(const Lts &lts) {
   return std::make_shared<const Lts>(builder.build(lts.name()));
 }
 
-bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *result) {
-  constexpr uint64_t FewStates = 10'000, FewSets = 100;
+bool Review::provesActionsUnreachable(StringRef name, ArrayRef<LabelId> labels, const Answer *result) {
   const Model &model = lowering.theModel();
   if (any_of(labels, [&](LabelId label) { return model.labels->isTagged(label); }))
     return false; // A search cannot observe hidden actions.
@@ -244,7 +246,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   bool isAboutPrograms = result && result->answeredBy ? result->isAboutPrograms
                                                       : (!result || result->kind == CheckKind::Repair) &&
                                                             shouldUsePrograms({options, name}, lowering);
-  if (isAboutPrograms || hasLargeParts(name, lowering)) {
+  if (isAboutPrograms || areComponentLtssLarge(name, lowering)) {
     Lowered<ProgramSystem> system =
         lowerSystem(*model.findSystem(name), lowering, {.keepsChoices = true, .isHasty = true});
     if (!system)
@@ -252,15 +254,15 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     system->monitor = monitorOf(*forbidding(labels), *system->terms);
     matchMessagesInMonitor(*system, *model.findSystem(name), model);
     auto look = [&](uint64_t maxStates, uint64_t maxSets) {
-      Task task{.aim = SafetyAim{.wantedRun = WantedRun::None},
+      Task task{.aim = SafetyAim{.wantedCounterexample = WantedCounterexample::None},
                 .programs = &*system,
                 .maxStates = maxStates,
-                .maxSets = maxSets};
+                .maxSymbolicStates = maxSets};
       return decide(task, *options.engines, lowering.theBudget()).verdict();
     };
     // If an explicit-state search gave the answer, it is also the quickest way to find an action.
-    Verdict never = result && result->searched ? look(FewStates, 0) : Verdict::Unknown;
-    return (never == Verdict::Unknown ? look(0, isAsked ? 0 : FewSets) : never) == Verdict::Holds;
+    Verdict never = result && result->hasStatistics ? look(tuning::StatesForVacuitySearch, 0) : Verdict::Unknown;
+    return (never == Verdict::Unknown ? look(0, isAsked ? 0 : tuning::SetsForVacuitySearch) : never) == Verdict::Holds;
   }
   Lowered<Network> network = data && !whyInfinite(*data).empty() ? notLowered() : lowering.networkNamed(name);
   if (!network)
@@ -270,30 +272,29 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   erase_if(wanted, [&](LabelId label) { return !occurring.contains(label); });
   if (wanted.empty())
     return true;
-  LtsRef never = network->overRules(forbidding(wanted));
+  LtsRef never = network->relabelledToRules(forbidding(wanted));
   wanted = never->alphabet().labels();
   for (Component &component : network->components)
-    // If no result has shown the system to be safe, it may reach ERROR by itself, which would end this search. So remove
-    // those transitions.
+    // If no result has shown the system to be safe, it may reach ERROR by itself, which would end this search. So
+    // remove those transitions.
     if (!result && none_of(wanted, [&](LabelId label) { return component.lts->alphabet().contains(label); }))
-      component.lts = withoutErrors(*component.lts);
+      component.lts = withoutErrorTransitions(*component.lts);
   network->components.push_back({"NEVER", never});
   const Engine *direct = &options.engines->direct(), *winner = result ? result->answeredBy : nullptr;
   Task task{.aim = SafetyAim(), .network = &*network};
-  task.maxStates = std::max(FewStates, winner == direct ? result->statistics.states : 0);
+  task.maxStates = std::max(tuning::StatesForVacuitySearch, winner == direct ? result->statistics.states : 0);
   Finding finding = decide(task, *options.engines, lowering.theBudget(), direct);
   task.maxStates = 0;
   if (finding.limit == Budget::Limit::States && winner && winner != direct && winner->input == Engine::Input::Network) {
     // The user has not asked for this extra search, so limit its work in proportion to the goal's own search.
     Budget share;
     share.inherit(lowering.theBudget());
-    share.limitWork(2 * result->work + options.engines->schedule().firstRound);
+    share.limitWork(2 * result->work + options.engines->schedule().firstRoundWork);
     finding = decide(task, *options.engines, share, winner);
   } else if (finding.limit == Budget::Limit::States && result && result->contracts()) {
-    constexpr Work WorkAfterContracts = 200 * WorkPerMillisecond;
     Budget share;
     share.inherit(lowering.theBudget());
-    share.limitWork(WorkAfterContracts);
+    share.limitWork(tuning::VacuityWorkAfterContracts);
     finding = decide(task, *options.engines, share);
   }
   task.jobs = options.jobs;
@@ -303,10 +304,10 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
 }
 
 /// Whether the last step of a counterexample is one of these actions, and a process does it.
-static bool endsWithOneOf(const Answer &result, ArrayRef<LabelId> labels, const SystemActions &actions) {
+static bool counterexampleEndsWithAny(const Answer &result, ArrayRef<LabelId> labels, const SystemActions &actions) {
   if (!result.counterexample || result.counterexample->trace.empty())
     return false;
-  LabelPath action = actions.pathOf(result.counterexample->trace.back().name);
+  LabelPath action = actions.pathOf(result.counterexample->trace.back().labelId);
   // Match in both directions, since one label may be a channel `c` and the other a message `c.3`.
   return any_of(labels, [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
@@ -315,17 +316,19 @@ static bool endsWithOneOf(const Answer &result, ArrayRef<LabelId> labels, const 
 }
 
 void Review::markIfVacuous(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions) {
-  if (result.vacuous || watcher.allowed.empty() || watcher.looksAtData ||
-      endsWithOneOf(result, watcher.forbidden, actions))
+  if (result.vacuous || watcher.allowedActions.empty() || watcher.startsWithConstraint ||
+      counterexampleEndsWithAny(result, watcher.forbiddenActions, actions))
     return;
   std::vector<LabelId> done;
-  copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.hasTransition(label); });
-  // In a comparison, other components may write the system's variables. They could then enable an action that the system
-  // never reaches by itself.
+  copy_if(watcher.allowedActions, std::back_inserter(done),
+          [&](LabelId label) { return actions.hasTransition(label); });
+  // In a comparison, other components may write the system's variables. They could then enable an action that the
+  // system never reaches by itself.
   bool isClosed = (result.kind != CheckKind::Refinement && result.kind != CheckKind::Simulation) ||
-                  !areChangedByOthers({lowering, actions.system}, {lowering, watcher.name});
-  if (done.empty() || (result.verdict == Verdict::Holds && isClosed && neverDoes(actions.system, done, &result)))
-    result.setVacuous(actions.explainVacuity(watcher.name, watcher.allowed));
+                  !environmentWritesVariables({lowering, actions.system}, {lowering, watcher.name});
+  if (done.empty() ||
+      (result.verdict == Verdict::Holds && isClosed && provesActionsUnreachable(actions.system, done, &result)))
+    result.setVacuous(actions.explainVacuity(watcher.name, watcher.allowedActions));
 }
 
 /// Returns the labels that a comparison with this specification observes: its specificationAlphabet(), plus the names
@@ -335,7 +338,7 @@ static std::optional<Alphabet> comparedLabels(StringRef specification, const Sys
   const std::shared_ptr<LabelTable> &table = lowering.theModel().labels;
   std::vector<LabelId> labels;
   for (const Participant &who : actions.participants)
-    append_range(labels, map_range(who.parts, std::mem_fn(&Participant::Part::label)));
+    append_range(labels, map_range(who.actions, std::mem_fn(&Participant::ParticipantAction::labelInSystem)));
   Lowered<Alphabet> watched = specificationAlphabet(specification, {table, labels}, lowering);
   if (!watched)
     return std::nullopt;
@@ -349,14 +352,15 @@ static std::optional<Alphabet> comparedLabels(StringRef specification, const Sys
 
 /// Lowers one side of a comparison to programs, if it has named steps with arguments that their labels omit. Otherwise
 /// returns nullopt.
-static std::optional<ProgramSystem> programsWithArguments(StringRef side, Lowering &lowering) {
+static std::optional<ProgramSystem> lowerIfStepsHaveArguments(StringRef side, Lowering &lowering) {
   if (!featuresOf(side, "", lowering.theModel()).contains(Feature::StepArguments))
     return std::nullopt;
   return toOptional(lowerSystem(*lowering.theModel().findSystem(side), lowering));
 }
 
-/// Whether the system has a plain action `s`, and the specification has a step `s(x)` whose labels include the arguments.
-static bool meetWithoutArguments(StringRef specification, const SystemActions &actions, Lowering &lowering) {
+/// Whether the system has a plain action `s`, and the specification has a step `s(x)` whose labels include the
+/// arguments.
+static bool sharesStepNameOnly(StringRef specification, const SystemActions &actions, Lowering &lowering) {
   if (!featuresOf(specification, "", lowering.theModel()).contains(Feature::StepValues))
     return false;
   Lowered<ProgramSystem> programs = lowerSystem(*lowering.theModel().findSystem(specification), lowering);
@@ -368,32 +372,32 @@ static bool meetWithoutArguments(StringRef specification, const SystemActions &a
       if (transition.action.signature)
         steps.insert(programs->visible(transition.action.label));
   return any_of(actions.participants, [&](const Participant &who) {
-    return !who.isProperty && any_of(who.parts, [&](const Participant::Part &part) {
-      return part.hasTransition && part.label != LabelTable::Tau && steps.contains(part.label);
+    return !who.isProperty && any_of(who.actions, [&](const Participant::ParticipantAction &part) {
+      return part.hasTransition && part.labelInSystem != LabelTable::Tau && steps.contains(part.labelInSystem);
     });
   });
 }
 
 /// Whether the system and the specification share an action once the arguments of named steps are added to the labels,
 /// so that the step `s(1)` matches the action `s[1]`.
-static bool meetByArguments(StringRef specification, const Alphabet &watched, const SystemActions &actions,
-                            Lowering &lowering) {
+static bool sharesActionViaStepArguments(StringRef specification, const Alphabet &watched, const SystemActions &actions,
+                                         Lowering &lowering) {
   const LabelTable &table = *watched.table();
   auto isValueAmong = [&](const DenseSet<LabelId> &steps, LabelId label) {
     return any_of(table.prefixes(label), [&](LabelId name) { return name != label && steps.contains(name); });
   };
-  if (std::optional<ProgramSystem> programs = programsWithArguments(specification, lowering)) {
-    DenseSet<LabelId> steps = stepsWithArguments(*programs);
+  if (std::optional<ProgramSystem> programs = lowerIfStepsHaveArguments(specification, lowering)) {
+    DenseSet<LabelId> steps = stepsWithUnlabeledArguments(*programs);
     for (const Participant &who : actions.participants)
-      for (const Participant::Part &part : who.parts)
-        if (part.hasTransition && !who.isProperty && isValueAmong(steps, part.label))
+      for (const Participant::ParticipantAction &part : who.actions)
+        if (part.hasTransition && !who.isProperty && isValueAmong(steps, part.labelInSystem))
           return true;
   }
-  std::optional<ProgramSystem> programs = programsWithArguments(actions.system, lowering);
+  std::optional<ProgramSystem> programs = lowerIfStepsHaveArguments(actions.system, lowering);
   if (!programs)
     return false;
   DenseSet<LabelId> steps;
-  for (LabelId step : stepsWithArguments(*programs))
+  for (LabelId step : stepsWithUnlabeledArguments(*programs))
     if (any_of(watched.labels(), [&](LabelId label) { return label != step && table.covers(step, label); }))
       steps.insert(step);
   if (steps.empty())
@@ -406,35 +410,36 @@ static bool meetByArguments(StringRef specification, const Alphabet &watched, co
                          [&](LabelId label) { return watched.contains(label) && isValueAmong(steps, label); });
 }
 
-void Review::markIfNothingCompared(Answer &result, const std::string &specification, const SystemActions &actions) {
+void Review::markIfComparisonVacuous(Answer &result, const std::string &specification, const SystemActions &actions) {
   std::optional<Alphabet> watched = comparedLabels(specification, actions, lowering);
   if (!watched || all_of(actions.participants, std::mem_fn(&Participant::isProperty)))
     return;
   if ((result.kind == CheckKind::Simulation || watched->empty()) &&
       (result.verdict != Verdict::Holds || areVariablesCompared({lowering, actions.system}, {lowering, specification})))
     return;
-  if (meetWithoutArguments(specification, actions, lowering))
+  if (sharesStepNameOnly(specification, actions, lowering))
     return;
   if (watched->empty())
     return result.setVacuous(specification + " watches no action of " + actions.system +
                              (lowering.theModel().hasData(actions.system) ? ", and no variable is compared" : ""));
-  if (meetByArguments(specification, *watched, actions, lowering))
+  if (sharesActionViaStepArguments(specification, *watched, actions, lowering))
     return;
-  // A specification that is a plain product may be too large to compose. So regardless of its size, treat all its actions
-  // as allowed if it allows any.
+  // A specification that is a plain product may be too large to compose. So regardless of its size, treat all its
+  // actions as allowed if it allows any.
   std::optional<PropertyAlphabet> watcher;
   if (!isPlainProduct(specification, lowering.theModel()))
     watcher = propertyAlphabetOf({options, actions.system, Goal::Kind::Refines, specification});
   else if (allowsSomeAction({lowering, specification}))
-    watcher = PropertyAlphabet{.name = specification, .place = {}, .allowed = watched->labels()};
+    watcher = PropertyAlphabet{.name = specification, .location = {}, .allowedActions = watched->labels()};
   if (watcher)
     markIfVacuous(result, *watcher, actions);
-  reviewNames(result, specification, watched->labels(), actions, lowering);
+  reviewActionNames(result, specification, watched->labels(), actions, lowering);
 }
 
-void Review::reviewNamesOf(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions) {
-  reviewNames(result, watcher.name, to_vector(concat<const LabelId>(watcher.allowed, watcher.forbidden)), actions,
-              lowering);
+void Review::reviewPropertyActionNames(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions) {
+  reviewActionNames(result, watcher.name,
+                    to_vector(concat<const LabelId>(watcher.allowedActions, watcher.forbiddenActions)), actions,
+                    lowering);
 }
 
 //===----------------------------------------------------------------------===//
@@ -444,25 +449,25 @@ void Review::reviewNamesOf(Answer &result, const PropertyAlphabet &watcher, cons
 /// Searches the system without its properties for a deadlock. A property can hide one by steps of its own, or by ending
 /// the run in ERROR first.
 std::optional<Answer> Review::findHiddenDeadlock(const ReviewedSystem &subject, bool mayReachError, double seconds) {
-  if (lowering.language().ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
+  if (lowering.language().ltsa || subject.composedProperties.empty() ||
+      !(subject.hasPropertyActingAlone || mayReachError))
     return std::nullopt;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   // LTSA has no such search, so for a pure FSP system, limit its time in proportion to the goal's own search.
-  constexpr double LeastSeconds = 2, Factor = 10;
   Budget budget;
   budget.inherit(lowering.theBudget());
   if (!lowering.theModel().hasData(subject.actions.system))
-    budget.limitTo(LeastSeconds + Factor * seconds);
+    budget.limitTo(tuning::HiddenDeadlockBaseSeconds + tuning::HiddenDeadlockTimeFactor * seconds);
   Lowering unwatched = lowering.withoutProperties(unheard, budget);
   CheckOptions unreviewed = options;
-  unreviewed.review = false;
+  unreviewed.reviewsResults = false;
   std::vector<Answer> found =
       Checker(unwatched, unreviewed).ask({options, subject.actions.system, Goal::Kind::DeadlockFree});
   if (found.empty() || found.front().verdict == Verdict::Holds)
     return std::nullopt;
-  for (const PropertyAlphabet &watcher : subject.watchers)
-    if (!is_contained(found.front().without, watcher.name))
-      found.front().without.push_back(watcher.name);
+  for (const PropertyAlphabet &watcher : subject.composedProperties)
+    if (!is_contained(found.front().removedProperties, watcher.name))
+      found.front().removedProperties.push_back(watcher.name);
   return std::move(found.front());
 }
 
@@ -488,7 +493,7 @@ void Review::annotateRuns(Answer &result, ReviewedSystem &subject) {
   if (!result.counterexample)
     return;
   // The engines for data already use the short names by which properties refer to components.
-  if (subject.shortNames.empty() && (result.searched || !lowering.theModel().findSystem(result.system)) &&
+  if (subject.shortNames.empty() && (result.hasStatistics || !lowering.theModel().findSystem(result.system)) &&
       result.engine.empty() && !result.isAboutPrograms) {
     std::vector<std::string> components = componentNamesOf(result.system, lowering);
     std::vector<StringRef> names{result.property};
@@ -497,11 +502,11 @@ void Review::annotateRuns(Answer &result, ReviewedSystem &subject) {
   }
   std::vector<Run *> runs = result.runs();
   for (Run *run : runs)
-    for (const Run::Leaf &leaf : run->leaves)
+    for (const Run::ComponentStatus &leaf : run->componentStatuses)
       if (auto known = subject.shortNames.find(leaf.name); known != subject.shortNames.end() && result.engine.empty())
-        run->shortNames.emplace(leaf.name, known->second);
-  auto markLone = [lone = subject.lone, labels = lowering.theModel().labels](Run::Step &step, size_t) {
-    step.isAlone = lone.contains(labels->plainText(step.name));
+        run->displayNames.emplace(leaf.name, known->second);
+  auto markLone = [lone = subject.loneActionNames, labels = lowering.theModel().labels](Run::Step &step, size_t) {
+    step.hasNoSyncPartner = lone.contains(labels->plainText(step.labelId));
   };
   for (Run *run : runs) {
     annotateSteps(run->trace, markLone);
@@ -509,30 +514,30 @@ void Review::annotateRuns(Answer &result, ReviewedSystem &subject) {
     for (const Run::Step &step : concat<Run::Step>(run->trace, run->cycle))
       for (const std::string &mover : step.movers)
         if (auto known = subject.shortNames.find(mover); known != subject.shortNames.end() && result.engine.empty())
-          run->shortNames.emplace(mover, known->second);
+          run->displayNames.emplace(mover, known->second);
   }
 }
 
 void Review::run(std::vector<Answer> &results, const Question &question) {
   if (results.empty() || lowering.theDiagnostics().hasErrors())
     return;
-  reviewCoveredChannels(question, lowering);
-  if (question.aim == Goal::Kind::Simulates)
-    markIfNothingCompared(results.front(), question.system, reviewedSystemOf(question.property).actions);
+  reviewUnmatchedChannelNames(question, lowering);
+  if (question.goalKind == Goal::Kind::Simulates)
+    markIfComparisonVacuous(results.front(), question.system, reviewedSystemOf(question.property).actions);
   if (!question.isAboutClosedSystem())
     return;
   ReviewedSystem &subject = reviewedSystemOf(results.front().system);
   if (subject.actions.participants.empty())
-    return addUncheckedError(results, question, subject);
+    return addImplicitErrorCheck(results, question, subject);
   // A system that consists only of properties, such as a checked assumption, has no actions for a property to observe.
   bool isWatchable = any_of(subject.actions.participants, [](const Participant &who) { return !who.isProperty; });
-  if (question.aim == Goal::Kind::Refines) {
+  if (question.goalKind == Goal::Kind::Refines) {
     if (!question.goal || question.goal->mapping.empty())
-      markIfNothingCompared(results.front(), question.property, subject.actions);
+      markIfComparisonVacuous(results.front(), question.property, subject.actions);
   } else if (std::optional<PropertyAlphabet> watcher =
-                 question.aim && isWatchable ? propertyAlphabetOf(question) : std::nullopt) {
+                 question.goalKind && isWatchable ? propertyAlphabetOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
-    reviewNamesOf(results.front(), *watcher, subject.actions);
+    reviewPropertyActionNames(results.front(), *watcher, subject.actions);
     // Skip observers, since bindObserver() has already warned about their absent actions.
     if (!expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
         !lowering.theModel().findObserver(watcher->name))
@@ -542,21 +547,21 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   for (Answer &result : results)
     if (result.kind == CheckKind::Safety) {
       mayReachError = result.verdict != Verdict::Holds;
-      for (const PropertyAlphabet &watcher : subject.watchers)
-        if (question.aim != Goal::Kind::ErrorFree)
+      for (const PropertyAlphabet &watcher : subject.composedProperties)
+        if (question.goalKind != Goal::Kind::ErrorFree)
           markIfVacuous(result, watcher, subject.actions);
     }
   for (Answer &result : results) {
     if (keepsLtsaDefaults(question, lowering.theModel()))
       break;
-    reviewNamesInFormula(result, question, subject.actions, lowering);
+    reviewActionNamesInFormula(result, question, subject.actions, lowering);
     if (result.kind == CheckKind::Safety && result.verdict == Verdict::Holds)
-      for (const PropertyAlphabet &watcher : subject.watchers)
-        reviewNamesOf(result, watcher, subject.actions);
+      for (const PropertyAlphabet &watcher : subject.composedProperties)
+        reviewPropertyActionNames(result, watcher, subject.actions);
   }
   if (Answer &first = results.front(); first.kind == CheckKind::Deadlock && first.verdict == Verdict::Holds)
     if (std::optional<Answer> hidden = findHiddenDeadlock(subject, mayReachError, first.seconds)) {
-      std::string names = join(hidden->without, ", ");
+      std::string names = join(hidden->removedProperties, ", ");
       if (hidden->verdict == Verdict::Unknown && lowering.theModel().hasData(first.system)) {
         first.verdict = Verdict::Unknown;
         first.reason = "it holds with " + names + ", which may hide a deadlock; without that, " + hidden->reason;
@@ -571,10 +576,10 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
       }
     }
   // If lowering has hit a limit, skip the searches for other faults, which would hit the same limit.
-  subject.isSearched |= any_of(results, std::mem_fn(&Answer::hitLoweringLimit));
+  subject.hasCheckedPriorityMasking |= any_of(results, std::mem_fn(&Answer::hitLoweringLimit));
   warnOfPriorityMasking(question, &results.front());
   reviewTrivialGoals(question, results, lowering);
-  addUncheckedError(results, question, subject);
+  addImplicitErrorCheck(results, question, subject);
   for (Answer &result : results) {
     annotateRuns(result, subject);
     if (result.kind == CheckKind::Invariant && result.verdict == Verdict::Holds)

@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns all spellings of a name that omit some kinds of qualifiers: prefixes, sharing, composites or arguments.
-static std::set<std::string> spellingsOf(StringRef name) {
+static std::set<std::string> abbreviationsOf(StringRef name) {
   constexpr unsigned Prefix = 1, Sharing = 2, Composite = 4, Arguments = 8;
   std::vector<std::pair<unsigned, StringRef>> pieces;
   while (!name.empty()) {
@@ -42,10 +42,10 @@ StringMap<std::string> shortNames(ArrayRef<StringRef> names) {
   StringMap<unsigned> bearers;
   for (StringRef name : names)
     if (shortest.try_emplace(name, name).second)
-      for (const std::string &spelling : spellingsOf(name))
+      for (const std::string &spelling : abbreviationsOf(name))
         ++bearers[spelling];
   for (auto &entry : shortest)
-    for (const std::string &spelling : spellingsOf(entry.getKey()))
+    for (const std::string &spelling : abbreviationsOf(entry.getKey()))
       if (bearers[spelling] == 1 && spelling.size() < entry.second.size())
         entry.second = spelling;
   return shortest;

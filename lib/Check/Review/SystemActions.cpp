@@ -2,17 +2,19 @@
 
 #include "SystemActions.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// Returns the labels that result from removing consecutive parts of a label, such as `p.enter` from `p.1.enter`. The last
-/// word that is not an index always stays, because it says what the action does.
-static std::vector<PathBuffer> shorteningsOf(LabelPath label) {
-  constexpr size_t MaxParts = 12; // The work is cubic in the number of parts.
-  size_t verb = std::max<size_t>(upToLastWord(label).size(), 1) - 1, count = std::min(label.size(), MaxParts);
+/// Returns the labels that result from removing consecutive parts of a label, such as `p.enter` from `p.1.enter`. The
+/// last word that is not an index always stays, because it says what the action does.
+static std::vector<PathBuffer> labelsWithPartsRemoved(LabelPath label) {
+  size_t verb = std::max<size_t>(upToLastWord(label).size(), 1) - 1,
+         count = std::min(label.size(), tuning::MaxLabelPartsForSimilarity);
   std::vector<PathBuffer> shorter;
   for (size_t first = 0; first < count; ++first)
     for (size_t last = first; last < count && last != verb; ++last)
@@ -23,91 +25,90 @@ static std::vector<PathBuffer> shorteningsOf(LabelPath label) {
 SystemActions::SystemActions(StringRef system, Lowering &lowering)
     : system(system), participants(participantsOf(system, lowering)), table(*lowering.theModel().labels) {
   for (const Participant &who : participants)
-    for (const Participant::Part &part : who.parts) {
+    for (const Participant::ParticipantAction &part : who.actions) {
       if (who.isProperty)
         break;
-      Uses &known = uses[part.label];
-      if (known.empty() || known.back().who != &who)
+      ActionUses &known = usesOfLabel[part.labelInSystem];
+      if (known.empty() || known.back().participant != &who)
         known.push_back({&who, &part});
       else if (part.hasTransition)
-        known.back().part = &part;
+        known.back().action = &part;
       if (part.isChannel)
-        channels.insert(part.label);
+        channels.insert(part.labelInSystem);
     }
-  constexpr size_t MaxCompared = 50'000;
-  if (uses.size() > MaxCompared)
+  if (usesOfLabel.size() > tuning::MaxLabelsForSimilarity)
     return;
-  for (LabelId label : make_first_range(uses)) {
-    spelling.add(pathOf(label));
-    for (const Use &use : usesOf(label))
-      bySourceLabel[use.part->written].push_back(label);
-    byName[nameOf(label)].push_back(label);
-    for (const PathBuffer &shorter : shorteningsOf(pathOf(label)))
-      byShortenedName[dottedText(shorter)].push_back(label);
+  for (LabelId label : make_first_range(usesOfLabel)) {
+    spellingIndex.add(pathOf(label));
+    for (const ActionUse &use : usesOf(label))
+      labelsBySourceLabel[use.action->labelInDefinition].push_back(label);
+    labelsByName[nameOf(label)].push_back(label);
+    for (const PathBuffer &shorter : labelsWithPartsRemoved(pathOf(label)))
+      labelsByShortenedName[dottedText(shorter)].push_back(label);
   }
 }
 
-ArrayRef<SystemActions::Use> SystemActions::usesOf(LabelId label) const {
-  const auto *found = uses.find(label);
-  if (found == uses.end())
-    found = uses.find(withoutValue(label, channels, table));
-  return found == uses.end() ? ArrayRef<Use>() : found->second;
+ArrayRef<SystemActions::ActionUse> SystemActions::usesOf(LabelId label) const {
+  const auto *found = usesOfLabel.find(label);
+  if (found == usesOfLabel.end())
+    found = usesOfLabel.find(channelOfMessageLabel(label, channels, table));
+  return found == usesOfLabel.end() ? ArrayRef<ActionUse>() : found->second;
 }
 
 bool SystemActions::hasTransition(LabelId label) const {
-  return any_of(usesOf(label), [](const Use &use) { return use.part->hasTransition; });
+  return any_of(usesOf(label), [](const ActionUse &use) { return use.action->hasTransition; });
 }
 
-ArrayRef<LabelId> SystemActions::named(LabelPath name) const {
-  auto found = byName.find(dottedText(name));
-  return found == byName.end() ? ArrayRef<LabelId>() : found->second;
+ArrayRef<LabelId> SystemActions::labelsWithName(LabelPath name) const {
+  auto found = labelsByName.find(dottedText(name));
+  return found == labelsByName.end() ? ArrayRef<LabelId>() : found->second;
 }
 
 std::vector<std::pair<LabelSpelling::Likeness, LabelId>> SystemActions::similarlySpelled(LabelPath name) const {
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> found;
-  for (auto [likeness, text] : spelling.respellings(name))
-    for (LabelId label : byName.lookup(text))
+  for (auto [likeness, text] : spellingIndex.similarLabels(name))
+    for (LabelId label : labelsByName.lookup(text))
       found.emplace_back(likeness, label);
   return found;
 }
 
-std::vector<LabelId> SystemActions::withOtherPrefix(LabelPath name) const {
+std::vector<LabelId> SystemActions::labelsWithOtherPrefix(LabelPath name) const {
   std::vector<LabelId> found;
-  append_range(found, byShortenedName.lookup(dottedText(name)));
-  if (!byName.empty())
-    for (const PathBuffer &shorter : shorteningsOf(name))
-      append_range(found, named(shorter));
+  append_range(found, labelsByShortenedName.lookup(dottedText(name)));
+  if (!labelsByName.empty())
+    for (const PathBuffer &shorter : labelsWithPartsRemoved(name))
+      append_range(found, labelsWithName(shorter));
   return found;
 }
 
-ArrayRef<LabelId> SystemActions::renamedFrom(LabelId written) const {
-  auto found = bySourceLabel.find(written);
-  return found == bySourceLabel.end() ? ArrayRef<LabelId>() : found->second;
+ArrayRef<LabelId> SystemActions::labelsRenamedFrom(LabelId written) const {
+  auto found = labelsBySourceLabel.find(written);
+  return found == labelsBySourceLabel.end() ? ArrayRef<LabelId>() : found->second;
 }
 
-ArrayRef<LabelId> SystemActions::withLastName(StringRef verb) const {
-  if (byLastName.empty())
-    for (LabelId label : make_first_range(uses))
-      byLastName[lastWordOf(pathOf(label))].push_back(label);
-  return byLastName[verb];
+ArrayRef<LabelId> SystemActions::labelsWithLastWord(StringRef verb) const {
+  if (labelsByLastWord.empty())
+    for (LabelId label : make_first_range(usesOfLabel))
+      labelsByLastWord[lastWordOf(pathOf(label))].push_back(label);
+  return labelsByLastWord[verb];
 }
 
-std::vector<LabelId> SystemActions::withKnownPrefix(LabelPath name) const {
+std::vector<LabelId> SystemActions::labelsWithExistingPrefix(LabelPath name) const {
   if (upToLastWord(name).size() < 2 || !hasSimilarityIndex())
     return {};
   LabelPath prefix = upToLastWord(name).drop_back(), rest = name.drop_front(prefix.size());
-  if (spelling.matches(prefix) ||
+  if (spellingIndex.matches(prefix) ||
       any_of(participants, [&](const Participant &who) { return startsWith(who.leaf.prefix, prefix); }))
     return {};
   std::vector<LabelId> found;
-  copy_if(withLastName(lastWordOf(name)), std::back_inserter(found), [&](LabelId label) {
+  copy_if(labelsWithLastWord(lastWordOf(name)), std::back_inserter(found), [&](LabelId label) {
     return endsWith(pathOf(label), rest) || (channels.contains(label) && pathOf(label).back() == rest.front());
   });
   return found;
 }
 
-std::vector<LabelId> SystemActions::likelyIntended(LabelId absent) const {
-  std::vector<LabelId> found = withOtherPrefix(pathOf(absent));
+std::vector<LabelId> SystemActions::likelyIntendedLabels(LabelId absent) const {
+  std::vector<LabelId> found = labelsWithOtherPrefix(pathOf(absent));
   if (!found.empty())
     return found;
   if (auto near = similarlySpelled(pathOf(absent));
@@ -116,7 +117,7 @@ std::vector<LabelId> SystemActions::likelyIntended(LabelId absent) const {
   return found;
 }
 
-std::vector<LabelId> SystemActions::withIndexOffByOne(LabelPath name) const {
+std::vector<LabelId> SystemActions::labelsWithIndexOffByOne(LabelPath name) const {
   std::vector<LabelId> found;
   for (auto [at, part] : enumerate(name))
     if (std::optional<int64_t> index = part.number())
@@ -124,19 +125,19 @@ std::vector<LabelId> SystemActions::withIndexOffByOne(LabelPath name) const {
         std::string next = std::to_string(*index + step);
         PathBuffer other(name);
         other[at] = PathPart(next);
-        append_range(found, named(other));
+        append_range(found, labelsWithName(other));
       }
   return found;
 }
 
 std::string SystemActions::describeLikelyIntended(ArrayRef<LabelId> absent) const {
-  constexpr size_t MaxNamed = 3;
+  constexpr size_t MaxSuggestions = 3;
   std::vector<LabelId> hidden;
   MapVector<StringRef, std::vector<LabelId>> likely; // Keyed by the absent label's last word that is not an index.
   for (LabelId label : absent) {
-    append_range(hidden, named(pathOf(label)));
+    append_range(hidden, labelsWithName(pathOf(label)));
     std::vector<LabelId> &found = likely[lastWordOf(pathOf(label))];
-    append_range(found, withOtherPrefix(pathOf(label)));
+    append_range(found, labelsWithOtherPrefix(pathOf(label)));
     if (auto near = similarlySpelled(pathOf(label)); !near.empty())
       found.push_back(near.front().second);
   }
@@ -144,13 +145,13 @@ std::string SystemActions::describeLikelyIntended(ArrayRef<LabelId> absent) cons
     return "the system hides " + describe(hidden);
   std::vector<std::string> sets;
   for (const auto &[verb, found] : likely)
-    if (ArrayRef<LabelId> labels = found.empty() ? withLastName(verb) : ArrayRef(found);
-        !labels.empty() && sets.size() < MaxNamed)
+    if (ArrayRef<LabelId> labels = found.empty() ? labelsWithLastWord(verb) : ArrayRef(found);
+        !labels.empty() && sets.size() < MaxSuggestions)
       sets.push_back(describe(labels));
   return sets.empty() ? "" : "the system does " + join(sets, ", ");
 }
 
-static bool hasMarks(const Participant &who) {
+static bool hasRejectingStates(const Participant &who) {
   const ComponentModel *component = who.leaf.component;
   return component && component->rejects;
 }
@@ -160,7 +161,7 @@ std::string SystemActions::explainVacuity(const std::string &property, ArrayRef<
   copy_if(watched, std::back_inserter(absent), [&](LabelId label) { return usesOf(label).empty(); });
   std::string likely = describeLikelyIntended(absent);
   bool mayBeRejected =
-      any_of(participants, hasMarks) && any_of(watched, [&](LabelId label) { return hasTransition(label); });
+      any_of(participants, hasRejectingStates) && any_of(watched, [&](LabelId label) { return hasTransition(label); });
   std::string never = mayBeRejected ? "does in no run that it accepts" : "never does";
   return property + " watches " + describe(watched) +
          (likely.empty() ? ", which the system " + never : ", but " + likely);

@@ -15,11 +15,11 @@ namespace tenon {
 class SystemActions {
 public:
   /// A process, component or property of the system, together with one of its actions.
-  struct Use {
-    const Participant *who = nullptr;
-    const Participant::Part *part = nullptr;
+  struct ActionUse {
+    const Participant *participant = nullptr;
+    const Participant::ParticipantAction *action = nullptr;
   };
-  using Uses = llvm::SmallVector<Use, 2>;
+  using ActionUses = llvm::SmallVector<ActionUse, 2>;
 
   SystemActions(llvm::StringRef system, Lowering &lowering);
   SystemActions(const SystemActions &) = delete;
@@ -29,33 +29,34 @@ public:
   const std::vector<Participant> participants;
 
   /// Whether the system has participants other than properties.
-  bool hasProcesses() const { return !uses.empty(); }
+  bool hasProcesses() const { return !usesOfLabel.empty(); }
   /// Returns the text of a label, which is the same for its hidden and its visible version.
   llvm::StringRef nameOf(LabelId label) const { return table.plainText(label); }
   LabelPath pathOf(LabelId label) const { return table.path(label); }
-  /// Returns the processes and components that have a label in their alphabets. For a message `c.3` that none has, returns
-  /// the users of the channel `c`. Properties do not count.
-  llvm::ArrayRef<Use> usesOf(LabelId label) const;
+  /// Returns the processes and components that have a label in their alphabets. For a message `c.3` that none has,
+  /// returns the users of the channel `c`. Properties do not count.
+  llvm::ArrayRef<ActionUse> usesOf(LabelId label) const;
   /// Whether some process or component has a transition with this label.
   bool hasTransition(LabelId label) const;
 
   // The following functions find the system's labels that resemble a name. They find none if the system has more than
   // tuning::MaxLabelsForSimilarity labels, and hasSimilarityIndex() is then false.
-  bool hasSimilarityIndex() const { return !byName.empty(); }
-  llvm::ArrayRef<LabelId> named(LabelPath name) const;
+  bool hasSimilarityIndex() const { return !labelsByName.empty(); }
+  llvm::ArrayRef<LabelId> labelsWithName(LabelPath name) const;
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> similarlySpelled(LabelPath name) const;
-  /// Returns the system's labels that equal `name` with a prefix or index added or removed, such as `p.1.enter` for `enter`.
-  std::vector<LabelId> withOtherPrefix(LabelPath name) const;
+  /// Returns the system's labels that equal `name` with a prefix or index added or removed, such as `p.1.enter` for
+  /// `enter`.
+  std::vector<LabelId> labelsWithOtherPrefix(LabelPath name) const;
   /// Returns the system's names for an action that a definition calls `written`.
-  llvm::ArrayRef<LabelId> renamedFrom(LabelId written) const;
-  /// If no part of the system has the prefix of `name`, returns the labels with the same ending under other prefixes, such
-  /// as `q.enter` for `p.enter`.
-  std::vector<LabelId> withKnownPrefix(LabelPath name) const;
-  /// Returns the likely intended labels for one that the system lacks: the result of withOtherPrefix(), or else a
+  llvm::ArrayRef<LabelId> labelsRenamedFrom(LabelId written) const;
+  /// If no part of the system has the prefix of `name`, returns the labels with the same ending under other prefixes,
+  /// such as `q.enter` for `p.enter`.
+  std::vector<LabelId> labelsWithExistingPrefix(LabelPath name) const;
+  /// Returns the likely intended labels for one that the system lacks: the result of labelsWithOtherPrefix(), or else a
   /// similar spelling.
-  std::vector<LabelId> likelyIntended(LabelId absent) const;
+  std::vector<LabelId> likelyIntendedLabels(LabelId absent) const;
   /// Returns the system's labels that differ from `name` by 1 in a single index, such as `a.2` for `a.3`.
-  std::vector<LabelId> withIndexOffByOne(LabelPath name) const;
+  std::vector<LabelId> labelsWithIndexOffByOne(LabelPath name) const;
 
   /// Describes labels as in `p[1..2].enter`, shortened if that would fill more than a line.
   std::string describe(llvm::ArrayRef<LabelId> labels) const { return describeActions(labels, table); }
@@ -66,15 +67,16 @@ public:
   std::string explainVacuity(const std::string &property, llvm::ArrayRef<LabelId> watched) const;
 
 private:
-  llvm::ArrayRef<LabelId> withLastName(llvm::StringRef verb) const;
+  llvm::ArrayRef<LabelId> labelsWithLastWord(llvm::StringRef verb) const;
 
   const LabelTable &table;
-  llvm::MapVector<LabelId, Uses> uses;
+  llvm::MapVector<LabelId, ActionUses> usesOfLabel;
   llvm::DenseSet<LabelId> channels;
-  LabelSpelling spelling;
-  llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortenedName;
-  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> bySourceLabel;
-  mutable llvm::StringMap<std::vector<LabelId>> byLastName; ///< The labels by their last word that is not an index. Filled on first use.
+  LabelSpelling spellingIndex;
+  llvm::StringMap<llvm::SmallVector<LabelId, 1>> labelsByName, labelsByShortenedName;
+  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> labelsBySourceLabel;
+  mutable llvm::StringMap<std::vector<LabelId>>
+      labelsByLastWord; ///< The labels by their last word that is not an index. Filled on first use.
 };
 
 } // namespace tenon

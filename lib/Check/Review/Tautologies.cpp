@@ -4,43 +4,44 @@
 
 #include "tenon/Core/Ltl/Buchi.h"
 #include "tenon/Front/Sema/Model.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-static bool fitsInto(int &room, const TemporalFormula *formula) {
+static bool fitsSizeAllowance(int &room, const TemporalFormula *formula) {
   using Op = TemporalFormula::Op;
   if (!formula)
     return true;
   // Charge more for each temporal operator and `<->`, since each can double the size of the Büchi automaton.
   room -= is_contained({Op::Next, Op::Eventually, Op::Always, Op::Until, Op::WeakUntil, Op::Iff}, formula->op) ? 6 : 1;
-  return room >= 0 && fitsInto(room, formula->lhs.get()) && fitsInto(room, formula->rhs.get());
+  return room >= 0 && fitsSizeAllowance(room, formula->lhs.get()) && fitsSizeAllowance(room, formula->rhs.get());
 }
 
 bool isShortFormula(const TemporalFormula &formula) {
   int room = 60;
-  return fitsInto(room, &formula);
+  return fitsSizeAllowance(room, &formula);
 }
 
 namespace {
 
-/// Rewrites a formula so that its actions and fluents are independent propositions. Each truth assignment to them becomes
-/// one artificial action.
-class FreeAtoms {
+/// Rewrites a formula so that its actions and fluents are independent propositions. Each truth assignment to them
+/// becomes one artificial action.
+class PropositionalAbstraction {
 public:
-  explicit FreeAtoms(FluentTest isFixed) : isFixed(isFixed) {}
+  explicit PropositionalAbstraction(FluentTest isFixed) : isFluentConstant(isFixed) {}
 
   TemporalFormulaRef rewrite(const TemporalFormula &formula) {
     using Op = TemporalFormula::Op;
     auto copy = std::make_shared<TemporalFormula>(formula);
-    if (formula.op == Op::Fluent && isFixed(formula.fluent, true)) {
+    if (formula.op == Op::Fluent && isFluentConstant(formula.fluent, true)) {
       copy->op = Op::True;
-    } else if (formula.op == Op::Fluent && isFixed(formula.fluent, false)) {
+    } else if (formula.op == Op::Fluent && isFluentConstant(formula.fluent, false)) {
       copy->op = Op::False;
     } else if (formula.op == Op::Fluent || formula.op == Op::Action) {
       copy->op = Op::Action;
-      copy->labels = combinationsWith(formula);
+      copy->labels = assignmentsSatisfying(formula);
     }
     for (TemporalFormulaRef *operand : {&copy->lhs, &copy->rhs})
       if (*operand)
@@ -48,37 +49,35 @@ public:
     return copy;
   }
 
-  bool areTooMany() const { return numbers.size() > MaxAtoms; }
+  bool hasTooManyAtoms() const { return bitOfAtom.size() > tuning::MaxTautologyAtoms; }
 
-  Model table;
+  Model syntheticModel;
 
 private:
-  static constexpr size_t MaxAtoms = 5;
-
-  std::vector<LabelId> combinationsWith(const TemporalFormula &atom) {
-    size_t bit = numbers.try_emplace({atom.op, atom.fluent, atom.labels}, numbers.size()).first->second;
+  std::vector<LabelId> assignmentsSatisfying(const TemporalFormula &atom) {
+    size_t bit = bitOfAtom.try_emplace({atom.op, atom.fluent, atom.labels}, bitOfAtom.size()).first->second;
     std::vector<LabelId> labels;
-    for (unsigned combination = 0; !areTooMany() && combination < 1U << MaxAtoms; ++combination)
+    for (unsigned combination = 0; !hasTooManyAtoms() && combination < 1U << tuning::MaxTautologyAtoms; ++combination)
       if ((combination >> bit & 1) != 0)
-        labels.push_back(table.labels->intern("c" + std::to_string(combination)));
+        labels.push_back(syntheticModel.labels->intern("c" + std::to_string(combination)));
     return labels;
   }
 
-  FluentTest isFixed;
-  std::map<std::tuple<TemporalFormula::Op, uint32_t, std::vector<LabelId>>, size_t> numbers;
+  FluentTest isFluentConstant;
+  std::map<std::tuple<TemporalFormula::Op, uint32_t, std::vector<LabelId>>, size_t> bitOfAtom;
 };
 
 } // namespace
 
 bool isTautology(const TemporalFormula &formula, FluentTest isFixed, const Budget &budget) {
-  FreeAtoms atoms(isFixed);
+  PropositionalAbstraction atoms(isFixed);
   TemporalFormulaRef free = atoms.rewrite(formula);
-  if (atoms.areTooMany())
+  if (atoms.hasTooManyAtoms())
     return false;
   Budget share;
   share.inherit(budget);
   share.limitWork(5 * WorkPerMillisecond);
-  std::optional<BuchiAutomaton> violations = buchiAutomaton(atoms.table, *free, share, {.negate = true});
+  std::optional<BuchiAutomaton> violations = buchiAutomaton(atoms.syntheticModel, *free, share, {.negate = true});
   return violations && violations->isEmpty();
 }
 

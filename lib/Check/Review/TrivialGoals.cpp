@@ -19,30 +19,30 @@ namespace tenon {
 namespace {
 
 /// Caches the last system's variables, since consecutive goals are often about the same system.
-struct LastVariables {
-  const SystemModel *of = nullptr;
+struct SystemVariablesCache {
+  const SystemModel *sourceModel = nullptr;
   std::optional<ProgramSystem> system;
 };
 
 /// The names of the formulas that other formulas use.
-struct Subformulas : std::optional<DenseSet<StringRef>> {};
+struct ReferencedFormulaNames : std::optional<DenseSet<StringRef>> {};
 
-class TrivialGoals {
+class TrivialGoalChecker {
 public:
-  TrivialGoals(const Question &question, Lowering &lowering) : question(question), lowering(lowering) {}
+  TrivialGoalChecker(const Question &question, Lowering &lowering) : question(question), lowering(lowering) {}
 
   /// Remarks on a property if it is trivial. Returns true if it is a formula that seems to lack a `[]`, unless a
   /// `// tenon: allow` comment suppresses the warning.
   bool review(StringRef property, bool mayHold) {
     if (const AssertionModel *assertion = model.findAssertion(property))
-      return assertion->formula && assertion->deferredErrors.empty() && (question.aim || !isSubformula(property)) &&
-             reviewAssertion(*assertion, mayHold) &&
+      return assertion->formula && assertion->deferredErrors.empty() &&
+             (question.goalKind || !isSubformula(property)) && reviewAssertion(*assertion, mayHold) &&
              !lowering.theDiagnostics().allows(Warning::TrivialGoal, assertion->name.range);
     if (const ObserverModel *observer = model.findObserver(property)) {
       if (mayHold && !observer->conditions.empty() && !observer->isAboutSteps)
         reviewConditions(*observer);
     } else if (const ProcessModel *process = model.findProcess(property)) {
-      if (mayHold && question.aim == Goal::Kind::Satisfies && process->modifiers.property)
+      if (mayHold && question.goalKind == Goal::Kind::Satisfies && process->modifiers.property)
         reviewProperty(*process);
     }
     return false;
@@ -50,12 +50,13 @@ public:
 
 private:
   Diagnostic &remark(SMRange place, const Twine &text) {
-    DiagnosticEngine &diagnostics = question.expectation == Expectation::Vacuous ? unheard : lowering.theDiagnostics();
+    DiagnosticEngine &diagnostics =
+        question.expectation == Expectation::Vacuous ? discardedDiagnostics : lowering.theDiagnostics();
     return diagnostics.remark(Warning::TrivialGoal, place, text);
   }
 
   bool isSubformula(StringRef name) {
-    auto &names = lowering.memo<Subformulas>();
+    auto &names = lowering.memo<ReferencedFormulaNames>();
     if (!names) {
       names.emplace();
       for (const ast::Definition *definition : model.source.definitions)
@@ -67,28 +68,28 @@ private:
   }
 
   /// Whether a condition is defined and has this value, according to `test`, which is hasFixedValue or hasInitialValue.
-  bool has(decltype(hasFixedValue) test, bool value, const UnboundConstraint *condition) {
+  bool conditionHasValue(decltype(hasFixedValue) test, bool value, const UnboundConstraint *condition) {
     const SystemModel *data = condition ? model.findSystem(question.system) : nullptr;
     if (!data)
       return false;
-    auto &last = lowering.memo<LastVariables>();
-    if (std::exchange(last.of, data) != data) {
+    auto &last = lowering.memo<SystemVariablesCache>();
+    if (std::exchange(last.sourceModel, data) != data) {
       Lowered<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true, .isHasty = true});
       // Drop the ranges that lowering has inferred for `int` variables, since they follow from the system's behavior
       // and not from its types.
       for (ProgramVariable &variable : system ? MutableArrayRef(system->variables) : MutableArrayRef<ProgramVariable>())
-        if (variable.item == DataType())
+        if (variable.elementType == DataType())
           variable.low = variable.high = std::nullopt;
       last.system = toOptional(std::move(system));
     }
     if (!last.system)
       return false;
-    auto [known, isNew] = lowered.try_emplace(condition);
+    auto [known, isNew] = loweredConditionCache.try_emplace(condition);
     ProgramAction &action = known->second;
     if (isNew) {
       BoundObserver observer;
       ObserverTransition &step = observer.states.emplace_back().transitions.emplace_back();
-      step.constraint = bindCondition(*condition, *data, unheard);
+      step.constraint = bindCondition(*condition, *data, discardedDiagnostics);
       if (step.constraint)
         action = lowerMonitor(observer, *data, *last.system).program.transitions.front().action;
     }
@@ -98,11 +99,11 @@ private:
 
   void reviewConditions(const ObserverModel &observer) {
     const UnboundConstraint *condition = observer.conditions.front().get();
-    if (observer.isInvariant && has(hasFixedValue, true, condition))
+    if (observer.isInvariant && conditionHasValue(hasFixedValue, true, condition))
       remark(observer.range, "'" + observer.name + "' is true for all values that its variables can have, whatever " +
                                  question.system + " does")
           .note("an invariant has to rule some values out; a value that leaves its range is an error without one");
-    else if (!observer.isInvariant && has(hasInitialValue, true, condition))
+    else if (!observer.isInvariant && conditionHasValue(hasInitialValue, true, condition))
       remark(question.range(),
              "this target is true in the first state, so " + question.system + " reaches it without a step")
           .note(
@@ -117,10 +118,10 @@ private:
   }
 
   /// Whether a conjunct of the formula has the form `a -> <>b`, without a `[]` around it.
-  static bool hasResponseAtStart(const TemporalFormula &formula) {
+  static bool hasResponseWithoutAlways(const TemporalFormula &formula) {
     using Op = TemporalFormula::Op;
     if (formula.op == Op::And)
-      return hasResponseAtStart(*formula.lhs) || hasResponseAtStart(*formula.rhs);
+      return hasResponseWithoutAlways(*formula.lhs) || hasResponseWithoutAlways(*formula.rhs);
     return formula.op == Op::Implies && formula.lhs->op == Op::Action && formula.rhs->op == Op::Eventually;
   }
 
@@ -129,8 +130,12 @@ private:
     using Op = TemporalFormula::Op;
     const TemporalFormula &formula = *assertion.formula;
     auto conditionOf = [&](uint32_t fluent) { return model.fluents[fluent].condition.get(); };
-    auto isFixed = [&](uint32_t fluent, bool value) { return has(hasFixedValue, value, conditionOf(fluent)); };
-    auto isAtFirst = [&](uint32_t fluent, bool value) { return has(hasInitialValue, value, conditionOf(fluent)); };
+    auto isFixed = [&](uint32_t fluent, bool value) {
+      return conditionHasValue(hasFixedValue, value, conditionOf(fluent));
+    };
+    auto isAtFirst = [&](uint32_t fluent, bool value) {
+      return conditionHasValue(hasInitialValue, value, conditionOf(fluent));
+    };
     SMRange place = assertion.name.range;
     std::string name = "'" + assertion.name.text.str() + "'";
     bool isWorthTrying = mayHold && isShortFormula(formula);
@@ -154,7 +159,7 @@ private:
           .note("to ask it of every state, put `[]` in front of the formula");
       return formula.op != Op::Eventually; // `<>p` is a sensible question even without `[]`.
     }
-    if (mayHold && hasResponseAtStart(formula)) {
+    if (mayHold && hasResponseWithoutAlways(formula)) {
       remark(place, name + " looks for the action in front of `->` only at the start of a run")
           .note("to ask it of every step, put `[]` in front of the formula");
       return true;
@@ -165,8 +170,8 @@ private:
   const Question &question;
   Lowering &lowering;
   const Model &model = lowering.theModel();
-  DiagnosticEngine unheard{lowering.theDiagnostics().sourceManager()};
-  std::map<const UnboundConstraint *, ProgramAction> lowered;
+  DiagnosticEngine discardedDiagnostics{lowering.theDiagnostics().sourceManager()};
+  std::map<const UnboundConstraint *, ProgramAction> loweredConditionCache;
 };
 
 } // namespace
@@ -174,7 +179,7 @@ private:
 void reviewTrivialGoals(const Question &question, MutableArrayRef<Answer> results, Lowering &lowering) {
   if (question.expectation == Expectation::Violated)
     return;
-  if (question.aim == Goal::Kind::Refines) {
+  if (question.goalKind == Goal::Kind::Refines) {
     if (question.goal && question.goal->mapping.empty() && question.system == question.property &&
         question.expectation != Expectation::Vacuous)
       lowering.theDiagnostics()
@@ -182,17 +187,17 @@ void reviewTrivialGoals(const Question &question, MutableArrayRef<Answer> result
           .note("name the specification behind `refines`");
     return;
   }
-  TrivialGoals goals(question, lowering);
+  TrivialGoalChecker goals(question, lowering);
   const Model &model = lowering.theModel();
   for (Answer &result : results) {
     bool holds = result.verdict == Verdict::Holds;
-    if (!result.vacuous && goals.review(question.aim ? question.property : result.property, holds) && holds &&
+    if (!result.vacuous && goals.review(question.goalKind ? question.property : result.property, holds) && holds &&
         !keepsLtsaDefaults(question, model))
       result.setVacuous(result.property + " tests only the start of a run");
   }
   if (!results.empty())
     return;
-  if (question.aim) {
+  if (question.goalKind) {
     goals.review(question.property, /*mayHold=*/true);
     return;
   }

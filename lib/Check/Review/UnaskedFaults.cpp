@@ -1,12 +1,14 @@
 //===- UnaskedFaults.cpp - Faults that no check asks about ----------------===//
 //
-// The search for faults that a priority hides only gives a warning. So it is limited to a fixed number of states, or to a
-// fraction of the states of the goal's own search. The search for ERROR decides the exit code, so it has no limit of its
-// own unless the goal has already failed.
+// The search for faults that a priority hides only gives a warning. So it is limited to a fixed number of states, or to
+// a fraction of the states of the goal's own search. The search for ERROR decides the exit code, so it has no limit of
+// its own unless the goal has already failed.
 //
 //===----------------------------------------------------------------------===//
 
 #include "UnaskedFaults.h"
+
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -15,30 +17,27 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr uint64_t UnaskedStates = 20'000;
-
-static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, const Answer *checked,
-                                  const Budget &budget) {
-  constexpr uint64_t Share = 8;
+static SafetySearch searchWithStateLimit(const Network &network, bool wantDeadlock, const Answer *checked,
+                                         const Budget &budget) {
   SafetyOptions safety;
   safety.wantDeadlock = wantDeadlock;
   // A symbolic engine may have counted far more states than an explicit search could visit with the same work.
-  constexpr Work LeastWorkOfState = 50;
-  uint64_t asked = checked ? std::min(checked->statistics.states, checked->work / LeastWorkOfState) : 0;
-  safety.maxStates = std::max(UnaskedStates, asked / Share);
+  uint64_t asked = checked ? std::min(checked->statistics.states, checked->work / tuning::MinWorkPerExplicitState) : 0;
+  safety.maxStates = std::max(tuning::MinStatesForMaskedFaults, asked / tuning::MaskedFaultStateDivisor);
   return searchSafety(network, safety, budget);
 }
 
 std::string formatTraceNote(const Run &run) {
-  constexpr ptrdiff_t AtEachEnd = 25;
+  constexpr ptrdiff_t StepsShownAtEachEnd = 25;
   std::vector<std::string> steps;
   for (const Run::Step &step : run.trace) {
-    std::string text = step.hiddenAction.empty() || !step.text.empty() ? step.shown() : step.hiddenAction;
+    std::string text = step.hiddenAction.empty() || !step.text.empty() ? step.textWithReads() : step.hiddenAction;
     std::vector<std::string> values = describeValues(step.values, /*withInternal=*/false);
     steps.push_back(values.empty() ? text : text + " (" + join(values, ", ") + ")");
   }
-  if (ptrdiff_t more = std::ssize(steps) - 2 * AtEachEnd; more > 1)
-    *steps.erase(steps.begin() + AtEachEnd, steps.end() - AtEachEnd - 1) = "(" + std::to_string(more) + " more steps)";
+  if (ptrdiff_t more = std::ssize(steps) - 2 * StepsShownAtEachEnd; more > 1)
+    *steps.erase(steps.begin() + StepsShownAtEachEnd, steps.end() - StepsShownAtEachEnd - 1) =
+        "(" + std::to_string(more) + " more steps)";
   return "trace: " + (steps.empty() ? "the initial state" : join(steps, " -> "));
 }
 
@@ -72,10 +71,10 @@ static void warnIfMasked(const CompositeModel &whole, StringRef part, const Answ
     return;
   Network unrestricted = *network;
   unrestricted.priority.reset();
-  SafetySearch without = searchUnasked(unrestricted, /*wantDeadlock=*/true, checked, lowering.theBudget());
+  SafetySearch without = searchWithStateLimit(unrestricted, /*wantDeadlock=*/true, checked, lowering.theBudget());
   if (!without.error && !without.deadlock)
     return;
-  SafetySearch with = searchUnasked(*network, /*wantDeadlock=*/true, checked, lowering.theBudget());
+  SafetySearch with = searchWithStateLimit(*network, /*wantDeadlock=*/true, checked, lowering.theBudget());
   bool isUnsafe = without.error && !with.error;
   if (!isUnsafe && (!without.deadlock || with.deadlock))
     return;
@@ -83,22 +82,23 @@ static void warnIfMasked(const CompositeModel &whole, StringRef part, const Answ
   lowering.theDiagnostics()
       .warning(Warning::MaskedByPriority, whole.name.range,
                part + " is checked only under the priority of " + whole.name.text + "; without it, the system " +
-                   (isUnsafe ? "is unsafe: it reaches ERROR in " + run.culprit : "can deadlock"))
+                   (isUnsafe ? "is unsafe: it reaches ERROR in " + run.failingComponent : "can deadlock"))
       .note(formatTraceNote(run));
 }
 
 void warnOfMaskedFaults(StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options) {
   const Model &model = lowering.theModel();
   std::optional<DefinitionRef> definition = model.findDefinition(system);
-  if (!definition || definition->kind != DefinitionKind::Composite || options.each || !model.specs.empty())
+  if (!definition || definition->kind != DefinitionKind::Composite || options.checksEachDefinition ||
+      !model.specs.empty())
     return;
   SetVector<const CompositeModel *> within;
   within.insert(&model.composites[definition->index]);
   for (size_t next = 0; next < within.size(); ++next) {
     const CompositeModel &whole = *within[next];
     std::vector<const CompositeModel *> parts = compositesIn(whole, model);
-    // With `--compat=ltsa`, do not visit nested composites. Lowering one with its default parameters could report errors
-    // that LTSA never sees.
+    // With `--compat=ltsa`, do not visit nested composites. Lowering one with its default parameters could report
+    // errors that LTSA never sees.
     if (!lowering.language().ltsa)
       within.insert(parts.begin(), parts.end());
     erase_if(parts,
@@ -125,16 +125,16 @@ std::optional<Answer> findUncheckedError(const Answer &checked, const Method &me
   if (checked.hitLoweringLimit || isRuledOut || hasNoErrorState(checked.system, lowering))
     return std::nullopt;
   CheckOptions unreviewed = options;
-  unreviewed.review = false;
-  // Reuse the engine that the user has chosen only if it has proved the goal. It may be the only engine that handles the
-  // system, but it may also be one that can never prove anything.
+  unreviewed.reviewsResults = false;
+  // Reuse the engine that the user has chosen only if it has proved the goal. It may be the only engine that handles
+  // the system, but it may also be one that can never prove anything.
   bool hasProved = checked.verdict == Verdict::Holds && checked.answeredBy == method.engine;
   unreviewed.method = {.engine = hasProved ? method.engine : nullptr};
-  // If the goal has already failed, a run to ERROR is only an extra hint, so limit the work in proportion to the goal's.
-  constexpr Work LeastWork = 1000 * WorkPerMillisecond;
+  // If the goal has already failed, a run to ERROR is only an extra hint, so limit the work in proportion to the
+  // goal's.
   Budget share;
   share.inherit(lowering.theBudget());
-  share.limitWork(LeastWork + 2 * checked.work);
+  share.limitWork(tuning::BaseWorkForImplicitErrorCheck + 2 * checked.work);
   std::optional<Lowering> limited = checked.meetsExpectation() ? std::nullopt : std::optional(lowering.sibling(share));
   std::vector<Answer> found =
       Checker(limited ? *limited : lowering, unreviewed).ask({unreviewed, checked.system, Goal::Kind::ErrorFree});

@@ -52,15 +52,15 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
       }
   Budget share;
   share.inherit(lowering.theBudget());
-  share.limitWork(2 * invariant.work + options.engines->schedule().firstRound);
-  Task task{.aim = SafetyAim{.wantedRun = WantedRun::None}, .programs = &*system};
+  share.limitWork(2 * invariant.work + options.engines->schedule().firstRoundWork);
+  Task task{.aim = SafetyAim{.wantedCounterexample = WantedCounterexample::None}, .programs = &*system};
   if (watched.empty() || decide(task, *options.engines, share).verdict() != Verdict::Holds)
     return;
   Diagnostic &remark = lowering.theDiagnostics().remark(Warning::NeverSet, observer.range,
                                                         "'" + invariant.property + "' holds in " + invariant.system +
                                                             ", but no statement that sets its variables ever runs");
-  constexpr size_t FewNotes = 3;
-  for (SMRange setter : ArrayRef(setters).take_front(FewNotes))
+  constexpr size_t MaxNotes = 3;
+  for (SMRange setter : ArrayRef(setters).take_front(MaxNotes))
     remark.note(setter, "`" + shortSourceText(setter) + "` never runs");
   if (userHasCommandLine)
     remark.note("`tenon check --coverage` lists all that no run reaches");

@@ -73,21 +73,22 @@ static void remarkOnUnstartedComponents(const Model &model, DiagnosticEngine &di
 
 bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  if (!model.specs.empty()) // In a synthesis model, each controller picks the definitions that it needs, so unused ones are normal.
+  if (!model.specs.empty()) // In a synthesis model, each controller picks the definitions that it needs, so unused ones
+                            // are normal.
     return false;
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   const SourceMgr &sources = diagnostics.sourceManager();
   remarkOnUnstartedComponents(model, diagnostics);
   std::vector<StringRef> byDefault;
   for (const Question &question : questions)
-    if (!question.aim)
+    if (!question.goalKind)
       append_range(byDefault, defaultPropertiesOf(question.system, lowering));
   SetVector<StringRef> checked = checkedDefinitions(model, byDefault);
   std::vector<const ast::Definition *> unused;
   DenseSet<StringRef> parts; // The names that unused definitions refer to. These get no report of their own.
   for (const ast::Definition *definition : model.source.definitions)
-    // Skip the definitions of included files, which other models may use. Their invariants still count, since those are about
-    // this model's variables.
+    // Skip the definitions of included files, which other models may use. Their invariants still count, since those are
+    // about this model's variables.
     if (!requirementKind(*definition).empty() && !checked.contains(definition->name.name) &&
         (isa<ast::InvariantDefinition>(definition) ||
          sources.FindBufferContainingLoc(definition->range.Start) == sources.getMainFileID())) {

@@ -18,12 +18,13 @@ namespace tenon {
 
 /// Checks whether the result of a property, target or comparison may be due to wrong action names. If so, marks it as
 /// vacuous or reports an error. `alphabet` has the actions that `requirement` names.
-void reviewNames(Answer &result, llvm::StringRef requirement, llvm::ArrayRef<LabelId> alphabet,
-                 const SystemActions &actions, Lowering &lowering);
+void reviewActionNames(Answer &result, llvm::StringRef requirement, llvm::ArrayRef<LabelId> alphabet,
+                       const SystemActions &actions, Lowering &lowering);
 
 /// Like reviewActionNames(), but for the result of an assertion or a progress test. An action counts only if more
 /// occurrences of it could change the verdict, so `done` does not count in a `<>done` that holds.
-void reviewNamesInFormula(Answer &result, const Question &question, const SystemActions &actions, Lowering &lowering);
+void reviewActionNamesInFormula(Answer &result, const Question &question, const SystemActions &actions,
+                                Lowering &lowering);
 
 } // namespace tenon
 

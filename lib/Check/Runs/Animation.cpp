@@ -12,6 +12,7 @@
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Search/ComposedStates.h"
 #include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/ADT/STLExtras.h"
@@ -30,7 +31,7 @@ Expected<std::vector<size_t>> Animation::follow(const Run &run) {
   size_t number = 0;
   for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
     if (!takeAs(step))
-      return createStringError("step " + std::to_string(number + 1) + " of the run, '" + step.shown() +
+      return createStringError("step " + std::to_string(number + 1) + " of the run, '" + step.textWithReads() +
                                "', is not possible");
     numbers.resize(trace().size(), number++);
   }
@@ -45,7 +46,7 @@ public:
   explicit RecordedAnimation(Recorder start) : recorder(std::move(start)) {}
 
   void goBack(size_t count) override {
-    recorder.goBack(count);
+    recorder.rewindTo(count);
     taken.resize(count);
     watched.resize(std::min(watched.size(), count + 1));
     erase_if(broken, [&](const Breach &breach) { return breach.steps > count; });
@@ -57,7 +58,7 @@ public:
   const std::vector<Breach> &breaches() const override { return broken; }
   const std::vector<Run::Step> &trace() const override { return recorder.run().trace; }
   const std::vector<Choice> &choices() const override { return taken; }
-  std::string shown(const std::string &name) const override { return recorder.run().shown(name); }
+  std::string shown(const std::string &name) const override { return recorder.run().displayNameOf(name); }
   Run run() const override { return recorder.runWithEnding(ending()); }
 
 protected:
@@ -73,12 +74,12 @@ protected:
     const ConcreteState &now = recorder.state();
     Watched next{now, {}};
     for (auto [number, watcher] : enumerate(watchers)) {
-      Watcher::Standing &standing = next.standings.emplace_back();
+      Watcher::StateSet &standing = next.standings.emplace_back();
       if (watcher.programs && !recorder.run().programs)
         continue;
       standing = watched.empty()
-                     ? watcher.begin(now)
-                     : watcher.follow(watched.back().standings[number], watched.back().state, trace().back(), now);
+                     ? watcher.initialStates(now)
+                     : watcher.statesAfter(watched.back().standings[number], watched.back().state, trace().back(), now);
       if (!watcher.isViolated(standing, now) || std::ranges::count(broken, watcher.name, &Breach::property) != 0)
         continue;
       broken.push_back({watcher.name, trace().size(), std::nullopt});
@@ -96,7 +97,7 @@ protected:
 private:
   struct Watched {
     ConcreteState state;
-    std::vector<Watcher::Standing> standings;
+    std::vector<Watcher::StateSet> standings;
   };
   std::vector<Watcher> watchers;
   std::vector<Watched> watched; ///< At the beginning, and after each step.
@@ -120,7 +121,7 @@ public:
       described.label = move.label;
       described.hiddenAction = network.hiddenName(move.visibleLabel);
       for (uint32_t mover : move.movers)
-        if (!providesShared(network.components[mover]))
+        if (!holdsSharedVariables(network.components[mover]))
           described.movers.push_back(network.components[mover].name);
       described.leadsToError = isInError(move.target);
     }
@@ -135,7 +136,7 @@ public:
     Step step{move.label, move.visibleLabel, move.movers};
     for (uint32_t mover : move.movers)
       step.targets.push_back(move.target[mover]);
-    recorder.add(step);
+    recorder.addStep(step);
     advanceWatchers();
     return Error::success();
   }
@@ -173,7 +174,6 @@ private:
   }
 
   std::string describeWithParts(const Component &component, StateId state) const {
-    constexpr uint64_t MaxStates = 100000; // More take long.
     std::string text = describe(component, state);
     if (!lowering || state == ErrorState)
       return text;
@@ -181,7 +181,7 @@ private:
       return names[state];
     std::shared_ptr<const Network> parts = lowering->partsOf(*component.lts);
     std::optional<ComposedStates> composed =
-        parts ? composedStates(*component.lts, *parts, MaxStates, Budget()) : std::nullopt;
+        parts ? composedStates(*component.lts, *parts, tuning::MaxStatesToNameAnimatedParts, Budget()) : std::nullopt;
     if (!composed)
       return text;
     const StateId *part = composed->componentStates.data() + state * parts->components.size();
@@ -201,7 +201,7 @@ private:
   }
 
   Error beginAs(const Run &run) override {
-    ArrayRef<Component> own = run.network ? run.partOf(network) : ArrayRef<Component>();
+    ArrayRef<Component> own = run.network ? run.componentsOfSystem(network) : ArrayRef<Component>();
     if (!run.network || own.size() != network.components.size())
       return createStringError("the run is not one of these transition systems");
     offset = static_cast<uint32_t>(own.begin() - run.network->components.data());
@@ -211,11 +211,11 @@ private:
   bool takeAs(const Run::Step &step) override {
     Configuration target = recorder.configuration();
     SmallVector<uint32_t, 2> movers;
-    for (auto [mover, state] : zip(step.inNetwork.movers, step.inNetwork.targets))
+    for (auto [mover, state] : zip(step.networkStep.movers, step.networkStep.targets))
       if (mover >= offset && mover - offset < target.size())
         target[movers.emplace_back(mover - offset)] = state;
     for (auto [number, move] : enumerate(possibleMoves()))
-      if (move.visibleLabel == step.inNetwork.visibleLabel && move.movers == movers && move.target == target)
+      if (move.visibleLabel == step.networkStep.visibleLabel && move.movers == movers && move.target == target)
         return !errorToBool(take(number, ""));
     return movers.empty();
   }
@@ -309,9 +309,9 @@ Expected<DataValue> parseValue(const Sort &sort, StringRef text, DataType item) 
     return value;
   }
   if (item.isEnum()) {
-    std::optional<uint32_t> member = item.find(text.ltrim('\''));
+    std::optional<uint32_t> member = item.findMember(text.ltrim('\''));
     if (!member)
-      return createStringError("'" + text.str() + "' is none of " + join(item.members(), ", "));
+      return createStringError("'" + text.str() + "' is none of " + join(item.memberNames(), ", "));
     value.elements.edit().emplace_back(DynamicAPInt(*member));
     return value;
   }
@@ -333,7 +333,7 @@ Expected<DataValue> parseValue(const Sort &sort, StringRef text, DataType item) 
 class ProgramAnimation final : public RecordedAnimation {
 public:
   ProgramAnimation(const std::shared_ptr<const ProgramSystem> &source, EnablingCondition enabling)
-      : RecordedAnimation(Recorder(source, leastInitialState(*source).values)), system(*source),
+      : RecordedAnimation(Recorder(source, defaultInitialState(*source).values)), system(*source),
         enabling(std::move(enabling)) {}
 
   std::vector<Move> moves() const override {
@@ -347,7 +347,7 @@ public:
     SystemStep step = possibleSteps()[number];
     std::vector<DataValue> inputs;
     for (const StepInput &input : step.inputs)
-      inputs.push_back(leastValue(input.type()));
+      inputs.push_back(valueNearestZero(input.asVariable()));
     if (isInput(step)) {
       if (text.empty())
         return createStringError("a value is needed: " + std::to_string(number + 1) + " VALUE");
@@ -388,12 +388,12 @@ public:
       return createStringError("'" + name.str() + "' has an initial value");
     if (!taken.empty())
       return createStringError("variables are set before the first step; 'reset' goes there");
-    Expected<DataValue> value = parseValue(found->sort, text, found->item);
+    Expected<DataValue> value = parseValue(found->sort, text, found->elementType);
     if (!value)
       return value.takeError();
     std::vector<DataValue> initial = recorder.state().values;
     initial[static_cast<size_t>(found - system.variables.begin())] = std::move(*value);
-    fitToInitially(system, initial, found - system.variables.begin());
+    satisfyInitialConstraint(system, initial, found - system.variables.begin());
     return beginWith(std::move(initial)) ? Error::success()
                                          : createStringError("'" + name.str() + "' cannot be " + text.str());
   }
@@ -424,7 +424,7 @@ private:
 
   Move describe(const SystemStep &step) const {
     const ConcreteState &now = recorder.state();
-    std::string action = describeStep(system, step), written = writtenStep(system, step);
+    std::string action = describeStep(system, step), written = sourceTextOfStep(system, step);
     std::string message = step.inputs.empty() ? describeMessage(system, step, messageOf(now, step, {})) : "";
     if (std::string hidden = hiddenNameOf(system, step); !hidden.empty() && message.empty())
       written = "tau (" + hidden + ")";
@@ -439,10 +439,9 @@ private:
   }
 
   bool isPossible(const FlatStep &step, const StateRow &row) const {
-    constexpr uint64_t FewValues = 64;
-    if (countValues(step.inputs) > FewValues)
+    if (countValues(step.inputs) > tuning::MaxInputsTriedInAnimation)
       return holdsIn(recorder.state(), !mentionsInputs(step.guard) ? step.guard
-                                       : enabling                  ? enabling(step.original)
+                                       : enabling                  ? enabling(step.sourceStep)
                                                                    : nullptr);
     bool isFound = false;
     forEachValue(step.inputs,
@@ -456,7 +455,7 @@ private:
     std::vector<SystemStep> possible;
     for (const FlatStep *step : steps.stepsAt(now.place))
       if (isPossible(*step, row))
-        possible.push_back(step->at(now.place));
+        possible.push_back(step->systemStepAt(now.place));
     return possible;
   }
 
@@ -468,8 +467,9 @@ private:
 
   DataType enumerationOf(const SystemStep &step, size_t input) const {
     const ProgramAction &action = transitionAt(system, step.movers.front()).action;
-    return action.message ? action.message->scalars[input + (action.kind == ActionKind::Write ? action.sent.size() : 0)]
-                          : DataType();
+    return action.message
+               ? action.message->scalarTypes[input + (action.kind == ActionKind::Write ? action.sentValues.size() : 0)]
+               : DataType();
   }
 
   /// Several values have commas between them. Brackets around them are for the eye.
@@ -515,7 +515,7 @@ private:
     for (auto [i, value] : enumerate(inputs))
       texts.push_back(printValue(value, enumerationOf(step, i)));
     taken.push_back({number, isInput(step) ? join(texts, ", ") : "", describe(step)});
-    recorder.add(step, inputs, std::move(*after));
+    recorder.addStep(step, inputs, std::move(*after));
     advanceWatchers();
     return Error::success();
   }
@@ -531,11 +531,11 @@ private:
   }
 
   bool takeAs(const Run::Step &wanted) override {
-    std::optional<ConcreteMove> same = translateMove(system, *followed, wanted.inPrograms);
+    std::optional<ConcreteMove> same = translateMove(system, *followed, wanted.programMove);
     if (!same)
       return false;
     ConcreteMove &move = *same;
-    erase_if(move.movers, [&](auto mover) { return mover.first >= system.components.size(); });
+    erase_if(move.movers, [&](auto mover) { return mover.initialState >= system.components.size(); });
     for (auto [number, step] : enumerate(possibleSteps()))
       if (step.movers == move.movers &&
           !errorToBool(takeWith(number, step, ArrayRef(move.inputs).take_front(step.inputs.size()))))

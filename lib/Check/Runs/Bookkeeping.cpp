@@ -28,7 +28,7 @@ static ForLoops forLoopsOf(const Model &model) {
 }
 
 /// Returns the `for` loop whose header contains this source range, or null.
-static const ast::LoopStatement *loopWithHeadAround(SMRange range, const ForLoops &loops) {
+static const ast::LoopStatement *loopWithHeaderContaining(SMRange range, const ForLoops &loops) {
   auto behind = loops.upper_bound(range.Start.getPointer());
   if (!range.isValid() || behind == loops.begin())
     return nullptr;
@@ -52,8 +52,9 @@ static std::set<const char *> spawnsWithArguments(const Model &model) {
   return starts;
 }
 
-/// Returns true if `test` is the transition that a loop takes when its condition is true. That transition has the condition as its text, whereas the exiting one has the negation.
-static bool isSuccessfulTest(const ProgramTransition &test, const ast::LoopStatement &loop) {
+/// Returns true if `test` is the transition that a loop takes when its condition is true. That transition has the
+/// condition as its text, whereas the exiting one has the negation.
+static bool entersLoopBody(const ProgramTransition &test, const ast::LoopStatement &loop) {
   const std::string condition = loop.condition ? shortSourceText(loop.condition->range) : "";
   return test.text == condition || test.text == "[" + condition + "]";
 }
@@ -67,29 +68,29 @@ static bool startsOrEndsThread(const ProgramSystem &system, const Program &progr
                 [&](const ProgramAction::Store &store) { return system.variables[store.variable].linksThreads; });
 }
 
-void unfoldFinalCounters(MutableArrayRef<Run::Step> trace, ArrayRef<std::vector<Run::Use>> uses,
-                         ArrayRef<uint32_t> needed) {
+void keepFinalCountersShown(MutableArrayRef<Run::Step> trace, ArrayRef<std::vector<Run::MemoryAccess>> uses,
+                            ArrayRef<uint32_t> needed) {
   std::set<uint32_t> live(needed.begin(), needed.end());
   // The threads whose next step is in a loop body. The report shows their counter values beside that step.
-  StringSet<> inRound;
+  StringSet<> inLoopBody;
   for (size_t position = trace.size(); position-- > 0;) {
     Run::Step &step = trace[position];
     const Run::Bookkeeping role = step.bookkeeping;
     if (role == Run::Bookkeeping::LoopExit)
-      inRound.erase(threadOf(step));
-    else if (role != Run::Bookkeeping::Counter)
-      inRound.insert(threadOf(step));
-    for (const Run::Use &use : uses[position])
-      if (use.isChange && live.erase(use.object) != 0 && role == Run::Bookkeeping::Counter &&
-          !inRound.contains(threadOf(step)))
+      inLoopBody.erase(threadOf(step));
+    else if (role != Run::Bookkeeping::LoopCounter)
+      inLoopBody.insert(threadOf(step));
+    for (const Run::MemoryAccess &use : uses[position])
+      if (use.isWrite && live.erase(use.object) != 0 && role == Run::Bookkeeping::LoopCounter &&
+          !inLoopBody.contains(threadOf(step)))
         step.bookkeeping = Run::Bookkeeping::None;
-    for (const Run::Use &use : uses[position])
-      if (!use.isChange && role == Run::Bookkeeping::None)
+    for (const Run::MemoryAccess &use : uses[position])
+      if (!use.isWrite && role == Run::Bookkeeping::None)
         live.insert(use.object);
   }
 }
 
-static bool hasName(StringRef text, StringRef name) {
+static bool containsIdentifier(StringRef text, StringRef name) {
   auto isInName = [](char c) { return isAlnum(c) || c == '_'; };
   while (!(text = text.drop_until(isInName)).empty()) {
     if (text.take_while(isInName) == name)
@@ -99,33 +100,36 @@ static bool hasName(StringRef text, StringRef name) {
   return false;
 }
 
-/// A short trace hides the step that updates a loop counter, and shows the new value beside the thread's next step. This keeps the update visible if that next step is in a called function, where the counter's name means another variable.
-static void unfoldHiddenCounters(Run &run, const ForLoops &loops) {
-  struct Counter {
+/// A short trace hides the step that updates a loop counter, and shows the new value beside the thread's next step.
+/// This keeps the update visible if that next step is in a called function, where the counter's name means another
+/// variable.
+static void keepAmbiguousCountersShown(Run &run, const ForLoops &loops) {
+  struct CounterUpdate {
     Run::Step *step;
     SMRange loop;
   };
-  StringMap<std::vector<Counter>> untold;
+  StringMap<std::vector<CounterUpdate>> hiddenUpdates;
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
-    if (step.omitted)
-      untold.clear();
-    if (step.inPrograms.movers.empty())
+    if (step.omittedSteps)
+      hiddenUpdates.clear();
+    if (step.programMove.movers.empty())
       continue;
     auto own = find_if(step.statements, [&](const Run::Statement &one) { return one.component == threadOf(step); });
     const SMRange range = own == step.statements.end() ? SMRange() : own->source.range;
-    std::vector<Counter> &counters = untold[threadOf(step)];
+    std::vector<CounterUpdate> &counters = hiddenUpdates[threadOf(step)];
     for (auto [counting, loop] : counters) {
       bool isInLoop =
           loop.Start.getPointer() <= range.Start.getPointer() && range.Start.getPointer() < loop.End.getPointer();
       for (const Valuation &value : counting->values)
-        if (!isInLoop && value.written && hasName(step.written(), value.written->root))
+        if (!isInLoop && value.sourcePath &&
+            containsIdentifier(step.textWithoutReads(), value.sourcePath->variableName))
           counting->bookkeeping = Run::Bookkeeping::None;
     }
-    const ast::LoopStatement *loop = loopWithHeadAround(range, loops);
+    const ast::LoopStatement *loop = loopWithHeaderContaining(range, loops);
     if (step.bookkeeping == Run::Bookkeeping::None || step.bookkeeping == Run::Bookkeeping::LoopExit) {
       counters.clear();
     } else if (loop && !step.values.empty()) {
-      erase_if(counters, [&](const Counter &earlier) { return earlier.loop.Start == loop->range.Start; });
+      erase_if(counters, [&](const CounterUpdate &earlier) { return earlier.loop.Start == loop->range.Start; });
       counters.push_back({&step, loop->range});
     }
   }
@@ -133,20 +137,20 @@ static void unfoldHiddenCounters(Run &run, const ForLoops &loops) {
 
 /// Keeps the `spawn` of the failing thread visible if it passes arguments. A thread's parameters are constants, so no
 /// other step shows them.
-static void unfoldSpawnOfCulprit(Run &run, const Model &model) {
+static void keepFailingSpawnShown(Run &run, const Model &model) {
   const ProgramSystem &system = *run.programs;
-  auto culprit = std::ranges::find(system.components, run.culprit, &Program::name);
+  auto culprit = std::ranges::find(system.components, run.failingComponent, &Program::name);
   if (!run.failure || culprit == system.components.end() || !culprit->isSpawned)
     return;
   std::vector<VariableId> flags;
-  for (const ProgramTransition &start : culprit->from(culprit->initial))
+  for (const ProgramTransition &start : culprit->transitionsFrom(culprit->initial))
     if (start.action.guard)
       append_range(flags, variablesOf(start.action.guard));
   const std::set<const char *> spawns = spawnsWithArguments(model);
   for (Run::Step &step : reverse(run.trace)) {
-    if (step.inPrograms.movers.size() != 1 || threadOf(step) == run.culprit)
+    if (step.programMove.movers.size() != 1 || threadOf(step) == run.failingComponent)
       continue;
-    const ProgramTransition &transition = transitionAt(system, step.inPrograms.movers.front());
+    const ProgramTransition &transition = transitionAt(system, step.programMove.movers.front());
     if (none_of(transition.action.stores,
                 [&](const ProgramAction::Store &store) { return is_contained(flags, store.variable); }))
       continue;
@@ -166,29 +170,30 @@ static std::vector<VariableId> variablesReadAtEnd(const Run &run) {
   return read;
 }
 
-void markBookkeeping(Run &run, const Model &model) {
+void markBookkeepingSteps(Run &run, const Model &model) {
   const ProgramSystem &system = *run.programs;
   const ForLoops loops = forLoopsOf(model);
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
-    if (step.inPrograms.movers.size() != 1)
+    if (step.programMove.movers.size() != 1)
       continue;
-    const ProgramTransition &transition = transitionAt(system, step.inPrograms.movers.front());
-    bool chooses = !transition.chosen.empty() || !step.inPrograms.inputs.empty();
+    const ProgramTransition &transition = transitionAt(system, step.programMove.movers.front());
+    bool chooses = !transition.chosenValues.empty() || !step.programMove.inputs.empty();
     if (transition.action.label != LabelTable::Tau || chooses)
       continue;
-    if (startsOrEndsThread(system, programAt(system, step.inPrograms.movers.front().first), transition)) {
-      if (step.reads.empty() && describeValues(step.values, /*withInternal=*/false).empty())
-        step.bookkeeping = Run::Bookkeeping::Thread;
-    } else if (const auto *loop = loopWithHeadAround(transition.range, loops); loop && transition.memories.empty()) {
-      bool isExit = step.values.empty() && !isSuccessfulTest(transition, *loop);
-      step.bookkeeping = isExit ? Run::Bookkeeping::LoopExit : Run::Bookkeeping::Counter;
+    if (startsOrEndsThread(system, programAt(system, step.programMove.movers.front().first), transition)) {
+      if (step.readsText.empty() && describeValues(step.values, /*withInternal=*/false).empty())
+        step.bookkeeping = Run::Bookkeeping::ThreadStartOrEnd;
+    } else if (const auto *loop = loopWithHeaderContaining(transition.range, loops);
+               loop && transition.sharedVariableOwners.empty()) {
+      bool isExit = step.values.empty() && !entersLoopBody(transition, *loop);
+      step.bookkeeping = isExit ? Run::Bookkeeping::LoopExit : Run::Bookkeeping::LoopCounter;
     }
   }
-  unfoldSpawnOfCulprit(run, model);
-  unfoldHiddenCounters(run, loops);
-  if (std::ranges::count(run.trace, Run::Bookkeeping::Counter, &Run::Step::bookkeeping) != 0)
-    if (std::vector<std::vector<Run::Use>> uses = usesOfSteps(run); !uses.empty())
-      unfoldFinalCounters(run.trace, uses, variablesReadAtEnd(run));
+  keepFailingSpawnShown(run, model);
+  keepAmbiguousCountersShown(run, loops);
+  if (std::ranges::count(run.trace, Run::Bookkeeping::LoopCounter, &Run::Step::bookkeeping) != 0)
+    if (std::vector<std::vector<Run::MemoryAccess>> uses = accessesOfSteps(run); !uses.empty())
+      keepFinalCountersShown(run.trace, uses, variablesReadAtEnd(run));
 }
 
 } // namespace tenon

@@ -23,13 +23,13 @@ namespace tenon {
 namespace {
 
 /// Identifies a queue by the first variable of its channel and its position among that channel's queues.
-using Queue = std::pair<VariableId, size_t>;
+using QueueId = std::pair<VariableId, size_t>;
 
 /// Finds the messages that one step loses or duplicates in the queues of unreliable channels.
-class SendingStep {
+class ChannelFaultFinder {
 public:
-  SendingStep(const ProgramSystem &system, ArrayRef<VariableId> channels, const ConcreteState &before,
-              const ConcreteState &after)
+  ChannelFaultFinder(const ProgramSystem &system, ArrayRef<VariableId> channels, const ConcreteState &before,
+                     const ConcreteState &after)
       : system(system), channels(channels), before(before), after(after) {
     findDuplicates();
   }
@@ -40,107 +40,111 @@ public:
   std::string traceNotes() const;
 
 private:
-  std::vector<std::string> messagesOf(Queue queue, const ConcreteState &state) const;
+  std::vector<std::string> messagesOf(QueueId queue, const ConcreteState &state) const;
   void findDuplicates();
-  void compareWith(const ConcreteMove &other);
+  void findLossesAgainst(const ConcreteMove &other);
 
   const ProgramSystem &system;
   ArrayRef<VariableId> channels;
   const ConcreteState &before, &after;
-  std::set<Queue> longer, losing, duplicating;
+  std::set<QueueId> grownQueues, queuesWithLoss, queuesWithDuplicate;
 };
 
 } // namespace
 
-static int64_t lengthOf(Queue queue, const ConcreteState &state) {
+static int64_t lengthOf(QueueId queue, const ConcreteState &state) {
   return static_cast<int64_t>(state.values[queue.first].elements[queue.second].numerator);
 }
 
 /// Returns the texts of the messages in a queue. A duplicated message is listed twice.
-std::vector<std::string> SendingStep::messagesOf(Queue queue, const ConcreteState &state) const {
-  return queuedMessages(*system.variables[queue.first].queues,
+std::vector<std::string> ChannelFaultFinder::messagesOf(QueueId queue, const ConcreteState &state) const {
+  return queuedMessages(*system.variables[queue.first].channelQueuesType,
                         ArrayRef(state.values).drop_front(queue.first))[queue.second];
 }
 
-void SendingStep::findDuplicates() {
+void ChannelFaultFinder::findDuplicates() {
   for (VariableId id : channels) {
-    DataType type = *system.variables[id].queues;
+    DataType type = *system.variables[id].channelQueuesType;
     auto old = queuedMessages(type, ArrayRef(before.values).drop_front(id)),
          now = queuedMessages(type, ArrayRef(after.values).drop_front(id));
     for (size_t position = 0; position < now.size(); ++position) {
-      Queue queue{id, position};
+      QueueId queue{id, position};
       if (lengthOf(queue, after) > lengthOf(queue, before))
-        longer.insert(queue);
+        grownQueues.insert(queue);
       if (std::ssize(now[position]) - lengthOf(queue, after) > std::ssize(old[position]) - lengthOf(queue, before))
-        duplicating.insert(queue);
+        queuesWithDuplicate.insert(queue);
     }
   }
 }
 
-void SendingStep::compareWith(const ConcreteMove &other) {
+void ChannelFaultFinder::findLossesAgainst(const ConcreteMove &other) {
   std::optional<ConcreteState> reached = expectedToOptional(replayMove(system, before, other));
   if (!reached || reached->place != after.place)
     return;
   for (VariableId id = 0; id < system.variables.size(); ++id)
     if (reached->values[id] != after.values[id] && !belongsToQueue(id, system.variables))
       return;
-  std::vector<Queue> fuller;
+  std::vector<QueueId> fuller;
   for (VariableId id : channels)
     for (size_t position = 0; position < after.values[id].elements.size(); ++position) {
-      Queue queue{id, position};
-      if (lengthOf(queue, *reached) < lengthOf(queue, after)) // The alternative path sends to another queue, or loses more messages.
+      QueueId queue{id, position};
+      if (lengthOf(queue, *reached) <
+          lengthOf(queue, after)) // The alternative path sends to another queue, or loses more messages.
         return;
       // Ignore a path that leaves the queue unchanged. Its queue may be longer only because it skips a receive.
-      if (system.variables[id].queues->innermost().traits().loses &&
+      if (system.variables[id].channelQueuesType->innermostElement().traits().loses &&
           lengthOf(queue, *reached) > lengthOf(queue, after) &&
           messagesOf(queue, *reached) != messagesOf(queue, before))
         fuller.push_back(queue);
     }
-  losing.insert(fuller.begin(), fuller.end());
+  queuesWithLoss.insert(fuller.begin(), fuller.end());
 }
 
-void SendingStep::findLosses(const ConcreteMove &move) {
+void ChannelFaultFinder::findLosses(const ConcreteMove &move) {
   for (auto [i, mover] : enumerate(move.movers)) {
     const Program &program = programAt(system, mover.first);
     const ProgramTransition &taken = transitionAt(system, mover);
-    for (const ProgramTransition &way : program.from(taken.from))
-      if (&way != &taken && way.to == taken.to && way.range.Start == taken.range.Start && way.text == taken.text &&
-          way.chosen == taken.chosen && way.traceNotes == taken.traceNotes) {
+    for (const ProgramTransition &alternative : program.transitionsFrom(taken.from))
+      if (&alternative != &taken && alternative.to == taken.to && alternative.range.Start == taken.range.Start &&
+          alternative.text == taken.text && alternative.chosenValues == taken.chosenValues &&
+          alternative.traceNotes == taken.traceNotes) {
         ConcreteMove other = move;
-        other.movers[i].second = static_cast<uint32_t>(&way - program.transitions.data());
-        compareWith(other);
+        other.movers[i].second = static_cast<uint32_t>(&alternative - program.transitions.data());
+        findLossesAgainst(other);
       }
-    // A long loop within a step has no separate transition for each combination of losses. It has unnamed choices instead, where 0 keeps the message.
+    // A long loop within a step has no separate transition for each combination of losses. It has unnamed choices
+    // instead, where 0 keeps the message.
     ArrayRef<StepChoice> choices = taken.action.choices;
     for (auto [number, choice] : enumerate(choices))
       if (choice.name.empty() && move.movers.size() == 1) {
         ConcreteMove other = move;
         DataValue &chosen = other.inputs[other.inputs.size() - choices.size() + number];
         chosen = {chosen.sort, {Rational()}};
-        compareWith(other);
+        findLossesAgainst(other);
       }
   }
 }
 
-std::string SendingStep::traceNotes() const {
-  std::set<Queue> used = longer;
-  used.insert(losing.begin(), losing.end());
-  used.insert(duplicating.begin(), duplicating.end());
-  auto describe = [&](StringRef fault, const std::set<Queue> &queues) -> std::string {
+std::string ChannelFaultFinder::traceNotes() const {
+  std::set<QueueId> used = grownQueues;
+  used.insert(queuesWithLoss.begin(), queuesWithLoss.end());
+  used.insert(queuesWithDuplicate.begin(), queuesWithDuplicate.end());
+  auto describe = [&](StringRef fault, const std::set<QueueId> &queues) -> std::string {
     if (queues.empty())
       return "";
-    auto names = map_range(queues, [&](Queue queue) { return queueName(system.variables[queue.first], queue.second); });
+    auto names =
+        map_range(queues, [&](QueueId queue) { return queueName(system.variables[queue.first], queue.second); });
     return " (" + fault.str() + (used.size() == 1 ? "" : " in " + join(names, ", ")) + ")";
   };
-  return describe("lost", losing) + describe("duplicated", duplicating);
+  return describe("lost", queuesWithLoss) + describe("duplicated", queuesWithDuplicate);
 }
 
 /// Returns the first variable of each shared channel that can lose or duplicate messages.
-static std::vector<VariableId> channelsWithFaults(const ProgramSystem &system) {
+static std::vector<VariableId> unreliableChannels(const ProgramSystem &system) {
   std::vector<VariableId> channels;
   for (auto [id, variable] : enumerate(system.variables))
-    if (variable.queues &&
-        (variable.queues->innermost().traits().loses || variable.queues->innermost().traits().duplicates))
+    if (variable.channelQueuesType && (variable.channelQueuesType->innermostElement().traits().loses ||
+                                       variable.channelQueuesType->innermostElement().traits().duplicates))
       channels.push_back(id);
   return channels;
 }
@@ -148,24 +152,24 @@ static std::vector<VariableId> channelsWithFaults(const ProgramSystem &system) {
 void markFaultsOfChannels(Run &run) {
   // Use the original system, because Run::programs may lack the transitions that the run does not take.
   const ProgramSystem &system = run.unexpandedSystem ? *run.unexpandedSystem : *run.programs;
-  const std::vector<VariableId> channels = channelsWithFaults(system);
+  const std::vector<VariableId> channels = unreliableChannels(system);
   if (channels.empty() || run.initialValues.empty())
     return;
   ConcreteState now = firstStateOf(run, system);
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
-    if (step.omitted)
-      now = step.omitted->after;
-    if (step.inPrograms.movers.empty())
+    if (step.omittedSteps)
+      now = step.omittedSteps->stateAfter;
+    if (step.programMove.movers.empty())
       continue;
     std::optional<ConcreteMove> move =
-        run.unexpandedSystem ? translateMove(system, *run.programs, step.inPrograms) : step.inPrograms;
+        run.unexpandedSystem ? translateMove(system, *run.programs, step.programMove) : step.programMove;
     std::optional<ConcreteState> after = move ? expectedToOptional(replayMove(system, now, *move)) : std::nullopt;
     if (!after)
       return;
-    SendingStep sending(system, channels, now, *after);
+    ChannelFaultFinder sending(system, channels, now, *after);
     sending.findLosses(*move);
     if (std::string traceNotes = sending.traceNotes(); !traceNotes.empty()) {
-      step.text = step.written();
+      step.text = step.textWithoutReads();
       step.traceNotes = std::move(traceNotes);
     }
     now = std::move(*after);

@@ -6,50 +6,55 @@
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/Expansion.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// Expands each transition with nondeterministic choices into one copy per choice, or returns nullopt if that gives too many. All copies are wanted, since explaining a deadlock needs the steps that the run does not take.
-static std::optional<ProgramSystem> withFewCopies(ProgramSystem system) {
-  constexpr double FewCopies = 8192, FewBesideLists = 64;
-  if (sizeOfExpansion(system).copies > (hasLongLists(system.variables) ? FewBesideLists : FewCopies) ||
-      expandBinders(system, Budget(), {.binders = false}))
+/// Expands each transition with nondeterministic choices into one copy per choice, or returns nullopt if that gives too
+/// many. All copies are wanted, since explaining a deadlock needs the steps that the run does not take.
+static std::optional<ProgramSystem> expandChoicesIfFew(ProgramSystem system) {
+  if (sizeOfExpansion(system).transitionCopies >
+          (hasLongLists(system.variables) ? tuning::MaxChoiceCopiesWithLongLists : tuning::MaxChoiceCopiesForRun) ||
+      expandBinders(system, Budget(), {.expandsBinders = false}))
     return std::nullopt;
   return system;
 }
 
 Run runWithExpandedChoices(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail) {
-  if (std::optional<ProgramSystem> copies = run.replay.isViolation ? std::nullopt : withFewCopies(system))
+  if (std::optional<ProgramSystem> copies = run.replay.isViolation ? std::nullopt : expandChoicesIfFew(system))
     return runOf(*copies, translateRun(*copies, system, run), detail);
-  ProgramSystem excerpt = withCopiesFor(system, system, run.moves.distinct());
-  Run told = runOf(excerpt, translateRun(excerpt, system, run), detail);
-  told.unexpandedSystem = std::make_shared<const ProgramSystem>(system);
-  return told;
+  ProgramSystem excerpt = withCopiesFor(system, system, run.moves.distinctValues());
+  Run recorded = runOf(excerpt, translateRun(excerpt, system, run), detail);
+  recorded.unexpandedSystem = std::make_shared<const ProgramSystem>(system);
+  return recorded;
 }
 
 namespace {
 
-/// Finds the values of a transition's nondeterministic choices that lead from one state of an explicit graph to the next.
-class TakenChoices {
+/// Finds the values of a transition's nondeterministic choices that lead from one state of an explicit graph to the
+/// next.
+class TakenChoiceFinder {
 public:
-  explicit TakenChoices(const ProgramSystem &system) : states(system, /*keepsAll=*/true), layout(system.variables) {}
+  explicit TakenChoiceFinder(const ProgramSystem &system)
+      : states(system, /*keepsAll=*/true), layout(system.variables) {}
 
-  /// Adds the moves that may lead from `from` to `to`. Adds none if `from` is ERROR or the state beyond a `bound`, which have no locations.
-  void add(const StateMeaning &from, const StateMeaning &to) {
+  /// Adds the moves that may lead from `from` to `to`. Adds none if `from` is ERROR or the state beyond a `bound`,
+  /// which have no locations.
+  void addMovesBetween(const StateMeaning &from, const StateMeaning &to) {
     if (from.locations.empty())
       return;
-    std::vector<FiniteStates::Offer> offers;
-    states.offers(unstoredStateOf(from), offers);
+    std::vector<FiniteStates::CandidateStep> offers;
+    states.listCandidateSteps(unstoredStateOf(from), offers);
     const SystemStep *settled = nullptr;
-    for (const FiniteStates::Offer &offer : offers) {
-      if (offer.chosen.empty() || offer.source == settled || !mayLeadTo(offer, to))
+    for (const FiniteStates::CandidateStep &offer : offers) {
+      if (offer.choiceValues.empty() || offer.sourceStep == settled || !mayLeadTo(offer, to))
         continue;
-      moves.append({SmallVector<std::pair<uint32_t, uint32_t>, 2>(offer.movers), offer.withChosen({})});
+      moves.append({SmallVector<std::pair<uint32_t, uint32_t>, 2>(offer.movers), offer.appendChoiceValues({})});
       // Skip the other choices with the same target, unless they can give the step a different label.
       if (!offer.action->communicates() && !states.hasOverflowed())
-        settled = offer.source;
+        settled = offer.sourceStep;
     }
   }
 
@@ -67,11 +72,11 @@ private:
     return state;
   }
 
-  bool mayLeadTo(const FiniteStates::Offer &offer, const StateMeaning &target) {
+  bool mayLeadTo(const FiniteStates::CandidateStep &offer, const StateMeaning &target) {
     if (target.locations.empty())
-      return offer.fails || offer.source->isCut;
+      return offer.leadsToError || offer.sourceStep->isCut;
     FiniteStates::UnstoredState after;
-    if (!offer.inputs.empty() || !states.follow(offer, {}, after))
+    if (!offer.inputs.empty() || !states.computeSuccessor(offer, {}, after))
       return true;
     for (auto [id, value] : enumerate(target.values))
       if (value && layout.valueOf(id, after.row) != *value)
@@ -85,42 +90,42 @@ private:
 
 } // namespace
 
-static ProgramSystem excerptAlong(const ComponentOrigin &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
-  TakenChoices taken(*graph.system);
-  StateMeaning from = graph.meaningOf(Lts::initial());
+static ProgramSystem expandChoicesAlongRun(const ComponentOrigin &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
+  TakenChoiceFinder taken(*graph.system);
+  StateMeaning from = graph.meaningOfState(Lts::initial());
   for (const Step &step : concat<const Step>(trace, cycle))
     for (auto [mover, target] : zip(step.movers, step.targets))
       if (mover == 0) {
-        StateMeaning to = target == ErrorState ? StateMeaning() : graph.meaningOf(target);
-        taken.add(from, to);
+        StateMeaning to = target == ErrorState ? StateMeaning() : graph.meaningOfState(target);
+        taken.addMovesBetween(from, to);
         from = std::move(to);
       }
-  return withCopiesFor(*graph.system, *graph.system, taken.moves.distinct());
+  return withCopiesFor(*graph.system, *graph.system, taken.moves.distinctValues());
 }
 
 Run runWithExpandedChoices(const Network &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle, Run::Detail detail) {
   const ComponentOrigin &whole = *graph.components.front().origin;
-  std::optional<ProgramSystem> copies = withFewCopies(*whole.system);
+  std::optional<ProgramSystem> copies = expandChoicesIfFew(*whole.system);
   auto origin = std::make_shared<ComponentOrigin>(whole);
   origin->system =
-      std::make_shared<const ProgramSystem>(copies ? std::move(*copies) : excerptAlong(whole, trace, cycle));
+      std::make_shared<const ProgramSystem>(copies ? std::move(*copies) : expandChoicesAlongRun(whole, trace, cycle));
   Network network = graph;
   network.components.front().origin = std::move(origin);
-  Run told = runOf(network, trace, cycle, detail);
-  if (told.programs && !copies)
-    told.unexpandedSystem = whole.system;
-  return told;
+  Run recorded = runOf(network, trace, cycle, detail);
+  if (recorded.programs && !copies)
+    recorded.unexpandedSystem = whole.system;
+  return recorded;
 }
 
 std::optional<Run> withChoicesExpanded(Run run, const Budget &budget) {
   if (!run.unexpandedSystem)
     return run;
   auto copies = std::make_shared<ProgramSystem>(*std::exchange(run.unexpandedSystem, nullptr));
-  if (expandBinders(*copies, budget, {.binders = false}))
+  if (expandBinders(*copies, budget, {.expandsBinders = false}))
     return std::nullopt;
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
-    if (!step.omitted)
-      step.inPrograms = *translateMove(*copies, *run.programs, step.inPrograms);
+    if (!step.omittedSteps)
+      step.programMove = *translateMove(*copies, *run.programs, step.programMove);
   run.programs = std::move(copies);
   return run;
 }

@@ -18,42 +18,44 @@ using namespace llvm;
 
 namespace tenon {
 
-using Standing = Run::Leaf::Standing;
+using StatusKind = Run::ComponentStatus::Kind;
 
-static Run::Leaf processLeaf(std::string name, bool isEnd, bool isIdle, std::vector<std::string> offers) {
+static Run::ComponentStatus statusOfProcess(std::string name, bool isEnd, bool isIdle,
+                                            std::vector<std::string> offers) {
   llvm::sort(offers, [](StringRef a, StringRef b) { return comparePaths(readPath(a), readPath(b)) < 0; });
   offers.erase(llvm::unique(offers), offers.end());
-  Standing standing = isEnd            ? Standing::Ended
-                      : isIdle         ? Standing::Idle
-                      : offers.empty() ? Standing::Stopped
-                                       : Standing::Waits;
-  return {.name = std::move(name), .standing = standing, .offers = std::move(offers)};
+  StatusKind standing = isEnd            ? StatusKind::Ended
+                        : isIdle         ? StatusKind::Idle
+                        : offers.empty() ? StatusKind::Stopped
+                                         : StatusKind::Waits;
+  return {.name = std::move(name), .kind = standing, .offeredActions = std::move(offers)};
 }
 
-std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &states) {
-  std::vector<Run::Leaf> leaves;
+std::vector<Run::ComponentStatus> componentStatusesAt(const Network &network, const Configuration &states) {
+  std::vector<Run::ComponentStatus> leaves;
   for (auto [component, state] : zip(network.components, states)) {
     const Lts &lts = *component.lts;
     std::vector<std::string> offers;
     for (const Transition &transition : lts.successors(state))
       offers.push_back(dottedText(lts.alphabet().path(transition.action)));
-    Run::Leaf &leaf = leaves.emplace_back(processLeaf(component.name, lts.end() == state, lts.isIdle(state), offers));
+    Run::ComponentStatus &leaf =
+        leaves.emplace_back(statusOfProcess(component.name, lts.end() == state, lts.isIdle(state), offers));
     leaf.process = lts.name();
     leaf.stateCount = lts.stateCount();
-    leaf.number = state;
+    leaf.stateNumber = state;
   }
   return leaves;
 }
 
 std::vector<std::pair<Term, bool>> unmetConjunctsOf(Term guard, const ConcreteState &state) {
   std::vector<std::pair<Term, bool>> unmet;
-  for (SmallVector<std::pair<Term, bool>> open{{guard, true}}; guard && !open.empty();) {
-    auto [term, wanted] = open.pop_back_val();
+  for (SmallVector<std::pair<Term, bool>> worklist{{guard, true}}; guard && !worklist.empty();) {
+    auto [term, wanted] = worklist.pop_back_val();
     if (term->op() == TermOp::Not)
-      open.emplace_back(term->operand(0), !wanted);
+      worklist.emplace_back(term->operand(0), !wanted);
     else if (term->op() == (wanted ? TermOp::And : TermOp::Or))
       for (Term operand : reverse(term->operands()))
-        open.emplace_back(operand, wanted);
+        worklist.emplace_back(operand, wanted);
     else if (holdsIn(state, term) != wanted)
       unmet.emplace_back(term, wanted);
   }
@@ -62,10 +64,10 @@ std::vector<std::pair<Term, bool>> unmetConjunctsOf(Term guard, const ConcreteSt
 
 /// Describes what a conjunct of a guard needs from the queue of a shared channel, such as `room in c, which is full`.
 /// Returns an empty string if the conjunct is not about a queue.
-static std::string queueObstacle(Term part, bool wanted, const ProgramSystem &system, ConcreteState state) {
+static std::string describeQueueWait(Term part, bool wanted, const ProgramSystem &system, ConcreteState state) {
   for (auto [id, element] : decisiveReadsOf(part, state.values)) {
     const ProgramVariable &lengths = system.variables[id];
-    if (!lengths.queues)
+    if (!lengths.channelQueuesType)
       continue;
     std::string name = queueName(lengths, element);
     Rational length = state.values[id].elements[element];
@@ -85,7 +87,7 @@ static std::string queueObstacle(Term part, bool wanted, const ProgramSystem &sy
 
 /// Whether the part of an action's guard that reads only the component's own variables holds.
 static bool ownGuardHolds(const ProgramAction &action, const ProgramSystem &system, const ConcreteState &state) {
-  return holdsIn(state, splitBySharing(action.guard, system.variables, *system.terms).own);
+  return holdsIn(state, splitBySharing(action.guard, system.variables, *system.terms).localPart);
 }
 
 namespace {
@@ -97,12 +99,12 @@ struct WaitReason {
 } // namespace
 
 /// Returns what an action of the program with index `own` waits for, or nullopt if the action's own guard blocks it.
-static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
-                                            const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
+static std::optional<WaitReason> waitReasonOf(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
+                                              const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
   if (!ownGuardHolds(action, system, state))
     return std::nullopt;
   for (auto [part, wanted] : unmetConjunctsOf(action.guard, state))
-    if (std::string lack = queueObstacle(part, wanted, system, state); !lack.empty())
+    if (std::string lack = describeQueueWait(part, wanted, system, state); !lack.empty())
       return WaitReason{lack};
   if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
     return std::nullopt;
@@ -115,7 +117,7 @@ static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_
     };
     if (i == own || (!follows && (!binary_search(other.channels, action.label) || none_of(other.transitions, fits))))
       continue;
-    bool isReady = any_of(other.from(state.place[i]),
+    bool isReady = any_of(other.transitionsFrom(state.place[i]),
                           [&](const ProgramTransition &t) { return fits(t) && holdsIn(state, t.action.guard); });
     if (other.isBuffer && action.communicates() && !isReady)
       return WaitReason{action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
@@ -130,21 +132,23 @@ static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_
 }
 
 /// Returns the library primitive that an action waits for, if any.
-static std::optional<WaitReason> primitiveObstacle(const ProgramAction &action, const ProgramSystem &system,
-                                                   const ConcreteState &state) {
+static std::optional<WaitReason> awaitedPrimitive(const ProgramAction &action, const ProgramSystem &system,
+                                                  const ConcreteState &state) {
   for (auto [part, wanted] : unmetConjunctsOf(action.guard, state))
     for (auto [id, element] : decisiveReadsOf(part, state.values))
-      if (const auto &written = system.variables[id].written; written && stepsToPrimitive(*written))
-        return WaitReason{primitiveAt(*written, element)};
+      if (const auto &written = system.variables[id].sourcePath; written && stepsToPrimitive(*written))
+        return WaitReason{primitiveNameAt(*written, element)};
   return std::nullopt;
 }
 
-/// Returns what a blocked lock, wait or join waits for. Locks and waits are recognized as the only accesses to shared variables that have a ProgramTransition::remark.
-static std::optional<WaitReason> builtinObstacle(const ProgramTransition &step, const ProgramSystem &system) {
-  if (!step.isAccess() || !step.action.guard)
+/// Returns what a blocked lock, wait or join waits for. Locks and waits are recognized as the only accesses to shared
+/// variables that have a ProgramTransition::remark.
+static std::optional<WaitReason> awaitedLockOrThread(const ProgramTransition &step, const ProgramSystem &system) {
+  if (!step.isSilentSharedAccess() || !step.action.guard)
     return std::nullopt;
   auto isBuiltin = [](const ProgramVariable &variable) {
-    bool isMirror = variable.written && variable.written->type.innermost().is(DataType::Kind::Queue);
+    bool isMirror =
+        variable.sourcePath && variable.sourcePath->variableType.innermostElement().is(DataType::Kind::Queue);
     return variable.isShared && variable.isScratch && !isMirror;
   };
   for (VariableId id : variablesOf(step.action.guard))
@@ -153,74 +157,77 @@ static std::optional<WaitReason> builtinObstacle(const ProgramTransition &step, 
   return step.remark.empty() ? std::nullopt : std::optional(WaitReason{"the lock"});
 }
 
-static void setObstacle(Run::Leaf &leaf, const std::optional<WaitReason> &obstacle) {
+static void setWaitReason(Run::ComponentStatus &leaf, const std::optional<WaitReason> &obstacle) {
   leaf.waitsForCondition = !obstacle;
   WaitReason reason = obstacle.value_or(WaitReason{"its condition"});
-  leaf.obstacle = reason.text + join(reason.partners, ", ");
-  leaf.partners = std::move(reason.partners);
+  leaf.waitReason = reason.text + join(reason.partners, ", ");
+  leaf.awaitedComponents = std::move(reason.partners);
 }
 
-std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
-                                function_ref<std::string(uint32_t)> nameOf) {
-  std::vector<Run::Leaf> leaves;
+std::vector<Run::ComponentStatus> componentStatusesAt(const ProgramSystem &system, const ConcreteState &state,
+                                                      function_ref<std::string(uint32_t)> nameOf) {
+  std::vector<Run::ComponentStatus> leaves;
   for (uint32_t i = 0; i < system.components.size(); ++i) {
     const Program &program = system.components[i];
     const ProgramLocation &location = program.locations[state.place[i]];
-    ArrayRef<ProgramTransition> transitions = program.from(state.place[i]);
-    Run::Leaf leaf = processLeaf(nameOf(i), location.end, location.idle, {});
-    if (!program.process.empty()) {
+    ArrayRef<ProgramTransition> transitions = program.transitionsFrom(state.place[i]);
+    Run::ComponentStatus leaf = statusOfProcess(nameOf(i), location.end, location.idle, {});
+    if (!program.sourceLtsName.empty()) {
       std::vector<std::string> offers;
       for (const ProgramTransition &t : transitions)
         if (!t.onlyPassesValue)
           offers.push_back(t.text.empty() ? system.labels->plainText(t.action.label).str() : t.text);
-      leaf = processLeaf(nameOf(i), location.end, location.idle, offers);
-      leaf.process = program.process;
+      leaf = statusOfProcess(nameOf(i), location.end, location.idle, offers);
+      leaf.process = program.sourceLtsName;
       leaf.stateCount = program.locations.size();
-      leaf.number = state.place[i];
+      leaf.stateNumber = state.place[i];
       leaves.push_back(std::move(leaf));
       continue;
     }
     leaf.state = location.name;
     size_t before = leaves.size();
-    for (const ProgramTransition &t :
-         leaf.standing == Standing::Stopped ? transitions : ArrayRef<ProgramTransition>()) {
-      // Skip transitions at which the component does not wait, such as an operation that it merely offers to callers, or a step that can only fail while passing a function's arguments.
+    for (const ProgramTransition &t : leaf.kind == StatusKind::Stopped ? transitions : ArrayRef<ProgramTransition>()) {
+      // Skip transitions at which the component does not wait, such as an operation that it merely offers to callers,
+      // or a step that can only fail while passing a function's arguments.
       if (t.onlyPassesValue || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))
         continue;
-      if (isRendezvous(t.action.message.get())) // Another transition of the same call shows what the component waits for.
+      if (isRendezvous(
+              t.action.message.get())) // Another transition of the same call shows what the component waits for.
         continue;
       auto same = find_if(drop_begin(leaves, before),
-                          [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
+                          [&](const Run::ComponentStatus &other) { return other.source.range.Start == t.range.Start; });
       bool isNew = same == leaves.end();
-      // Among the transitions of one statement, prefer one whose guard holds, since it can name the partner or resource that is missing.
+      // Among the transitions of one statement, prefer one whose guard holds, since it can name the partner or resource
+      // that is missing.
       if (!isNew && !holdsIn(state, t.action.guard) &&
           (!ownGuardHolds(t.action, system, state) || !same->waitsForCondition))
         continue;
-      Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
-      wait.standing = Standing::Waits;
+      Run::ComponentStatus &wait = isNew ? leaves.emplace_back(leaf) : *same;
+      wait.kind = StatusKind::Waits;
       wait.statement = shortSourceText(t.range);
-      std::optional<WaitReason> builtin = primitiveObstacle(t.action, system, state);
-      builtin = builtin ? builtin : builtinObstacle(t, system);
-      setObstacle(wait, builtin ? builtin : obstacleTo(t.action, i, system, state, nameOf));
+      std::optional<WaitReason> builtin = awaitedPrimitive(t.action, system, state);
+      builtin = builtin ? builtin : awaitedLockOrThread(t, system);
+      setWaitReason(wait, builtin ? builtin : waitReasonOf(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }
-    // A statement whose condition is constantly false has no transition, so quote it from the location's source range. Text with brackets is such a statement, whereas the range of a local process is only a name.
+    // A statement whose condition is constantly false has no transition, so quote it from the location's source range.
+    // Text with brackets is such a statement, whereas the range of a local process is only a name.
     if (std::string quote = shortSourceText(location.range);
-        leaf.standing == Standing::Stopped && quote.find_first_of("([{") != std::string::npos) {
-      leaf.standing = Standing::Waits;
+        leaf.kind == StatusKind::Stopped && quote.find_first_of("([{") != std::string::npos) {
+      leaf.kind = StatusKind::Waits;
       leaf.statement = quote;
-      setObstacle(leaf, std::nullopt);
+      setWaitReason(leaf, std::nullopt);
       leaf.source.range = location.range;
     }
-    bool onlyServes = leaf.standing == Standing::Idle && (program.isBuffer || program.isLibrary || program.isShared);
+    bool onlyServes = leaf.kind == StatusKind::Idle && (program.isBuffer || program.isLibrary || program.isShared);
     if (leaves.size() == before && !onlyServes)
       leaves.push_back(std::move(leaf));
   }
   return leaves;
 }
 
-std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf) {
+std::string describeBlockingValues(const Run &run, const Run::ComponentStatus &leaf) {
   if (!run.programs || !leaf.waitsForCondition)
     return {};
   const ProgramSystem &system = *run.programs;
@@ -228,35 +235,36 @@ std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf) {
   SetVector<std::string, std::vector<std::string>, std::set<std::string>> values;
   for (auto [program, location] : zip(system.components, state.place))
     for (const ProgramTransition &t :
-         program.name == leaf.name ? program.from(location) : ArrayRef<ProgramTransition>())
+         program.name == leaf.name ? program.transitionsFrom(location) : ArrayRef<ProgramTransition>())
       if (t.range.Start == leaf.source.range.Start)
         for (auto [part, wanted] : unmetConjunctsOf(t.action.guard, state))
           for (auto [id, element] : decisiveReadsOf(part, state.values))
             if (const ProgramVariable &variable = system.variables[id];
-                !variable.isScratch && variable.written && variable.written->type.innermost().isScalar())
+                !variable.isScratch && variable.sourcePath &&
+                variable.sourcePath->variableType.innermostElement().isScalar())
               for (const std::string &text : valuationOf(system, id, state.values[id]).describeElements(element))
                 values.insert(text);
   return joinFirstReads(values.getArrayRef());
 }
 
-void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {
+void markAsSpinning(Run::ComponentStatus &leaf, ArrayRef<Run::Step> cycle) {
   SMRange first;
   for (const Run::Step &step : cycle)
     for (const Run::Statement &statement : step.statements)
       if (SMRange range = statement.source.range;
           statement.component == leaf.name && (!first.isValid() || range.Start.getPointer() < first.Start.getPointer()))
         first = range;
-  leaf.standing = Standing::Spins;
+  leaf.kind = StatusKind::Spins;
   leaf.statement = first.isValid() ? shortSourceText(first) : "";
   leaf.source.range = first;
-  leaf.obstacle.clear();
-  leaf.partners.clear();
+  leaf.waitReason.clear();
+  leaf.awaitedComponents.clear();
   leaf.waitsForCondition = false;
-  leaf.offers.clear();
+  leaf.offeredActions.clear();
 }
 
 /// Describes the first element of a value that is out of range, as in `4 is not in 0..3`.
-static std::string describeExcess(const DataValue &value, const Rational &low, const Rational &high) {
+static std::string describeOutOfRange(const DataValue &value, const Rational &low, const Rational &high) {
   Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;
   auto print = [&](const Rational &number) { return printValue({sort, {number}}); };
   for (const Rational &number : value.elements)
@@ -277,17 +285,17 @@ Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &tra
   };
   // A step that fails before its communication has received nothing, so terms with inputs cannot be evaluated.
   auto isKnown = [&](Term term) { return received.size() >= action.inputs.size() || !mentionsInputs(term); };
-  for (const FailureCauses::Cause &cause : action.causes.all)
+  for (const FailureCauses::Cause &cause : action.failureCauses.causes)
     if (isKnown(cause.condition) && holdsIn(state, cause.condition, received))
       return at(cause.kind, cause.range,
-                cause.value
-                    ? cause.detail.str() + describeExcess(valueIn(state, received, cause.value), cause.low, cause.high)
-                    : cause.detail.str());
+                cause.value ? cause.detail.str() +
+                                  describeOutOfRange(valueIn(state, received, cause.value), cause.low, cause.high)
+                            : cause.detail.str());
   if (!holdsIn(state, action.defined))
     return at(action.isCompound ? std::nullopt : std::optional(Kind::Undefined), {});
   for (const ProgramAction::Store &store : action.stores)
     if (const ProgramVariable &variable = system.variables[store.variable]; variable.low && isKnown(store.value))
-      if (std::string excess = describeExcess(valueIn(state, received, store.value), *variable.low, *variable.high);
+      if (std::string excess = describeOutOfRange(valueIn(state, received, store.value), *variable.low, *variable.high);
           !excess.empty())
         return at(Kind::OutOfRange, {}, excess);
   return at(std::nullopt, {});

@@ -11,9 +11,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Sets `values` to the precomputed initial valuation (ProgramSystem::initialRows) that changes the fewest variables and preserves `kept`. Ties go to the first.
-static void takeNearestRow(const ProgramSystem &system, MutableArrayRef<DataValue> values,
-                           std::optional<VariableId> kept) {
+/// Sets `values` to the precomputed initial valuation (ProgramSystem::initialRows) that changes the fewest variables
+/// and preserves `kept`. Ties go to the first.
+static void setNearestInitialValues(const ProgramSystem &system, MutableArrayRef<DataValue> values,
+                                    std::optional<VariableId> kept) {
   std::vector<DataValue> tried = values;
   std::optional<std::pair<ptrdiff_t, size_t>> best;
   for (size_t row = 0; row < system.initialRows->rows.size(); ++row) {
@@ -27,16 +28,17 @@ static void takeNearestRow(const ProgramSystem &system, MutableArrayRef<DataValu
     setInitialRow(system, best->second, values);
 }
 
-void fitToInitially(const ProgramSystem &system, MutableArrayRef<DataValue> values, std::optional<VariableId> kept) {
+void satisfyInitialConstraint(const ProgramSystem &system, MutableArrayRef<DataValue> values,
+                              std::optional<VariableId> kept) {
   if (meetsInitially(system, values))
     return;
   if (system.initialRows)
-    return takeNearestRow(system, values, kept);
+    return setNearestInitialValues(system, values, kept);
   TermContext &terms = *system.terms;
   Budget budget; // The solver limits its own effort.
   Term condition = terms.substitute(
       system.initially, [&](VariableId id) { return id == kept ? constantOf(terms, values[id]) : nullptr; });
-  if (expandBinders(condition, system.variables, terms, budget, {.arithmetic = true}))
+  if (expandBinders(condition, system.variables, terms, budget, {.expandsArithmetic = true}))
     return;
   SmtContext context(terms);
   SmtSolver solver(context);

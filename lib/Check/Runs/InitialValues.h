@@ -7,9 +7,10 @@
 
 namespace tenon {
 
-/// Changes the values of variables other than `kept` so that the system's `initially` constraint holds. Changes nothing if no solution is found.
-void fitToInitially(const ProgramSystem &system, llvm::MutableArrayRef<DataValue> values,
-                    std::optional<VariableId> kept = std::nullopt);
+/// Changes the values of variables other than `kept` so that the system's `initially` constraint holds. Changes nothing
+/// if no solution is found.
+void satisfyInitialConstraint(const ProgramSystem &system, llvm::MutableArrayRef<DataValue> values,
+                              std::optional<VariableId> kept = std::nullopt);
 
 } // namespace tenon
 

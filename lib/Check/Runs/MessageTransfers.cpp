@@ -4,7 +4,7 @@
 
 #include "Recorder.h"
 
-#include "tenon/Check/Runs/Exchange.h"
+#include "tenon/Check/Runs/SequenceChartRow.h"
 
 using namespace llvm;
 
@@ -14,75 +14,82 @@ namespace {
 
 /// A shared container, with a record of who inserted each member.
 struct Mailbox {
-  struct Sending {
+  struct Insertion {
     size_t step;
     uint32_t thread;
   };
 
   ContainerMembers membersIn(const ConcreteState &state) const {
-    return *membersOfValue(cell.type, cell.in(variable->valueIn(state.values)));
+    return *membersOfValue(containerPart.type, containerPart.sliceOf(variable->valueIn(state.values)));
   }
   void remove(size_t position, ConcreteState &state) const {
     std::vector<Rational> value = variable->valueIn(state.values);
-    removeMember(cell.type, MutableArrayRef(value).slice(cell.offset, cell.type.scalarCount()), position);
+    removeMember(containerPart.type,
+                 MutableArrayRef(value).slice(containerPart.offset, containerPart.type.scalarCount()), position);
     variable->store(value, state.values);
   }
-  std::vector<DataValue> restOf(const ConcreteState &state) const {
+  std::vector<DataValue> valuesWithoutContainer(const ConcreteState &state) const {
     std::vector<DataValue> rest = state.values;
     std::vector<Rational> value = variable->valueIn(rest);
-    std::fill_n(value.data() + cell.offset, cell.type.scalarCount(), Rational());
+    std::fill_n(value.data() + containerPart.offset, containerPart.type.scalarCount(), Rational());
     variable->store(value, rest);
     return rest;
   }
 
   const DeclaredVariable *variable;
-  VariableCell cell;
-  std::vector<std::optional<Sending>> sendings; ///< For each member of the container, the step and thread that inserted it. Empty for an initial member.
+  VariablePart containerPart;
+  std::vector<std::optional<Insertion>> insertions; ///< For each member of the container, the step and thread that
+                                                    ///< inserted it. Empty for an initial member.
 };
 
 /// Finds the members of a shared container that a step depends on, by retrying the step with members removed.
-struct MailboxTrial {
-  bool isSameFrom(const ConcreteState &fewer) const;
+struct UsedMemberFinder {
+  bool hasSameEffectFrom(const ConcreteState &fewer) const;
   std::vector<size_t> usedMembers(const Budget &budget) const;
 
-  const Mailbox &box;
+  const Mailbox &mailbox;
   const SystemStep &step;
-  ArrayRef<const SystemStep *> copies; ///< The other copies of the step's transition, which lowering has made for the other values of its choices.
+  ArrayRef<const SystemStep *> otherStepCopies; ///< The other copies of the step's transition, which lowering has made
+                                                ///< for the other values of its choices.
   ArrayRef<DataValue> inputs;
   const ConcreteState &before, &after;
 };
 
 } // namespace
 
-bool MailboxTrial::isSameFrom(const ConcreteState &fewer) const {
+bool UsedMemberFinder::hasSameEffectFrom(const ConcreteState &fewer) const {
   auto doesSame = [&](const SystemStep *tried) {
     std::optional<ConcreteState> next = successorOf(fewer, *tried, inputs);
-    if (!next || box.restOf(*next) != box.restOf(after) ||
+    if (!next || mailbox.valuesWithoutContainer(*next) != mailbox.valuesWithoutContainer(after) ||
         messageOf(fewer, *tried, inputs) != messageOf(before, step, inputs))
       return false;
-    // Compared with the original step's result, the container may lack only the members that this trial removed beforehand.
+    // Compared with the original step's result, the container may lack only the members that this trial removed
+    // beforehand.
     auto lacking = [&](const ConcreteState &full, const ConcreteState &other) {
-      ContainerMembers members = box.membersIn(full), missing;
-      for (size_t position : MemberChanges(members, box.membersIn(other)).removedAt)
-        missing.all.push_back(members.all[position]);
+      ContainerMembers members = mailbox.membersIn(full), missing;
+      for (size_t position : MemberChanges(members, mailbox.membersIn(other)).removedAt)
+        missing.members.push_back(members.members[position]);
       return missing;
     };
-    return lacking(*next, after).all.empty() &&
+    return lacking(*next, after).members.empty() &&
            MemberChanges(lacking(before, fewer), lacking(after, *next)).addedAt.empty();
   };
-  // Removing a member shifts the later ones, except in a set that is stored as flags. The same member is then chosen by another copy of the transition, so try those too.
-  return doesSame(&step) || (!box.cell.type.is(DataType::Kind::Set) && any_of(copies, doesSame));
+  // Removing a member shifts the later ones, except in a set that is stored as flags. The same member is then chosen by
+  // another copy of the transition, so try those too.
+  return doesSame(&step) || (!mailbox.containerPart.type.is(DataType::Kind::Set) && any_of(otherStepCopies, doesSame));
 }
 
-std::vector<size_t> MailboxTrial::usedMembers(const Budget &budget) const {
-  ContainerMembers members = box.membersIn(before);
-  std::vector<size_t> used, removedAt = MemberChanges(members, box.membersIn(after)).removedAt;
-  auto isForeign = [&](size_t i) { return box.sendings[i] && box.sendings[i]->thread != step.movers.front().first; };
-  auto foreign = to_vector(make_filter_range(llvm::seq(members.all.size()), isForeign));
+std::vector<size_t> UsedMemberFinder::usedMembers(const Budget &budget) const {
+  ContainerMembers members = mailbox.membersIn(before);
+  std::vector<size_t> used, removedAt = MemberChanges(members, mailbox.membersIn(after)).removedAt;
+  auto isForeign = [&](size_t i) {
+    return mailbox.insertions[i] && mailbox.insertions[i]->thread != step.movers.front().first;
+  };
+  auto foreign = to_vector(make_filter_range(llvm::seq(members.members.size()), isForeign));
   ConcreteState fewer = before;
   for (size_t position : reverse(foreign))
-    box.remove(position, fewer);
-  if (foreign.empty() || isSameFrom(fewer))
+    mailbox.remove(position, fewer);
+  if (foreign.empty() || hasSameEffectFrom(fewer))
     return {};
   if (members.isOrdered && !removedAt.empty()) {
     llvm::erase_if(removedAt, std::not_fn(isForeign));
@@ -93,8 +100,8 @@ std::vector<size_t> MailboxTrial::usedMembers(const Budget &budget) const {
     if (budget.exceeded() != Budget::Limit::None || (members.isOrdered && !used.empty()))
       break;
     ConcreteState tried = fewer;
-    box.remove(position, tried);
-    if (isSameFrom(tried))
+    mailbox.remove(position, tried);
+    if (hasSameEffectFrom(tried))
       fewer = std::move(tried);
     else
       used.insert(used.begin(), position);
@@ -108,27 +115,28 @@ static std::vector<Mailbox> mailboxesOf(const Run &run, const DeclaredVariables 
   auto initial = to_vector<0>(map_range(run.initialValues, std::mem_fn(&Valuation::value)));
   std::vector<Mailbox> boxes;
   for (const DeclaredVariable &variable : declared.all()) {
-    if (!run.programs->variables[variable.columns.front()].isShared || variable.type.innermost().isScalar())
+    if (!run.programs->variables[variable.columns.front()].isShared || variable.type.innermostElement().isScalar())
       continue;
     std::vector<Rational> value = variable.valueIn(initial);
-    for (const VariableCell &cell : variable.cells())
-      if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.in(value));
-          members && (cell.type == variable.type.innermost() || members->isOrdered || !cell.type.element().isScalar()))
-        boxes.emplace_back(Mailbox{&variable, cell, {}}).sendings.resize(members->all.size());
+    for (const VariablePart &cell : variable.parts())
+      if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.sliceOf(value));
+          members &&
+          (cell.type == variable.type.innermostElement() || members->isOrdered || !cell.type.element().isScalar()))
+        boxes.emplace_back(Mailbox{&variable, cell, {}}).insertions.resize(members->members.size());
   }
   return boxes;
 }
 
-static void noteSendings(Mailbox &box, Mailbox::Sending now, const ContainerMembers &before,
-                         const ContainerMembers &after) {
+static void updateInsertions(Mailbox &box, Mailbox::Insertion now, const ContainerMembers &before,
+                             const ContainerMembers &after) {
   MemberChanges changes(before, after);
-  std::map<std::vector<Rational>, SmallVector<std::optional<Mailbox::Sending>, 1>> kept;
-  for (size_t i = before.all.size(); i-- > 0;)
+  std::map<std::vector<Rational>, SmallVector<std::optional<Mailbox::Insertion>, 1>> kept;
+  for (size_t i = before.members.size(); i-- > 0;)
     if (!binary_search(changes.removedAt, i))
-      kept[before.all[i].value].push_back(box.sendings[i]);
-  box.sendings.clear();
-  for (const ContainerMembers::Member &member : after.all)
-    box.sendings.push_back(kept[member.value].empty() ? now : kept[member.value].pop_back_val());
+      kept[before.members[i].value].push_back(box.insertions[i]);
+  box.insertions.clear();
+  for (const ContainerMembers::Member &member : after.members)
+    box.insertions.push_back(kept[member.value].empty() ? now : kept[member.value].pop_back_val());
 }
 
 std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVariables &declared,
@@ -139,10 +147,10 @@ std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVa
   if (boxes.empty())
     return receipts;
   auto originOf = [&](auto mover) {
-    return std::pair(mover.first, transitionAt(system, mover).origin.value_or(mover.second));
+    return std::pair(mover.first, transitionAt(system, mover).originalIndex.value_or(mover.second));
   };
-  forEachStepOf(run, [&](size_t position, const SystemStep &step, ArrayRef<SystemStep> others,
-                         const ConcreteState &before, const ConcreteState &after) {
+  forEachProgramStep(run, [&](size_t position, const SystemStep &step, ArrayRef<SystemStep> others,
+                              const ConcreteState &before, const ConcreteState &after) {
     uint32_t thread = step.movers.front().first;
     if (thread == system.components.size() || budget.exceeded() != Budget::Limit::None)
       return;
@@ -157,27 +165,28 @@ std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVa
     for (const SystemStep::Update &update : step.updates)
       written.insert(declared.find(update.variable));
     for (Mailbox &box : boxes) {
-      if (read.contains(box.variable) && !box.sendings.empty())
+      if (read.contains(box.variable) && !box.insertions.empty())
         for (size_t used :
-             MailboxTrial{box, step, copies, moveAt(run, position).inputs, before, after}.usedMembers(budget))
-          receipts.push_back({box.sendings[used]->step, position, box.sendings[used]->thread, thread,
-                              system.variables[box.variable->columns.front()].component,
-                              box.variable->root + box.cell.path,
-                              namedTextOf(box.cell.type.element(), box.membersIn(before).all[used].value)});
+             UsedMemberFinder{box, step, copies, moveAt(run, position).inputs, before, after}.usedMembers(budget))
+          receipts.push_back(
+              {box.insertions[used]->step, position, box.insertions[used]->thread, thread,
+               system.variables[box.variable->columns.front()].component, box.variable->name + box.containerPart.path,
+               namedTextOf(box.containerPart.type.element(), box.membersIn(before).members[used].value)});
       if (written.contains(box.variable))
-        noteSendings(box, {position, thread}, box.membersIn(before), box.membersIn(after));
+        updateInsertions(box, {position, thread}, box.membersIn(before), box.membersIn(after));
     }
   });
   return receipts;
 }
 
-std::vector<MessageTransfer> threadTransfersOf(const Run &run) {
+std::vector<MessageTransfer> spawnAndJoinArrowsOf(const Run &run) {
   const ProgramSystem &system = *run.programs;
   std::vector<MessageTransfer> receipts;
   if (none_of(system.components, std::mem_fn(&Program::isSpawned)))
     return receipts;
-  std::map<VariableId, std::vector<MessageTransfer>> signals; // For each variable that signals a thread's start or end, the writes that no other thread has read yet.
-  forEachStepOf(
+  std::map<VariableId, std::vector<MessageTransfer>>
+      signals; // For each variable that signals a thread's start or end, the writes that no other thread has read yet.
+  forEachProgramStep(
       run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const ConcreteState &after) {
         uint32_t thread = step.movers.front().first;
         const Program &program = programAt(system, thread);
@@ -190,8 +199,8 @@ std::vector<MessageTransfer> threadTransfersOf(const Run &run) {
                             programAt(system, signal.from).locations[before.place[signal.from]].end;
             if (signal.from == thread || !(starts || hasEnded))
               return false;
-            receipts.push_back(
-                {signal.sent, position, signal.from, thread, signal.memory, "", starts ? "spawned" : "ended"});
+            receipts.push_back({signal.sendingStep, position, signal.from, thread, signal.containerOwner, "",
+                                starts ? "spawned" : "ended"});
             return true;
           });
         for (const SystemStep::Update &update : step.updates)

@@ -13,19 +13,19 @@ namespace tenon {
 
 bool belongsToQueue(VariableId id, ArrayRef<ProgramVariable> variables) {
   for (auto [first, variable] : enumerate(variables.take_front(id + 1)))
-    if (variable.queues && id < first + variable.queues->columns().size())
+    if (variable.channelQueuesType && id < first + variable.channelQueuesType->columns().size())
       return true;
   return false;
 }
 
 std::string queueName(const ProgramVariable &first, size_t position) {
   std::string indices;
-  for (const PartStep &step : reverse(first.queues->columns().front().steps))
-    if (step.size != 0) {
-      indices.insert(0, "[" + std::to_string(position % step.size) + "]");
-      position /= step.size;
+  for (const PartStep &step : reverse(first.channelQueuesType->columns().front().pathSteps))
+    if (step.arraySize != 0) {
+      indices.insert(0, "[" + std::to_string(position % step.arraySize) + "]");
+      position /= step.arraySize;
     }
-  return first.written->root + indices;
+  return first.sourcePath->variableName + indices;
 }
 
 std::vector<std::vector<std::string>> queuedMessages(DataType type, ArrayRef<DataValue> values) {
@@ -33,7 +33,7 @@ std::vector<std::vector<std::string>> queuedMessages(DataType type, ArrayRef<Dat
   for (auto [positions, column] : zip(scalarsByColumn(type), values))
     for (auto [position, element] : zip_equal(positions, column.elements))
       scalars[position] = element;
-  DataType queue = type.innermost();
+  DataType queue = type.innermostElement();
   std::vector<std::vector<std::string>> queues;
   for (ArrayRef rest(scalars); !rest.empty(); rest = rest.drop_front(queue.scalarCount())) {
     std::vector<std::string> &texts = queues.emplace_back();
@@ -48,12 +48,13 @@ std::vector<std::vector<std::string>> queuedMessages(DataType type, ArrayRef<Dat
 }
 
 std::vector<std::string> bufferedMessages(const ProgramSystem &system, uint32_t buffer, ArrayRef<DataValue> values) {
-  // A buffer's first variable is its length, and the following ones hold the parts of its messages. A duplicating buffer also has flags that mark the duplicated messages.
+  // A buffer's first variable is its length, and the following ones hold the parts of its messages. A duplicating
+  // buffer also has flags that mark the duplicated messages.
   std::vector<VariableId> ids;
   for (auto [id, variable] : enumerate(system.variables))
     if (variable.component == buffer && !variable.isScratch)
       ids.push_back(id);
-  DataType items = system.variables[ids[1]].written->type;
+  DataType items = system.variables[ids[1]].sourcePath->variableType;
   std::vector<Rational> scalars(items.scalarCount());
   for (auto [positions, id] : zip(scalarsByColumn(items), drop_begin(ids)))
     for (auto [position, element] : zip_equal(positions, values[id].elements))
@@ -70,21 +71,22 @@ std::vector<std::string> bufferedMessages(const ProgramSystem &system, uint32_t 
 void describeQueues(MutableArrayRef<Valuation> shown, ArrayRef<ProgramVariable> variables, ArrayRef<DataValue> values,
                     ArrayRef<DataValue> before) {
   for (auto [id, first] : enumerate(variables)) {
-    if (!first.queues)
+    if (!first.channelQueuesType)
       continue;
     std::vector<std::string> texts;
-    ArrayRef<ProgramVariable> columns = variables.slice(id, first.queues->columns().size());
+    ArrayRef<ProgramVariable> columns = variables.slice(id, first.channelQueuesType->columns().size());
     if (before.empty() || before.slice(id, columns.size()) != values.slice(id, columns.size())) {
-      std::vector<std::vector<std::string>> now = queuedMessages(*first.queues, values.drop_front(id)), earlier;
+      std::vector<std::vector<std::string>> now = queuedMessages(*first.channelQueuesType, values.drop_front(id)),
+                                            earlier;
       if (!before.empty())
-        earlier = queuedMessages(*first.queues, before.drop_front(id));
+        earlier = queuedMessages(*first.channelQueuesType, before.drop_front(id));
       for (auto [position, length] : enumerate(values[id].elements))
         if (before.empty() ? length != Rational() : now[position] != earlier[position])
           texts.push_back(queueName(first, position) + " = [" + join(now[position], ", ") + "]");
     }
     for (Valuation &value : shown)
       if (any_of(columns, [&](const ProgramVariable &column) { return column.name == value.variable; }))
-        value.queues = std::exchange(texts, {});
+        value.queueTexts = std::exchange(texts, {});
   }
 }
 

@@ -11,36 +11,40 @@
 #include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Check/Runs/QueueTexts.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-static constexpr size_t DescribedAtEachEnd = 1000;
-
-bool Recorder::logsNextStep() {
-  if (detail == Run::Detail::Whole || recorded.trace.size() < startOfTraceOrCycle + DescribedAtEachEnd)
+bool Recorder::omitsNextStep() {
+  if (detail == Run::Detail::AllSteps ||
+      recordedRun.trace.size() < startOfTraceOrCycle + tuning::RecordedStepsAtEachEnd)
     return false;
-  if (!middle) {
-    StepLog::Checkpoint start{states, now};
-    middle = {.log = {recorded.network, recorded.programs, start}, .olderCheckpoint = start, .newerCheckpoint = start};
+  if (!loggedMiddle) {
+    StepLog::Checkpoint start{networkState, programState};
+    loggedMiddle = {
+        .log = {recordedRun.network, recordedRun.programs, start}, .olderCheckpoint = start, .newerCheckpoint = start};
   }
-  if (size_t position = middle->log.moves.size(); position == middle->newerCheckpoint.position + DescribedAtEachEnd)
-    middle->olderCheckpoint =
-        std::exchange(middle->newerCheckpoint, {states, now, position, middle->log.inNetwork.size()});
+  if (size_t position = loggedMiddle->log.moves.size();
+      position == loggedMiddle->newerCheckpoint.position + tuning::RecordedStepsAtEachEnd)
+    loggedMiddle->olderCheckpoint =
+        std::exchange(loggedMiddle->newerCheckpoint,
+                      {networkState, programState, position, loggedMiddle->log.encodedNetworkSteps.size()});
   return true;
 }
 
-void Recorder::pass(const SystemStep &step, ConcreteState after) {
-  middle->transitions.insert(step.movers.begin(), step.movers.end());
+void Recorder::advancePastOmittedStep(const SystemStep &step, ConcreteState after) {
+  loggedMiddle->transitions.insert(step.movers.begin(), step.movers.end());
   for (const SystemStep::Update &update : step.updates)
-    if (now.values[update.variable] != after.values[update.variable])
-      middle->changed.insert(update.variable);
-  now = std::move(after);
+    if (programState.values[update.variable] != after.values[update.variable])
+      loggedMiddle->changedVariables.insert(update.variable);
+  programState = std::move(after);
 }
 
-/// Returns the single step that replaces the omitted middle of a run. The recorder must be in the state after the omitted steps.
-Run::Step Recorder::summaryOf(LoggedMiddle omitted) const {
+/// Returns the single step that replaces the omitted middle of a run. The recorder must be in the state after the
+/// omitted steps.
+Run::Step Recorder::summaryStepOf(LoggedMiddle omitted) const {
   Run::Step summary;
   summary.action = "(" + std::to_string(omitted.olderCheckpoint.position) + " steps are left out)";
   auto addMover = [&](const std::string &name) {
@@ -48,13 +52,13 @@ Run::Step Recorder::summaryOf(LoggedMiddle omitted) const {
       summary.movers.push_back(name);
   };
   for (uint32_t mover : omitted.components) {
-    summary.inNetwork.movers.push_back(mover);
-    summary.inNetwork.targets.push_back(states[mover]);
-    const Component &component = recorded.network->components[mover];
-    if (!providesShared(component) && (!recorded.programs || !component.origin || component.origin->leaf))
+    summary.networkStep.movers.push_back(mover);
+    summary.networkStep.targets.push_back(networkState[mover]);
+    const Component &component = recordedRun.network->components[mover];
+    if (!holdsSharedVariables(component) && (!recordedRun.programs || !component.origin || component.origin->leaf))
       addMover(component.name);
   }
-  if (const ProgramSystem *system = recorded.programs.get()) {
+  if (const ProgramSystem *system = recordedRun.programs.get()) {
     std::set<uint32_t> moved;
     for (auto mover : omitted.transitions) {
       const ProgramTransition &transition = transitionAt(*system, mover);
@@ -67,54 +71,55 @@ Run::Step Recorder::summaryOf(LoggedMiddle omitted) const {
         summary.statements.push_back(statementOf(mover));
     }
     for (uint32_t program : moved)
-      summary.arrivals.emplace_back(program, now.place[program]);
-    const ConcreteState &before = omitted.log.start.now;
-    for (VariableId id : omitted.changed)
+      summary.newLocations.emplace_back(program, programState.place[program]);
+    const ConcreteState &before = omitted.log.start.programState;
+    for (VariableId id : omitted.changedVariables)
       if (!system->variables[id].isScratch)
-        summary.values.emplace_back(valuationOf(id, now)).compareWith(before.values[id]);
-    describeQueues(summary.values, system->variables, now.values, before.values);
+        summary.values.emplace_back(valuationOf(id, programState)).recordChangesSince(before.values[id]);
+    describeQueues(summary.values, system->variables, programState.values, before.values);
   }
-  summary.omitted = std::make_shared<const Run::Omission>(omitted.olderCheckpoint.position, now,
-                                                          std::make_shared<const StepLog>(std::move(omitted.log)));
+  summary.omittedSteps = std::make_shared<const Run::Omission>(omitted.olderCheckpoint.position, programState,
+                                                               std::make_shared<const StepLog>(std::move(omitted.log)));
   return summary;
 }
 
-void Recorder::addFromLog(const StepLog &log, StepLog::Checkpoint &at, size_t end) {
+void Recorder::addStepsFromLog(const StepLog &log, StepLog::Checkpoint &at, size_t end) {
   for (; at.position < end; ++at.position)
     if (log.network)
-      add(log.read(at.word));
+      addStep(log.readNetworkStep(at.encodedOffset));
     else
-      add(log.steps[at.position], log.moves[at.position].inputs,
-          cantFail(replayMove(*log.programs, now, log.moves[at.position])));
-  at.states = states;
-  at.now = now;
+      addStep(log.steps[at.position], log.moves[at.position].inputs,
+              cantFail(replayMove(*log.programs, programState, log.moves[at.position])));
+  at.networkState = networkState;
+  at.programState = programState;
 }
 
-size_t Recorder::finishPart() {
-  if (std::optional<LoggedMiddle> logged = std::exchange(middle, std::nullopt)) {
+size_t Recorder::finishTraceOrCycle() {
+  if (std::optional<LoggedMiddle> logged = std::exchange(loggedMiddle, std::nullopt)) {
     StepLog::Checkpoint at = logged->olderCheckpoint;
-    states = at.states;
-    now = at.now;
+    networkState = at.networkState;
+    programState = at.programState;
     const StepLog *log = &logged->log;
     if (at.position != 0)
-      log = recorded.trace.emplace_back(summaryOf(std::move(*logged))).omitted->log.get();
-    detail = Run::Detail::Whole;
-    addFromLog(*log, at, log->moves.size());
-    detail = Run::Detail::Ends;
+      log = recordedRun.trace.emplace_back(summaryStepOf(std::move(*logged))).omittedSteps->log.get();
+    detail = Run::Detail::AllSteps;
+    addStepsFromLog(*log, at, log->moves.size());
+    detail = Run::Detail::EndsOnly;
   }
-  return startOfTraceOrCycle = recorded.trace.size();
+  return startOfTraceOrCycle = recordedRun.trace.size();
 }
 
-Run Recorder::pieceOf(const StepLog &log, StepLog::Checkpoint &at, size_t end) {
-  Recorder recorder = log.network ? Recorder(log.network) : Recorder(log.programs, at.now.values);
-  recorder.recorded.programs = log.programs;
-  recorder.states = at.states;
-  recorder.now = at.now;
-  recorder.recorded.initialValues = recorder.values();
-  recorder.recorded.trace.reserve(end - at.position + 1);
-  recorder.recorded.trace.emplace_back().omitted = std::make_shared<const Run::Omission>(0, at.now, nullptr);
-  recorder.addFromLog(log, at, end);
-  return std::move(recorder.recorded);
+Run Recorder::expandLoggedChunk(const StepLog &log, StepLog::Checkpoint &at, size_t end) {
+  Recorder recorder = log.network ? Recorder(log.network) : Recorder(log.programs, at.programState.values);
+  recorder.recordedRun.programs = log.programs;
+  recorder.networkState = at.networkState;
+  recorder.programState = at.programState;
+  recorder.recordedRun.initialValues = recorder.values();
+  recorder.recordedRun.trace.reserve(end - at.position + 1);
+  recorder.recordedRun.trace.emplace_back().omittedSteps =
+      std::make_shared<const Run::Omission>(0, at.programState, nullptr);
+  recorder.addStepsFromLog(log, at, end);
+  return std::move(recorder.recordedRun);
 }
 
 } // namespace tenon

@@ -9,14 +9,14 @@ using namespace llvm;
 namespace tenon {
 
 StateId StateNumbers::numberOf(ArrayRef<int64_t> key) {
-  constexpr size_t MaxBytesOfNumber = 10;
+  constexpr size_t MaxBytesPerNumber = 10;
   SmallVector<uint8_t, 512> bytes;
-  bytes.resize_for_overwrite(MaxBytesOfNumber * key.size());
+  bytes.resize_for_overwrite(MaxBytesPerNumber * key.size());
   uint8_t *start = bytes.data();
   size_t length = 0;
   for (int64_t number : key)
     length += encodeSLEB128(number, start + length);
-  auto [entry, isNew] = numbers.try_emplace(StringRef(reinterpret_cast<const char *>(start), length), size());
+  auto [entry, isNew] = numberOfKey.try_emplace(StringRef(reinterpret_cast<const char *>(start), length), size());
   if (isNew)
     keys.push_back(&*entry);
   return entry->second;

@@ -10,6 +10,7 @@
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/Components/ShownNames.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
@@ -24,15 +25,16 @@ namespace tenon {
 
 namespace {
 
-/// The state space of a network of processes. A state lists the state of each process, and then that of the property, which only observes.
+/// The state space of a network of processes. A state lists the state of each process, and then that of the property,
+/// which only observes.
 class NetworkSpace final : public StateSpace {
 public:
   NetworkSpace(Network source, LtsRef property, const SpaceOptions &options)
-      : network(std::move(source)), property(std::move(property)), showsHidden(options.showsHidden),
-        tellsMovers(options.observer != nullptr) {
+      : network(std::move(source)), property(std::move(property)), showsHiddenActions(options.showsHiddenActions),
+        recordsParticipants(options.observer != nullptr) {
     labels = network.table;
     for (const Component &component : network.components) {
-      processes.push_back(component.name);
+      processNames.push_back(component.name);
       const Alphabet &alphabet = component.lts->alphabet();
       std::vector<bool> isUsed(alphabet.size() + 1);
       for (StateId state = 0; state < component.lts->stateCount(); ++state)
@@ -40,11 +42,11 @@ public:
           isUsed[transition.action] = true;
       for (Action action = 1; action <= alphabet.size(); ++action) {
         if (!isUsed[action] && network.labelOf(alphabet.label(action)) != LabelTable::Tau)
-          blocked.insert(network.labelOf(alphabet.label(action)));
+          blockedActions.insert(network.labelOf(alphabet.label(action)));
         if (LabelId label = network.labelOf(alphabet.label(action)); label != LabelTable::Tau)
-          ++partners[label];
-        if (network.visible(alphabet.label(action)) == LabelTable::Tau)
-          hidden.insert(network.labelOf(alphabet.label(action)));
+          ++participantCountOfAction[label];
+        if (network.visibleLabelOf(alphabet.label(action)) == LabelTable::Tau)
+          hiddenLabels.insert(network.labelOf(alphabet.label(action)));
       }
       work += 4 * uint64_t(alphabet.size()) + component.lts->transitionCount();
     }
@@ -55,7 +57,7 @@ public:
   ArrayRef<Mover> transitionsOf(uint32_t step) const override { return steps[step]; }
 
 private:
-  uint32_t stepOf(const Interpreter::Move &move) {
+  uint32_t stepIdOf(const Interpreter::Move &move) {
     std::vector<Mover> movers;
     for (uint32_t process : move.movers)
       movers.emplace_back(process, 0);
@@ -74,7 +76,7 @@ private:
     return {key.begin(), key.end()};
   }
 
-  Extent expand(StateId state, std::vector<Edge> &found) override {
+  EdgeCoverage expand(StateId state, std::vector<Edge> &found) override {
     Configuration c = configurationOf(state);
     StateId watcher = c.back();
     c.pop_back();
@@ -94,21 +96,23 @@ private:
               property && move.label != LabelTable::Tau ? property->alphabet().find(move.label) : std::nullopt)
         for (const Transition &transition : property->successors(watcher, *action))
           move.target.back() = transition.target;
-      LabelId label = showsHidden ? network.labelOf(move.visibleLabel) : move.label;
-      found.push_back(
-          {.label = label, .action = label, .target = numberOf(move.target), .step = tellsMovers ? stepOf(move) : 0});
+      LabelId label = showsHiddenActions ? network.labelOf(move.visibleLabel) : move.label;
+      found.push_back({.label = label,
+                       .action = label,
+                       .target = numberOf(move.target),
+                       .stepId = recordsParticipants ? stepIdOf(move) : 0});
     }
-    return Extent::Whole;
+    return EdgeCoverage::Complete;
   }
 
-  bool isAtRest(StateId state) override {
+  bool isValidEndState(StateId state) override {
     return interpreter.outcome(ArrayRef(configurationOf(state)).drop_back()) != ReplayOutcome::Deadlock;
   }
 
   Network network;
   Interpreter interpreter{network};
   LtsRef property;
-  bool showsHidden, tellsMovers;
+  bool showsHiddenActions, recordsParticipants;
   StateNumbers numbers;
   std::map<std::vector<Mover>, uint32_t> stepNumbers{{{}, 0}};
   std::vector<ArrayRef<Mover>> steps{1};
@@ -136,41 +140,42 @@ class DataSpace final : public StateSpace {
 
 public:
   DataSpace(ProgramSystem source, ArrayRef<SystemLeaf> leaves, const SpaceOptions &options)
-      : system(std::move(source)), showsHidden(options.showsHidden), showsStores(options.showsStores),
-        observer(options.observer) {
+      : system(std::move(source)), showsHiddenActions(options.showsHiddenActions),
+        labelsSharedWrites(options.labelsSharedWrites), observer(options.observer) {
     labels = system.labels;
-    findRoles();
-    findCrashes(leaves);
+    classifyComponents();
+    findCrashLabels(leaves);
     if (observer)
-      observer->begin(system);
+      observer->onStart(system);
     for (bool isAllowed : {false, true})
       for (const ProgramTransition &t :
            system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
         if (!isAllowed && t.action.label != LabelTable::Tau)
-          blocked.insert(t.action.label);
+          blockedActions.insert(t.action.label);
         else if (t.to != ErrorLocation)
-          blocked.erase(t.action.label);
+          blockedActions.erase(t.action.label);
     bool isClosed = all_of(system.variables, FiniteStates::domainOf);
     for (const Program &component : system.components) {
       for (LabelId label : concat<const LabelId>(component.channels, component.events))
-        ++partners[label];
-      work += 8 * EdgeWork * component.transitions.size();
+        ++participantCountOfAction[label];
+      work += 8 * tuning::WorkPerPackedSpaceEdge * component.transitions.size();
     }
     for (const Program &component : system.components)
       for (const ProgramTransition &t : component.transitions)
-        isClosed &= countValues(t.action.inputs) <= FewValues || count_if(system.components, [&](const Program &p) {
-                                                                   return binary_search(p.channels, t.action.label);
-                                                                 }) > 1;
-    if (isClosed &&
-        packed.emplace(system, observer && observer->needsAllValues()).initialCount() <= FewValues * FewValues)
+        isClosed &= countValues(t.action.inputs) <= tuning::MaxInputsTriedInStateSpace ||
+                    count_if(system.components,
+                             [&](const Program &p) { return binary_search(p.channels, t.action.label); }) > 1;
+    if (isClosed && packedStates.emplace(system, observer && observer->readsDeadVariables()).initialValuationCount() <=
+                        tuning::MaxInputsTriedInStateSpace * tuning::MaxInputsTriedInStateSpace)
       return;
-    packed.reset();
-    concrete.emplace(system, ValueSampler(options.numbers, FewValues), /*first=*/1);
+    packedStates.reset();
+    concreteStates.emplace(system, ValueSampler(options.sampleNumbers, tuning::MaxInputsTriedInStateSpace),
+                           /*first=*/1);
   }
 
-  uint64_t resting(StateId state) const override {
+  uint64_t endedOrIdleThreads(StateId state) const override {
     uint64_t bits = 0;
-    for (Place place = placeOf(state); auto [component, location, bit] : zip(system.components, place, bitOf))
+    for (Place place = locationsOf(state); auto [component, location, bit] : zip(system.components, place, threadBit))
       if (component.locations[location].end || component.locations[location].idle)
         bits |= bit;
     return bits;
@@ -178,58 +183,60 @@ public:
 
   bool isQuiescent(StateId state) const override {
     uint64_t busy = 0;
-    for (Place place = placeOf(state); auto [component, location, bit] : zip(system.components, place, bitOf))
+    for (Place place = locationsOf(state); auto [component, location, bit] : zip(system.components, place, threadBit))
       busy |= location == component.initial ? 0 : bit;
-    return (busy & ~resting(state)) == 0;
+    return (busy & ~endedOrIdleThreads(state)) == 0;
   }
 
   const ProgramSystem *programs() const override { return &system; }
 
-  Place placeOf(StateId state) const override {
-    return state == 0 ? initialPlace(system) : packed ? packed->place(state - 1) : (*concrete)[state].place;
+  Place locationsOf(StateId state) const override {
+    return state == 0     ? initialPlace(system)
+           : packedStates ? packedStates->place(state - 1)
+                          : (*concreteStates)[state].place;
   }
 
   ArrayRef<Mover> transitionsOf(uint32_t step) const override { return steps[step].movers; }
 
-  size_t unvisited() const override {
+  size_t unvisitedLocationCount() const override {
     size_t count = 0;
-    for (const BitVector &own : visited)
+    for (const BitVector &own : visitedLocations)
       count += own.size() - own.count();
     return count;
   }
 
   uint64_t changedProviders(StateId one, StateId other) const override {
-    if (!packed)
+    if (!packedStates)
       return UINT64_MAX;
     uint64_t bits = 0;
-    auto rowOf = [&](StateId state) { return state == 0 ? firstRow : packed->row(state - 1); };
-    for (VariableId id : changedIn(rowOf(one), rowOf(other)))
+    auto rowOf = [&](StateId state) { return state == 0 ? firstStateValues : packedStates->row(state - 1); };
+    for (VariableId id : changedProviderVariables(rowOf(one), rowOf(other)))
       bits |= providerBit[system.variables[id].component];
     return bits;
   }
 
-  std::vector<std::string> varying() const override {
+  std::vector<std::string> varyingVariableNames() const override {
     std::vector<std::string> names;
     for (auto [id, variable] : enumerate(system.variables))
-      if (varies(id) && !variable.isScratch)
+      if (hasVariableVaried(id) && !variable.isScratch)
         names.push_back(variable.name);
     return names;
   }
 
-  bool breaksInvariant(StateId state) override {
+  bool violatesInvariant(StateId state) override {
     if (state == 0 || !hasInvariant())
       return false;
     return any_of(system.monitor->program.transitions, [&](const ProgramTransition &t) {
-      return packed ? packed->evaluator().holds(t.action.guard, packed->row(state - 1))
-                    : holdsIn((*concrete)[state], t.action.guard);
+      return packedStates ? packedStates->evaluator().holds(t.action.guard, packedStates->row(state - 1))
+                          : holdsIn((*concreteStates)[state], t.action.guard);
     });
   }
 
-  std::vector<bool> invariantAtoms(StateId state) override {
-    if (!packed || state == 0 || !hasInvariant() || breaksInvariant(state))
+  std::vector<bool> invariantAtomValues(StateId state) override {
+    if (!packedStates || state == 0 || !hasInvariant() || violatesInvariant(state))
       return {};
-    std::vector<int64_t> row = packed->row(state - 1);
-    auto holds = [&](Term condition) { return packed->evaluator().holds(condition, row); };
+    std::vector<int64_t> row = packedStates->row(state - 1);
+    auto holds = [&](Term condition) { return packedStates->evaluator().holds(condition, row); };
     ArrayRef<ProgramTransition> violations = system.monitor->program.transitions;
     if (atoms.empty())
       atoms = atomsOfGuards(violations);
@@ -240,44 +247,43 @@ public:
   }
 
 private:
-  static constexpr uint64_t FewValues = 32, EdgeWork = 4;
-
   bool hasInvariant() const { return system.monitor && system.monitor->role == Monitor::Role::Invariant; }
 
-  void findRoles() {
-    hidden.insert(system.hidden.begin(), system.hidden.end());
+  void classifyComponents() {
+    hiddenLabels.insert(system.hidden.begin(), system.hidden.end());
     for (const Program &component : system.components) {
       bool provides = component.isShared || any_of(component.transitions, [](const ProgramTransition &t) {
                         return t.action.kind == ActionKind::Read && t.action.isOperation();
                       });
-      if (providerBit.emplace_back(provides && providers.size() < 64 ? uint64_t(1) << providers.size() : 0))
-        providers.push_back(component.name);
+      if (providerBit.emplace_back(provides && providerNames.size() < 64 ? uint64_t(1) << providerNames.size() : 0))
+        providerNames.push_back(component.name);
       for (const ProgramTransition &t : component.transitions)
-        if (isRendezvous(t.action.message.get()) ||
-            (!t.memories.empty() && !t.action.communicates() && system.visible(t.action.label) == LabelTable::Tau))
-          accesses.insert(&t.action);
+        if (isRendezvous(t.action.message.get()) || (!t.sharedVariableOwners.empty() && !t.action.communicates() &&
+                                                     system.visible(t.action.label) == LabelTable::Tau))
+          sharedAccessActions.insert(&t.action);
       // Take the operations from the channels, because one that nobody calls has no transitions.
       if (provides)
-        calls.insert(component.channels.begin(), component.channels.end());
+        operationLabels.insert(component.channels.begin(), component.channels.end());
     }
     for (const Program &component : system.components)
       for (const ProgramTransition &t : component.transitions)
         if (isRendezvous(t.action.message.get()))
-          calls.insert(t.action.label);
+          operationLabels.insert(t.action.label);
         else if (!t.action.isOperation())
-          calls.erase(t.action.label);
+          operationLabels.erase(t.action.label);
         else if (system.seenAs.contains(t.action.label))
-          calls.insert(system.visible(t.action.label));
+          operationLabels.insert(system.visible(t.action.label));
     for (auto [number, component] : enumerate(system.components)) {
-      bool isThread = !providerBit[number] && !component.isBuffer && component.process.empty() && threads.size() < 64;
-      uint64_t bit = bitOf.emplace_back(isThread ? uint64_t(1) << threads.size() : 0);
+      bool isThread =
+          !providerBit[number] && !component.isBuffer && component.sourceLtsName.empty() && threadNames.size() < 64;
+      uint64_t bit = threadBit.emplace_back(isThread ? uint64_t(1) << threadNames.size() : 0);
       if (isThread)
-        threads.push_back(component.name);
-      visited.emplace_back(component.locations.size(), !isThread);
+        threadNames.push_back(component.name);
+      visitedLocations.emplace_back(component.locations.size(), !isThread);
       bool onlyCalls = none_of(component.locations, std::mem_fn(&ProgramLocation::end));
       for (const ProgramTransition &t : component.transitions) {
-        ownerOf[&t.action] = number;
-        if (!isQuiet(t.action)) {
+        componentOfAction[&t.action] = number;
+        if (!isInternalOrCall(t.action)) {
           threadsOfAction[t.action.label] |= bit;
           onlyCalls = false;
         }
@@ -286,31 +292,34 @@ private:
     }
   }
 
-  void findCrashes(ArrayRef<SystemLeaf> leaves) {
+  void findCrashLabels(ArrayRef<SystemLeaf> leaves) {
     for (auto [leaf, component] : zip(leaves, system.components))
       for (const ProgramTransition &t : component.transitions)
         if (leaf.component && leaf.component->crash && t.range.Start == leaf.component->crash->range.Start)
-          crashes.insert(t.action.label);
+          crashLabels.insert(t.action.label);
   }
 
-  /// Passes an edge to the observer. The edge's thread mask is recomputed from the step, because several threads may use one channel.
+  /// Passes an edge to the observer. The edge's thread mask is recomputed from the step, because several threads may
+  /// use one channel.
   void observe(const SystemStep &step, StepObserver::Evaluator valueOf, Edge &edge) {
-    edge.movers = 0;
+    edge.threadMask = 0;
     for (uint32_t component : make_first_range(step.movers))
-      edge.movers |= component < bitOf.size() ? bitOf[component] : 0;
-    observer->see(step, valueOf, edge);
+      edge.threadMask |= component < threadBit.size() ? threadBit[component] : 0;
+    observer->onStep(step, valueOf, edge);
   }
 
-  bool isQuiet(const ProgramAction &action) const {
-    return action.label == LabelTable::Tau || accesses.contains(&action) || action.isOperation();
+  bool isInternalOrCall(const ProgramAction &action) const {
+    return action.label == LabelTable::Tau || sharedAccessActions.contains(&action) || action.isOperation();
   }
 
-  bool varies(VariableId id) const {
-    return !hasVaried.empty() && hasVaried.find_first_in(layout.offset(id), layout.offset(id) + layout.size(id)) >= 0;
+  bool hasVariableVaried(VariableId id) const {
+    return !hasScalarVaried.empty() &&
+           hasScalarVaried.find_first_in(layout.offset(id), layout.offset(id) + layout.size(id)) >= 0;
   }
 
-  /// Returns the variables that differ between two packed states, among those of the components that provide operations or shared variables.
-  std::vector<VariableId> changedIn(ArrayRef<int64_t> one, ArrayRef<int64_t> other) const {
+  /// Returns the variables that differ between two packed states, among those of the components that provide operations
+  /// or shared variables.
+  std::vector<VariableId> changedProviderVariables(ArrayRef<int64_t> one, ArrayRef<int64_t> other) const {
     std::vector<VariableId> changed;
     for (auto [id, variable] : enumerate(system.variables))
       if (providerBit[variable.component] &&
@@ -320,40 +329,42 @@ private:
   }
 
   /// The cached data that is common to all edges with the same transitions.
-  struct KnownStep {
+  struct CachedStep {
     SmallVector<Mover, 2> movers = {};
-    Edge edge = {}; ///< The template for the step's edges, without a target or a label.
-    bool isSilent = false; ///< True if the label is tau.
+    Edge edgeTemplate = {}; ///< The template for the step's edges, without a target or a label.
+    bool isSilent = false;  ///< True if the label is tau.
     /// The labels of the step's edges, keyed by SystemStep::delivery and the message's values.
     std::map<SmallVector<Rational, 2>, LabelId> labels = {};
   };
 
-  KnownStep &knownStep(const ProgramAction &action, const SystemStep &step) {
+  CachedStep &cachedStepFor(const ProgramAction &action, const SystemStep &step) {
     if (auto found = stepNumbers.find(step.movers); found != stepNumbers.end())
       return steps[found->second];
-    KnownStep &known = steps.emplace_back(KnownStep{step.movers});
-    known.isSilent = accesses.contains(&action) || (!showsHidden && hidden.contains(action.label));
-    known.edge.step = static_cast<uint32_t>(steps.size() - 1);
-    known.edge.isQuiet = isQuiet(action);
-    known.edge.isSpurious = !step.movers.empty() && transitionAt(system, step.movers.front()).isSpurious;
-    known.edge.isCrash = crashes.contains(action.label);
-    if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
-      known.edge.movers = bitOf[owner->second] | threadsOfAction.lookup(action.label);
-    stepNumbers.try_emplace(known.movers, known.edge.step);
+    CachedStep &known = steps.emplace_back(CachedStep{step.movers});
+    known.isSilent =
+        sharedAccessActions.contains(&action) || (!showsHiddenActions && hiddenLabels.contains(action.label));
+    known.edgeTemplate.stepId = static_cast<uint32_t>(steps.size() - 1);
+    known.edgeTemplate.isInternalOrCall = isInternalOrCall(action);
+    known.edgeTemplate.isSpurious = !step.movers.empty() && transitionAt(system, step.movers.front()).isSpuriousWakeup;
+    known.edgeTemplate.isCrash = crashLabels.contains(action.label);
+    if (auto owner = componentOfAction.find(&action); owner != componentOfAction.end())
+      known.edgeTemplate.threadMask = threadBit[owner->second] | threadsOfAction.lookup(action.label);
+    stepNumbers.try_emplace(known.movers, known.edgeTemplate.stepId);
     return known;
   }
 
-  /// Returns the edge for a step. A step that exceeds the model's `bound` becomes a silent self-loop, which only keeps its state from being a deadlock.
+  /// Returns the edge for a step. A step that exceeds the model's `bound` becomes a silent self-loop, which only keeps
+  /// its state from being a deadlock.
   Edge edgeOf(const ProgramAction &action, const SystemStep &step, ArrayRef<DataValue> message, StateId target) {
-    work += packed ? EdgeWork : 8 * EdgeWork;
-    KnownStep &known = knownStep(action, step);
-    Edge edge = known.edge;
+    work += packedStates ? tuning::WorkPerPackedSpaceEdge : 8 * tuning::WorkPerPackedSpaceEdge;
+    CachedStep &known = cachedStepFor(action, step);
+    Edge edge = known.edgeTemplate;
     edge.target = target;
     if (step.isCut || known.isSilent)
       return edge;
     LabelId seen = system.seenAs.lookup(action.label);
     edge.label = edge.action = seen ? seen : action.label;
-    if (!seen && message.empty() && step.delivery == Delivery::Whole)
+    if (!seen && message.empty() && step.delivery == Delivery::Complete)
       return edge;
     SmallVector<Rational, 2> key{Rational(DynamicAPInt(static_cast<int64_t>(step.delivery)))};
     for (const DataValue &value : message)
@@ -376,118 +387,123 @@ private:
 
   /// Returns a label that describes a step's stores, such as `n = 1 by t[0]`, or tau if nothing has changed. A shared
   /// channel is shown by its messages, as in a trace.
-  LabelId storesOf(const Edge &edge, ArrayRef<int64_t> before) {
-    std::vector<int64_t> after = packed->row(edge.target - 1);
+  LabelId labelOfSharedWrites(const Edge &edge, ArrayRef<int64_t> before) {
+    std::vector<int64_t> after = packedStates->row(edge.target - 1);
     std::vector<std::string> stores;
     std::vector<Valuation> queues;
-    for (VariableId id : changedIn(before, after))
+    for (VariableId id : changedProviderVariables(before, after))
       if (belongsToQueue(id, system.variables))
         queues.push_back(valuationOf(system, id, layout.valueOf(id, after)));
       else if (!system.variables[id].linksThreads)
-        stores.push_back(shownColumn(system, id) + " = " +
-                         printValue(layout.valueOf(id, after), system.variables[id].item));
+        stores.push_back(displayNameOfColumn(system, id) + " = " +
+                         printValue(layout.valueOf(id, after), system.variables[id].elementType));
     if (!queues.empty()) {
       describeQueues(queues, system.variables, valuesIn(after), valuesIn(before));
       append_range(stores, describeValues(queues, /*withInternal=*/true));
     }
     return stores.empty() ? LabelTable::Tau
-                          : labels->intern(join(stores, " and ") + " by " + threads[countr_zero(edge.movers)]);
+                          : labels->intern(join(stores, " and ") + " by " + threadNames[countr_zero(edge.threadMask)]);
   }
 
   /// Expands a state on the packed representation, trying all inputs. Used if the environment has few choices.
-  Extent expandPacked(StateId state, std::vector<Edge> &found) {
+  EdgeCoverage expandPacked(StateId state, std::vector<Edge> &found) {
     auto numbered = [&](uint32_t own) {
-      while (violates.size() <= own)
-        violates.push_back(isViolation(system, packed->place(violates.size())));
-      return violates[own] ? ErrorState : own + 1;
+      while (isViolatingState.size() <= own)
+        isViolatingState.push_back(isViolation(system, packedStates->place(isViolatingState.size())));
+      return isViolatingState[own] ? ErrorState : own + 1;
     };
     if (state == 0) {
-      packed->initialStates([&](uint32_t first) {
+      packedStates->forEachInitialState([&](uint32_t first) {
         found.emplace_back().target = numbered(first);
         return true;
       });
-      return Extent::Whole;
+      return EdgeCoverage::Complete;
     }
-    std::vector<int64_t> row = packed->row(state - 1);
-    if (firstRow.empty())
-      hasVaried.resize((firstRow = row).size());
+    std::vector<int64_t> row = packedStates->row(state - 1);
+    if (firstStateValues.empty())
+      hasScalarVaried.resize((firstStateValues = row).size());
     for (size_t i = 0; i < row.size(); ++i)
-      if (row[i] != firstRow[i])
-        hasVaried.set(i);
+      if (row[i] != firstStateValues[i])
+        hasScalarVaried.set(i);
     if (isSampled())
-      return Extent::Cut;
+      return EdgeCoverage::Truncated;
     uint64_t unlimited = UINT64_MAX;
-    packed->successors(state - 1, unlimited, [&](const FiniteStates::Successor &next) {
+    packedStates->forEachSuccessor(state - 1, unlimited, [&](const FiniteStates::Successor &next) {
       SmallVector<DataValue, 4> message;
       for (Term value : next.message)
-        message.push_back(packed->evaluator().evaluate(value, row));
+        message.push_back(packedStates->evaluator().evaluate(value, row));
       Edge &edge = found.emplace_back(edgeOf(next.action, next.step, message, numbered(next.state)));
-      if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(&next.action))
-        edge.label = edge.action = storesOf(edge, row);
+      if (labelsSharedWrites && edge.threadMask != 0 && edge.target != ErrorState &&
+          sharedAccessActions.contains(&next.action))
+        edge.label = edge.action = labelOfSharedWrites(edge, row);
       if (observer)
         observe(
-            next.step, [&](Term term) { return packed->evaluator().evaluate(term, row); }, edge);
+            next.step, [&](Term term) { return packedStates->evaluator().evaluate(term, row); }, edge);
     });
-    return packed->hasOverflowed() ? Extent::Sampled : Extent::Whole;
+    return packedStates->hasOverflowed() ? EdgeCoverage::Sampled : EdgeCoverage::Complete;
   }
 
-  Extent expandConcrete(StateId state, std::vector<Edge> &found) {
+  EdgeCoverage expandConcrete(StateId state, std::vector<Edge> &found) {
     if (state == 0) {
       std::vector<ConcreteState> initial;
-      Extent tried = concrete->initialStates(initial);
+      EdgeCoverage tried = concreteStates->initialStates(initial);
       for (const ConcreteState &first : initial)
-        found.emplace_back().target = isViolation(system, first.place) ? ErrorState : concrete->numberOf(first);
+        found.emplace_back().target = isViolation(system, first.place) ? ErrorState : concreteStates->numberOf(first);
       return tried;
     }
-    for (const ConcreteStates::Choice &choice : concrete->choicesAt(state)) {
+    for (const ConcreteStates::EnabledStep &choice : concreteStates->enabledStepsAt(state)) {
       found.push_back(edgeOf(transitionAt(system, choice.step->movers.front()).action, *choice.step,
-                             messageOf((*concrete)[state], *choice.step, choice.inputs),
-                             concrete->follow(state, choice)));
-      auto valueOf = [&](Term term) { return valueIn((*concrete)[state], choice.inputs, term); };
+                             messageOf((*concreteStates)[state], *choice.step, choice.inputs),
+                             concreteStates->successor(state, choice)));
+      auto valueOf = [&](Term term) { return valueIn((*concreteStates)[state], choice.inputs, term); };
       if (observer)
         observe(*choice.step, valueOf, found.back());
     }
-    return concrete->extent(state);
+    return concreteStates->edgeCoverage(state);
   }
 
-  Extent expand(StateId state, std::vector<Edge> &found) override {
+  EdgeCoverage expand(StateId state, std::vector<Edge> &found) override {
     if (state != 0)
-      for (Place place = placeOf(state); auto [own, location] : zip(visited, place))
+      for (Place place = locationsOf(state); auto [own, location] : zip(visitedLocations, place))
         own.set(location);
-    Extent tried = packed ? expandPacked(state, found) : expandConcrete(state, found);
+    EdgeCoverage tried = packedStates ? expandPacked(state, found) : expandConcrete(state, found);
     work += found.size() + 1;
     return tried;
   }
 
-  bool isAtRest(StateId state) override {
-    return state == 0 || (packed ? isSampled() : concrete->mayMissStep(state)) || rest.contains(placeOf(state));
+  bool isValidEndState(StateId state) override {
+    return state == 0 || (packedStates ? isSampled() : concreteStates->mayMissStep(state)) ||
+           validEndLocations.contains(locationsOf(state));
   }
 
   ProgramSystem system;
-  PlacesOfRest rest{system};
+  PlacesOfRest validEndLocations{system};
   RowLayout layout{system.variables};
-  bool showsHidden, showsStores;
+  bool showsHiddenActions, labelsSharedWrites;
   std::shared_ptr<StepObserver> observer;
-  DenseSet<LabelId> crashes;
-  std::deque<KnownStep> steps{1}; ///< Entry 0 is the step that chooses the initial values.
+  DenseSet<LabelId> crashLabels;
+  std::deque<CachedStep> steps{1}; ///< Entry 0 is the step that chooses the initial values.
   DenseMap<ArrayRef<Mover>, uint32_t> stepNumbers;
 
-  /// Each component's bit in masks of threads, and in masks of providers of operations or shared variables. 0 if the component is no such thing.
-  std::vector<uint64_t> bitOf, providerBit;
-  DenseMap<const ProgramAction *, uint32_t> ownerOf;
-  DenseMap<LabelId, uint64_t>
-      threadsOfAction; ///< For each action, a mask of the threads that have it. Silent steps, shared accesses and operation calls are left out.
-  DenseSet<const ProgramAction *> accesses; ///< The actions that access shared variables and have no visible label.
-  std::optional<FiniteStates> packed;
-  std::optional<ConcreteStates> concrete; ///< Used instead of `packedStates` if the data does not fit into machine words, or has too many input values.
-  BitVector violates;                     ///< For each packed state, whether it is a violation.
-  std::vector<int64_t> firstRow;
-  BitVector hasVaried;
-  std::vector<Term> atoms;        ///< The atoms of the monitored invariant.
-  std::vector<BitVector> visited; ///< For each component, the locations that have been reached.
+  /// Each component's bit in masks of threads, and in masks of providers of operations or shared variables. 0 if the
+  /// component is no such thing.
+  std::vector<uint64_t> threadBit, providerBit;
+  DenseMap<const ProgramAction *, uint32_t> componentOfAction;
+  DenseMap<LabelId, uint64_t> threadsOfAction; ///< For each action, a mask of the threads that have it. Silent steps,
+                                               ///< shared accesses and operation calls are left out.
+  DenseSet<const ProgramAction *>
+      sharedAccessActions; ///< The actions that access shared variables and have no visible label.
+  std::optional<FiniteStates> packedStates;
+  std::optional<ConcreteStates> concreteStates; ///< Used instead of `packedStates` if the data does not fit into
+                                                ///< machine words, or has too many input values.
+  BitVector isViolatingState;                   ///< For each packed state, whether it is a violation.
+  std::vector<int64_t> firstStateValues;
+  BitVector hasScalarVaried;
+  std::vector<Term> atoms;                 ///< The atoms of the monitored invariant.
+  std::vector<BitVector> visitedLocations; ///< For each component, the locations that have been reached.
 };
 
-std::optional<ProgramSystem> watchedSystem(const SystemModel &model, StringRef property, Lowering &lowering) {
+std::optional<ProgramSystem> lowerMonitoredSystem(const SystemModel &model, StringRef property, Lowering &lowering) {
   std::optional<ProgramSystem> system = toOptional(lowerSystem(model, lowering));
   return system && (property.empty() || addMonitor(*system, model, property, nullptr, lowering)) ? std::move(system)
                                                                                                  : std::nullopt;
@@ -495,28 +511,31 @@ std::optional<ProgramSystem> watchedSystem(const SystemModel &model, StringRef p
 
 } // namespace
 
-std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const SpaceOptions &options) {
+std::unique_ptr<StateSpace> stateSpaceOf(StringRef system, Lowering &lowering, const SpaceOptions &options) {
   if (const SystemModel *data = lowering.theModel().findSystem(system)) {
-    std::optional<ProgramSystem> programs = watchedSystem(*data, options.formula ? "" : options.property, lowering);
+    std::optional<ProgramSystem> programs =
+        lowerMonitoredSystem(*data, options.formulaProperty ? "" : options.property, lowering);
     if (!programs)
       return nullptr;
-    if (options.formula)
+    if (options.formulaProperty)
       matchMessageEvents(
-          programs->monitor.emplace(Monitor{programOf(*options.formula, options.formula->name())}).program, *data,
-          lowering.theModel(), *programs->terms);
-    programs->reading = options.reading;
+          programs->monitor.emplace(Monitor{programOf(*options.formulaProperty, options.formulaProperty->name())})
+              .program,
+          *data, lowering.theModel(), *programs->terms);
+    programs->reading = options.constraintReading;
     return std::make_unique<DataSpace>(std::move(*programs), data->leaves, options);
   }
   Lowered<Network> network = lowering.networkNamed(system);
   std::optional<DefinitionRef> property = lowering.theModel().findDefinition(options.property);
-  return network ? std::make_unique<NetworkSpace>(std::move(*network),
-                                                  property ? lowering.lts(*property).value_or(nullptr) : options.formula, options)
+  return network ? std::make_unique<NetworkSpace>(
+                       std::move(*network),
+                       property ? lowering.lts(*property).value_or(nullptr) : options.formulaProperty, options)
                  : nullptr;
 }
 
-std::vector<Rational> numbersOf(StringRef system, Lowering &lowering, StringRef property) {
+std::vector<Rational> numericConstantsOf(StringRef system, Lowering &lowering, StringRef property) {
   const SystemModel *data = lowering.theModel().findSystem(system);
-  std::optional<ProgramSystem> programs = data ? watchedSystem(*data, property, lowering) : std::nullopt;
+  std::optional<ProgramSystem> programs = data ? lowerMonitoredSystem(*data, property, lowering) : std::nullopt;
   SetVector<Term> terms;
   for (size_t i = 0; programs && i < initialPlace(*programs).size(); ++i)
     for (const ProgramTransition &transition : programAt(*programs, i).transitions)
@@ -543,12 +562,12 @@ static std::optional<BadRun> nearestBadRun(StateSpace &space, bool isDeadlock, u
     BadRun run{isDeadlock, {}};
     for (; last != 0; last = visits[last].parent) {
       if (visits[last].label != LabelTable::Tau)
-        run.steps.push_back(visits[last].label);
+        run.visibleLabels.push_back(visits[last].label);
       if (visits[last].movers != 0)
-        run.turns.push_back(visits[last].movers);
+        run.threadSchedule.push_back(visits[last].movers);
     }
-    std::ranges::reverse(run.turns);
-    std::ranges::reverse(run.steps);
+    std::ranges::reverse(run.threadSchedule);
+    std::ranges::reverse(run.visibleLabels);
     return run;
   };
   maxWork += space.work;
@@ -558,7 +577,7 @@ static std::optional<BadRun> nearestBadRun(StateSpace &space, bool isDeadlock, u
     for (const StateSpace::Edge &edge : space.edges(visits[next].state)) {
       if (edge.target == ErrorState ? isDeadlock : edge.target < isSeen.size() && isSeen[edge.target])
         continue;
-      visits.push_back({edge.target, next, space.isSampled() ? edge.label : edge.action, edge.movers});
+      visits.push_back({edge.target, next, space.isSampled() ? edge.label : edge.action, edge.threadMask});
       if (edge.target == ErrorState)
         return runTo(visits.size() - 1);
       isSeen.resize(std::max<size_t>(isSeen.size(), edge.target + size_t(1)));
@@ -569,30 +588,29 @@ static std::optional<BadRun> nearestBadRun(StateSpace &space, bool isDeadlock, u
 }
 
 std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork) {
-  constexpr unsigned MaxSteps = 500;
   uint64_t start = space.work;
   if (auto run = nearestBadRun(space, isDeadlock, maxWork / 3); run || space.work <= start + maxWork / 3)
     return run;
   std::optional<BadRun> bad;
   auto isAllowed = [](const StateSpace::Edge &) { return true; };
   uint64_t left = maxWork - std::min(maxWork, space.work - start);
-  space.sampleRuns(left, MaxSteps, isAllowed, [&](StateSpace::Walk run, StateId last) {
+  space.sampleRuns(left, tuning::MaxStepsOfRandomBadRun, isAllowed, [&](StateSpace::EdgePath run, StateId last) {
     if (last == ErrorState ? isDeadlock : !isDeadlock || !space.isDeadlock(last))
       return true;
     bad = BadRun{isDeadlock, {}};
     for (const StateSpace::Edge *edge : run)
       if (edge->label != LabelTable::Tau)
-        bad->steps.push_back(edge->label);
+        bad->visibleLabels.push_back(edge->label);
     return false;
   });
   return bad;
 }
 
 void closeUnderSilentSteps(StateSpace &space, std::vector<StateId> &states) {
-  constexpr size_t MaxStates = 1000;
   SmallDenseSet<uint64_t, 16> seen;
-  erase_if(states, [&](StateId state) { return seen.size() >= MaxStates || !seen.insert(state).second; });
-  for (size_t next = 0; next < states.size() && states.size() < MaxStates; ++next)
+  erase_if(states,
+           [&](StateId state) { return seen.size() >= tuning::MaxSilentClosureStates || !seen.insert(state).second; });
+  for (size_t next = 0; next < states.size() && states.size() < tuning::MaxSilentClosureStates; ++next)
     for (const StateSpace::Edge &edge :
          states[next] == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(states[next]))
       if (edge.label == LabelTable::Tau && seen.insert(edge.target).second)
@@ -603,7 +621,8 @@ void closeUnderSilentSteps(StateSpace &space, std::vector<StateId> &states) {
 static bool followsBadRun(StateSpace &space, const BadRun &run, bool keepsTurns, uint64_t maxWork) {
   // Search depth first and postpone silent steps, since most of their interleavings lead to the same state.
   uint64_t limit = space.work + maxWork;
-  using Position = std::tuple<uint64_t, size_t, size_t>; // A state, and how many of the run's labels and schedule entries have been matched.
+  using Position = std::tuple<uint64_t, size_t, size_t>; // A state, and how many of the run's labels and schedule
+                                                         // entries have been matched.
   DenseSet<Position> seen;
   for (std::vector<Position> pending{{0, 0, 0}}; !pending.empty() && space.work + seen.size() <= limit;) {
     auto [state, done, turns] = pending.back();
@@ -614,11 +633,12 @@ static bool followsBadRun(StateSpace &space, const BadRun &run, bool keepsTurns,
       return true;
     for (bool isSilent : {true, false})
       for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state)) {
-        bool isTurn = keepsTurns && edge.movers != 0;
-        if (isTurn && (turns == run.turns.size() || !(edge.movers & run.turns[turns])))
+        bool isTurn = keepsTurns && edge.threadMask != 0;
+        if (isTurn && (turns == run.threadSchedule.size() || !(edge.threadMask & run.threadSchedule[turns])))
           continue;
         if (isSilent ? edge.label == LabelTable::Tau
-                     : done < run.steps.size() && (edge.label == run.steps[done] || edge.action == run.steps[done]))
+                     : done < run.visibleLabels.size() &&
+                           (edge.label == run.visibleLabels[done] || edge.action == run.visibleLabels[done]))
           pending.emplace_back(edge.target, done + !isSilent, turns + isTurn);
       }
   }
@@ -626,7 +646,7 @@ static bool followsBadRun(StateSpace &space, const BadRun &run, bool keepsTurns,
 }
 
 bool reproducesFailure(StateSpace &space, const BadRun &run, uint64_t maxWork) {
-  return (!run.turns.empty() && followsBadRun(space, run, /*keepsTurns=*/true, maxWork)) ||
+  return (!run.threadSchedule.empty() && followsBadRun(space, run, /*keepsTurns=*/true, maxWork)) ||
          followsBadRun(space, run, /*keepsTurns=*/false, maxWork);
 }
 

@@ -14,11 +14,14 @@ namespace tenon {
 /// `Guest[0].arrive` for `Guest.0.arrive`.
 void useSourceSpelling(Run &run);
 
-/// Adds `(lost)` or `(duplicated)` to the steps in which a shared channel loses or duplicates a message. Unshared channels need no marks, since their buffers have separate transitions for that. To detect a loss, this replays each alternative transition of a sending statement.
+/// Adds `(lost)` or `(duplicated)` to the steps in which a shared channel loses or duplicates a message. Unshared
+/// channels need no marks, since their buffers have separate transitions for that. To detect a loss, this replays each
+/// alternative transition of a sending statement.
 void markFaultsOfChannels(Run &run);
 
-/// Marks the routine steps that a short trace hides (Run::Step::bookkeeping), in time linear in the run and the source. A run with loops is replayed for this.
-void markBookkeeping(Run &run, const Model &model);
+/// Marks the routine steps that a short trace hides (Run::Step::bookkeeping), in time linear in the run and the source.
+/// A run with loops is replayed for this.
+void markBookkeepingSteps(Run &run, const Model &model);
 
 } // namespace tenon
 

@@ -16,93 +16,95 @@ namespace tenon {
 namespace {
 
 /// Collects the reads and writes of one step of a model. A store that leaves an element unchanged counts as a read.
-class UseFinder {
+class StepAccessFinder {
 public:
-  UseFinder(const ProgramSystem &system, const ConcreteState &state) : system(system), state(state) {}
+  StepAccessFinder(const ProgramSystem &system, const ConcreteState &state) : system(system), state(state) {}
 
   void addAction(const ProgramAction &action);
   void addChanges(const ConcreteState &after);
-  std::vector<Run::Use> result(const DeclaredVariables &declared) const;
+  std::vector<Run::MemoryAccess> result(const DeclaredVariables &declared) const;
 
 private:
   uint32_t elementAt(Term index) const;
-  void addTerm(Term term, uint32_t element = Run::Use::All);
-  void addStored(VariableId array, Term value);
+  void addReadsOfTerm(Term term, uint32_t element = Run::MemoryAccess::All);
+  void addAccessesOfStore(VariableId array, Term value);
 
   const ProgramSystem &system;
   const ConcreteState &state;
-  std::set<Run::Use> uses;
+  std::set<Run::MemoryAccess> accesses;
   DenseSet<std::pair<Term, uint32_t>> seenTerms;
   DenseSet<std::pair<VariableId, Term>> seenStores;
 };
 
 } // namespace
 
-/// Evaluates an array index in the state before the step. Returns Run::MemoryAccess::All if that state does not determine it.
-uint32_t UseFinder::elementAt(Term index) const {
+/// Evaluates an array index in the state before the step. Returns Run::MemoryAccess::All if that state does not
+/// determine it.
+uint32_t StepAccessFinder::elementAt(Term index) const {
   if (!index->freeIndices().empty() ||
       any_of(variablesOf(index), [&](VariableId id) { return id >= system.variables.size(); }))
-    return Run::Use::All;
+    return Run::MemoryAccess::All;
   const DynamicAPInt value = valueIn(state, {}, index).scalar().numerator;
   if (value < 0)
-    return Run::Use::All;
-  return static_cast<uint32_t>(static_cast<int64_t>(std::min(value, DynamicAPInt(Run::Use::All))));
+    return Run::MemoryAccess::All;
+  return static_cast<uint32_t>(static_cast<int64_t>(std::min(value, DynamicAPInt(Run::MemoryAccess::All))));
 }
 
 /// Records the reads of a term. If the term is an array, only `element` of it is read.
-void UseFinder::addTerm(Term term, uint32_t element) {
+void StepAccessFinder::addReadsOfTerm(Term term, uint32_t element) {
   if (!seenTerms.insert({term, element}).second)
     return;
   if (term->op() == TermOp::Variable && term->variable() < FirstInput)
-    uses.insert({declaredVariable(term->variable()), element});
+    accesses.insert({declaredVariable(term->variable()), element});
   for (auto [position, operand] : enumerate(term->operands())) {
     bool isSameArray = term->op() == TermOp::Store ? position == 0 : term->op() == TermOp::IfThenElse && position != 0;
     bool isIndexed = term->op() == TermOp::Select && position == 0;
-    addTerm(operand, isIndexed ? elementAt(term->operand(1)) : isSameArray ? element : Run::Use::All);
+    addReadsOfTerm(operand, isIndexed ? elementAt(term->operand(1)) : isSameArray ? element : Run::MemoryAccess::All);
   }
 }
 
-/// Records the accesses in the term for an array's new value. In `store(a, i, v)`, the old array `a` only supplies the unchanged elements, so it does not count as read.
-void UseFinder::addStored(VariableId array, Term value) {
+/// Records the accesses in the term for an array's new value. In `store(a, i, v)`, the old array `a` only supplies the
+/// unchanged elements, so it does not count as read.
+void StepAccessFinder::addAccessesOfStore(VariableId array, Term value) {
   if (!seenStores.insert({array, value}).second || (value->op() == TermOp::Variable && value->variable() == array))
     return;
   if (value->op() == TermOp::Store) {
-    uses.insert({array, elementAt(value->operand(1))});
-    addStored(array, value->operand(0));
-    addTerm(value->operand(1));
-    addTerm(value->operand(2));
+    accesses.insert({array, elementAt(value->operand(1))});
+    addAccessesOfStore(array, value->operand(0));
+    addReadsOfTerm(value->operand(1));
+    addReadsOfTerm(value->operand(2));
   } else if (value->op() == TermOp::IfThenElse) {
-    addTerm(value->operand(0));
-    addStored(array, value->operand(1));
-    addStored(array, value->operand(2));
+    addReadsOfTerm(value->operand(0));
+    addAccessesOfStore(array, value->operand(1));
+    addAccessesOfStore(array, value->operand(2));
   } else {
-    uses.insert({array, Run::Use::All, /*isChange=*/true});
-    addTerm(value);
+    accesses.insert({array, Run::MemoryAccess::All, /*isChange=*/true});
+    addReadsOfTerm(value);
   }
 }
 
-void UseFinder::addAction(const ProgramAction &action) {
+void StepAccessFinder::addAction(const ProgramAction &action) {
   ProgramAction withoutStores = action;
   withoutStores.stores.clear();
   withoutStores.halves.clear();
   for (Term term : withoutStores.terms())
-    addTerm(term);
+    addReadsOfTerm(term);
   for (Term argument : action.arguments)
-    addTerm(argument);
+    addReadsOfTerm(argument);
   for (const ProgramAction::Store &store : action.stores) {
     if (!store.index) {
-      addStored(store.variable, store.value);
+      addAccessesOfStore(store.variable, store.value);
       continue;
     }
-    uses.insert({store.variable, elementAt(store.index)});
-    addTerm(store.index);
-    addTerm(store.value);
+    accesses.insert({store.variable, elementAt(store.index)});
+    addReadsOfTerm(store.index);
+    addReadsOfTerm(store.value);
   }
   for (const ProgramAction &half : action.halves)
     addAction(half);
 }
 
-void UseFinder::addChanges(const ConcreteState &after) {
+void StepAccessFinder::addChanges(const ConcreteState &after) {
   const std::vector<VariableId> bounded = system.bound ? variablesOf(system.bound) : std::vector<VariableId>();
   for (VariableId id = 0; id < system.variables.size(); ++id) {
     if (state.values[id] == after.values[id])
@@ -112,10 +114,11 @@ void UseFinder::addChanges(const ConcreteState &after) {
       if (state.values[id].elements[element] != after.values[id].elements[element])
         changed.push_back(element);
     // A step that changes several elements counts as writing the whole array, because the trace may show all of it.
-    uses.insert({id, changed.size() == 1 ? changed.front() : Run::Use::All, /*isChange=*/true});
-    // The step also reads the variables of the model's `bound`, since another order of the steps could exceed that bound.
+    accesses.insert({id, changed.size() == 1 ? changed.front() : Run::MemoryAccess::All, /*isChange=*/true});
+    // The step also reads the variables of the model's `bound`, since another order of the steps could exceed that
+    // bound.
     if (is_contained(bounded, id))
-      addTerm(system.bound);
+      addReadsOfTerm(system.bound);
   }
 }
 
@@ -126,33 +129,35 @@ std::string threadOf(const Run::Step &step) {
   return step.movers.empty() ? "" : step.movers.front();
 }
 
-/// Widens an access to the whole value that a trace shows. For example, accessing a part of a list, option or union counts as accessing all of it.
-static Run::Use useOfShownValue(Run::Use use, const DeclaredVariables &declared) {
+/// Widens an access to the whole value that a trace shows. For example, accessing a part of a list, option or union
+/// counts as accessing all of it.
+static Run::MemoryAccess widenToShownValue(Run::MemoryAccess use, const DeclaredVariables &declared) {
   const DeclaredVariable *variable = declared.find(use.object);
   if (!variable)
     return use;
-  ArrayRef<uint32_t> scalars = variable->positions[find(variable->columns, use.object) - variable->columns.begin()];
+  ArrayRef<uint32_t> scalars =
+      variable->scalarPositions[find(variable->columns, use.object) - variable->columns.begin()];
   uint32_t element = scalars.size() == 1 ? 0 : use.element;
   if (element >= scalars.size())
-    return {variable->columns.front(), Run::Use::All, use.isChange};
-  VariableCell cell = variable->cellAt(scalars[element]);
+    return {variable->columns.front(), Run::MemoryAccess::All, use.isWrite};
+  VariablePart cell = variable->partAt(scalars[element]);
   auto first = cell.type.isSet() ? scalars[element] : static_cast<uint32_t>(cell.offset);
-  return {variable->columns.front(), first, use.isChange};
+  return {variable->columns.front(), first, use.isWrite};
 }
 
-std::vector<Run::Use> UseFinder::result(const DeclaredVariables &declared) const {
-  std::set<Run::Use> shown;
-  for (Run::Use use : uses)
-    shown.insert(useOfShownValue(use, declared));
+std::vector<Run::MemoryAccess> StepAccessFinder::result(const DeclaredVariables &declared) const {
+  std::set<Run::MemoryAccess> shown;
+  for (Run::MemoryAccess use : accesses)
+    shown.insert(widenToShownValue(use, declared));
   return {shown.begin(), shown.end()};
 }
 
-std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
-  std::vector<std::vector<Run::Use>> all;
+std::vector<std::vector<Run::MemoryAccess>> accessesOfSteps(const Run &run) {
+  std::vector<std::vector<Run::MemoryAccess>> all;
   if (!run.programs) {
-    if (any_of(run.trace, [](const Run::Step &step) { return !step.uses.empty(); }))
+    if (any_of(run.trace, [](const Run::Step &step) { return !step.accesses.empty(); }))
       for (const Run::Step &step : run.trace)
-        all.push_back(step.uses.empty() ? std::vector{Run::Use{.isChange = true}} : step.uses);
+        all.push_back(step.accesses.empty() ? std::vector{Run::MemoryAccess{.isWrite = true}} : step.accesses);
     return all;
   }
   const ProgramSystem &system = *run.programs;
@@ -161,14 +166,14 @@ std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
     return {};
   const DeclaredVariables declared(system);
   for (const Run::Step &step : run.trace) {
-    UseFinder finder(system, now);
-    std::optional<ConcreteState> after = step.omitted ? step.omitted->after
-                                         : step.inPrograms.movers.empty()
+    StepAccessFinder finder(system, now);
+    std::optional<ConcreteState> after = step.omittedSteps ? step.omittedSteps->stateAfter
+                                         : step.programMove.movers.empty()
                                              ? now
-                                             : expectedToOptional(replayMove(system, now, step.inPrograms));
+                                             : expectedToOptional(replayMove(system, now, step.programMove));
     if (!after)
       return {};
-    for (auto mover : step.inPrograms.movers)
+    for (auto mover : step.programMove.movers)
       finder.addAction(transitionAt(system, mover).action);
     finder.addChanges(*after);
     all.push_back(finder.result(declared));
@@ -180,7 +185,7 @@ std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
 std::vector<VariableId> awaitedVariables(const Run &run) {
   std::vector<VariableId> awaited;
   for (auto [program, location] : zip(run.programs->components, run.stateAfterTrace.place))
-    for (const ProgramTransition &transition : program.from(location))
+    for (const ProgramTransition &transition : program.transitionsFrom(location))
       if (transition.action.guard)
         append_range(awaited, variablesOf(transition.action.guard));
   erase_if(awaited, [&](VariableId id) { return id >= run.initialValues.size(); });

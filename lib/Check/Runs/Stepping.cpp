@@ -4,12 +4,13 @@
 
 #include "Recorder.h"
 
-#include "tenon/Check/Runs/Exchange.h"
 #include "tenon/Check/Runs/LazyGraph.h"
+#include "tenon/Check/Runs/SequenceChartRow.h"
 #include "tenon/Check/Runs/StateNumbers.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Base64.h"
@@ -20,7 +21,7 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string packed(ArrayRef<uint32_t> numbers) {
+std::string encodeNumbersAsBase64(ArrayRef<uint32_t> numbers) {
   uint32_t largest = 0;
   for (uint32_t number : numbers)
     largest = std::max(largest, number);
@@ -41,26 +42,28 @@ void recordShownValue(const Valuation &value, json::Object &shownValues) {
   (*texts.getAsObject())[toValidUtf8(plain)] = toValidUtf8(shown);
 }
 
-/// Encodes the network's RestRule, which says where the network may stop without a deadlock, as a conjunction of clauses. Each clause lists components with some of their states, and holds if one of these components is in a listed state.
-static json::Array restConditionsOf(const Network &network) {
+/// Encodes the network's RestRule, which says where the network may stop without a deadlock, as a conjunction of
+/// clauses. Each clause lists components with some of their states, and holds if one of these components is in a listed
+/// state.
+static json::Array validEndConditionsOf(const Network &network) {
   RestRule rule = network.restRule();
   auto statesOf = [&](size_t number, unsigned standings) -> json::Value {
     const Lts &lts = *network.components[number].lts;
     std::vector<uint32_t> states;
     for (StateId s = 0; s < lts.stateCount(); ++s)
-      if (rule.standing(number, lts, s) & standings)
+      if (rule.statusOf(number, lts, s) & standings)
         states.push_back(s);
-    return json::Object{{"part", number}, {"states", packed(states)}};
+    return json::Object{{"part", number}, {"states", encodeNumbersAsBase64(states)}};
   };
   json::Array conditions;
-  if (!rule.isPossible()) {
+  if (!rule.isSatisfiable()) {
     conditions.push_back(json::Array());
     return conditions;
   }
   for (size_t number = 0; number < network.components.size(); ++number)
-    if (rule.constrains(number))
-      conditions.push_back(json::Array({statesOf(number, rule.allowed(number))}));
-  for (const RestRule::Cover &cover : rule.covers())
+    if (rule.restrictsStatusOf(number))
+      conditions.push_back(json::Array({statesOf(number, rule.allowedStatuses(number))}));
+  for (const RestRule::StatusClause &cover : rule.clauses())
     conditions.push_back(
         json::Array(map_range(cover, [&](auto member) { return statesOf(member.first, member.second); })));
   return conditions;
@@ -72,10 +75,11 @@ json::Value steppingJson(const Network &network) {
   for (Action action = 0; action <= rules.size(); ++action) {
     if (!network.hiddenName(rules.label(action)).empty())
       hidden.insert(toValidUtf8(rules.text(action)));
-    if (network.isLow(rules.label(action)))
+    if (network.hasLowPriority(rules.label(action)))
       low.insert(toValidUtf8(rules.text(action)));
   }
-  return json::Object{{"hidden", json::Array(hidden)}, {"low", json::Array(low)}, {"rest", restConditionsOf(network)}};
+  return json::Object{
+      {"hidden", json::Array(hidden)}, {"low", json::Array(low)}, {"rest", validEndConditionsOf(network)}};
 }
 
 namespace {
@@ -90,23 +94,24 @@ struct TableStep {
 class SteppingTable final : public LazyGraph<TableStep> {
 public:
   SteppingTable(const ProgramSystem &source, ArrayRef<Watcher> watchers)
-      : system(withWatchedKeptLive(source, watchers)), width(initialPlace(source).size()), watchers(watchers),
-        states(system), layout(system.variables), columns(width + system.variables.size()), broken(watchers.size()),
+      : system(withMonitoredKeptLive(source, watchers)), shownProgramCount(initialPlace(source).size()),
+        watchers(watchers), states(system), layout(system.variables),
+        columns(shownProgramCount + system.variables.size()), violatingStatesOfWatcher(watchers.size()),
         textsOfValues(system.variables.size()) {
     maxWork = MaxSteps - 1;
     for (const ProgramTransition &keeping :
          watchers.empty() ? ArrayRef<ProgramTransition>() : ArrayRef(system.monitor->program.transitions))
       for (VariableId id : keeping.action.variablesRead())
-        watched.insert(id);
+        monitoredVariables.insert(id);
   }
 
   json::Value run(const Budget &budget) {
-    if (states.initialCount() > MaxChoices)
+    if (states.initialValuationCount() > MaxInputCombinations)
       return nullptr;
-    states.initialStates([&](uint32_t state) {
+    states.forEachInitialState([&](uint32_t state) {
       Node first{state, {}};
       for (const Watcher &watcher : watchers)
-        first.second.push_back(watcher.begin(concreteOf(unpacked(state))));
+        first.second.push_back(watcher.initialStates(concreteOf(unpacked(state))));
       numberOf(first.first, first.second);
       return true;
     });
@@ -114,23 +119,23 @@ public:
     std::vector<uint32_t> rows, actions, targets, open, ends, violations;
     for (StateId number = 0; number < numbers.size(); ++number) {
       Node node = nodeOf(number);
-      Unpacked state = unpacked(node.first);
-      addColumns(state);
-      for (auto [watcher, standing, where] : zip(watchers, node.second, broken))
-        if (watcher.isViolated(standing, {Place(ArrayRef(state.place).take_front(width)), {}}))
+      UnpackedState state = unpacked(node.first);
+      appendStateToColumns(state);
+      for (auto [watcher, standing, where] : zip(watchers, node.second, violatingStatesOfWatcher))
+        if (watcher.isViolated(standing, {Place(ArrayRef(state.place).take_front(shownProgramCount)), {}}))
           where.push_back(number);
-      if (number % PollInterval == 0)
-        isInTime = budget.exceeded() == Budget::Limit::None;
+      if (number % tuning::SteppingStatesPerBudgetCheck == 0)
+        isWithinBudget = budget.exceeded() == Budget::Limit::None;
       if (isViolation(system, state.place)) {
         violations.push_back(number);
         rows.push_back(0);
         continue;
       }
-      if (extent(number) == Extent::Cut && number == 0)
+      if (edgeCoverage(number) == EdgeCoverage::Truncated && number == 0)
         return nullptr;
-      if (extent(number) == Extent::Cut)
+      if (edgeCoverage(number) == EdgeCoverage::Truncated)
         open.push_back(number);
-      else if (edges(number).empty() && mayRest(number))
+      else if (edges(number).empty() && mayBeValidEndState(number))
         ends.push_back(number);
       rows.push_back(static_cast<uint32_t>(edges(number).size()));
       for (const TableStep &step : edges(number)) {
@@ -139,39 +144,40 @@ public:
       }
     }
     json::Array variables, breaches;
-    for (auto [watcher, where] : zip(watchers, broken))
-      breaches.push_back(json::Object{{"name", toValidUtf8(watcher.name)}, {"states", packed(where)}});
+    for (auto [watcher, where] : zip(watchers, violatingStatesOfWatcher))
+      breaches.push_back(json::Object{{"name", toValidUtf8(watcher.name)}, {"states", encodeNumbersAsBase64(where)}});
     for (const ProgramVariable &variable : system.variables)
       variables.push_back(variable.name);
     return json::Object{{"table", json::Object{{"states", rows.size()},
                                                {"labels", std::move(labels)},
                                                {"ends", ends},
                                                {"rejecting", violations},
-                                               {"rows", packed(rows)},
-                                               {"actions", packed(actions)},
-                                               {"targets", packed(targets)}}},
+                                               {"rows", encodeNumbersAsBase64(rows)},
+                                               {"actions", encodeNumbersAsBase64(actions)},
+                                               {"targets", encodeNumbersAsBase64(targets)}}},
                         {"beginnings", beginnings},
-                        {"open", packed(open)},
+                        {"open", encodeNumbersAsBase64(open)},
                         {"broken", std::move(breaches)},
                         {"variables", std::move(variables)},
                         {"shown_values", std::move(shownValues)},
                         {"texts", json::Array(texts)},
-                        {"columns", json::Array(map_range(columns, packed))}};
+                        {"columns", json::Array(map_range(columns, encodeNumbersAsBase64))}};
   }
 
 private:
-  static constexpr uint64_t MaxStates = 5000, MaxSteps = 10 * MaxStates, MaxChoices = 1000, PollInterval = 128;
+  static constexpr uint64_t MaxStates = 5000, MaxSteps = 10 * MaxStates, MaxInputCombinations = 1000;
 
   /// A state of the table: a state of the system, and the possible states of each monitored property (Watcher).
-  using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
+  using Node = std::pair<uint32_t, std::vector<Watcher::StateSet>>;
 
-  using Unpacked = FiniteStates::UnstoredState;
+  using UnpackedState = FiniteStates::UnstoredState;
   /// A cache key. Most steps resemble an earlier one, so expensive results are cached by the numbers that they depend
   /// on.
-  using Numbers = SmallVector<int64_t, 16>;
+  using CacheKey = SmallVector<int64_t, 16>;
 
-  /// Adds a dummy monitor that never moves, but reads all variables that the monitored properties read. This keeps those variables live in the states.
-  static ProgramSystem withWatchedKeptLive(ProgramSystem system, ArrayRef<Watcher> watchers) {
+  /// Adds a dummy monitor that never moves, but reads all variables that the monitored properties read. This keeps
+  /// those variables live in the states.
+  static ProgramSystem withMonitoredKeptLive(ProgramSystem system, ArrayRef<Watcher> watchers) {
     if (watchers.empty())
       return system;
     for (const Watcher &watcher : watchers)
@@ -184,22 +190,22 @@ private:
         for (VariableId id : transition.action.variablesRead()) {
           TermContext &terms = *system.terms;
           const ProgramVariable &variable = system.variables[id];
-          Term reads = terms.equal(terms.variable(id, variable.sort), constantOf(terms, leastValue(variable)));
+          Term reads = terms.equal(terms.variable(id, variable.sort), constantOf(terms, valueNearestZero(variable)));
           keeper.transitions.push_back({1, ProgramAction::constraint(reads), 1, {}, {}});
         }
     return system;
   }
 
-  static void appendStandings(ArrayRef<Watcher::Standing> standings, SmallVectorImpl<int64_t> &key) {
-    for (const Watcher::Standing &standing : standings) {
+  static void appendWatcherStates(ArrayRef<Watcher::StateSet> standings, SmallVectorImpl<int64_t> &key) {
+    for (const Watcher::StateSet &standing : standings) {
       key.push_back(std::ssize(standing));
       append_range(key, standing);
     }
   }
 
-  StateId numberOf(uint32_t state, ArrayRef<Watcher::Standing> standings) {
+  StateId numberOf(uint32_t state, ArrayRef<Watcher::StateSet> standings) {
     StateKey key{state};
-    appendStandings(standings, key);
+    appendWatcherStates(standings, key);
     return numbers.numberOf(key);
   }
 
@@ -211,88 +217,88 @@ private:
     return node;
   }
 
-  Unpacked unpacked(uint32_t state) const { return {states.place(state), states.row(state)}; }
+  UnpackedState unpacked(uint32_t state) const { return {states.place(state), states.row(state)}; }
 
-  ArrayRef<int64_t> numbersOf(VariableId id, const Unpacked &state) const {
+  ArrayRef<int64_t> scalarsOf(VariableId id, const UnpackedState &state) const {
     return ArrayRef(state.row).slice(layout.offset(id), layout.size(id));
   }
 
-  ConcreteState concreteOf(const Unpacked &state) const {
-    ConcreteState concrete{Place(ArrayRef(state.place).take_front(width)), {}};
+  ConcreteState concreteOf(const UnpackedState &state) const {
+    ConcreteState concrete{Place(ArrayRef(state.place).take_front(shownProgramCount)), {}};
     for (VariableId id = 0; id < system.variables.size(); ++id)
       concrete.values.push_back(states.isLive(state.place, id) ? layout.valueOf(id, state.row)
-                                                               : leastValue(system.variables[id]));
+                                                               : valueNearestZero(system.variables[id]));
     return concrete;
   }
 
   /// Returns the plain text of a variable's value, and records its user-visible form.
-  std::string noteValue(VariableId id, const Unpacked &state) {
+  std::string recordValueText(VariableId id, const UnpackedState &state) {
     Valuation value = valuationOf(system, id, layout.valueOf(id, state.row));
     recordShownValue(value, shownValues);
     return value.text();
   }
 
-  void addColumns(const Unpacked &state) {
+  void appendStateToColumns(const UnpackedState &state) {
     auto numberOfText = [&](StringRef text) {
       auto [known, isNew] = textNumbers.try_emplace(text, texts.size());
       if (isNew)
         texts.push_back(text.str());
       return known->second;
     };
-    for (size_t i = 0; i < width; ++i)
+    for (size_t i = 0; i < shownProgramCount; ++i)
       columns[i].push_back(numberOfText(
           state.place[i] == ErrorLocation ? StringRef("ERROR") : programAt(system, i).locations[state.place[i]].name));
     for (VariableId id = 0; id < system.variables.size(); ++id) {
       const ProgramVariable &variable = system.variables[id];
       bool isShown = !variable.isScratch && states.isLive(state.place, id);
-      auto [known, isNew] = textsOfValues[id].try_emplace(isShown ? Numbers(numbersOf(id, state)) : Numbers());
+      auto [known, isNew] = textsOfValues[id].try_emplace(isShown ? CacheKey(scalarsOf(id, state)) : CacheKey());
       if (isNew)
-        known->second = numberOfText(isShown ? noteValue(id, state) : "");
-      columns[width + id].push_back(known->second);
+        known->second = numberOfText(isShown ? recordValueText(id, state) : "");
+      columns[shownProgramCount + id].push_back(known->second);
     }
   }
 
-  json::Value describe(const SystemStep &step, ArrayRef<DataValue> message, ArrayRef<DataValue> inputs,
-                       const Unpacked &state) const {
+  json::Value stepToJson(const SystemStep &step, ArrayRef<DataValue> message, ArrayRef<DataValue> inputs,
+                         const UnpackedState &state) const {
     std::string text = describeMessage(system, step, message);
     if (text.empty()) {
-      text = writtenStep(system, step);
+      text = sourceTextOfStep(system, step);
       for (const DataValue &input : inputs)
         text += " " + printValue(input);
     }
     return json::Object{{"action", toValidUtf8(text)},
                         {"movers", moversOf(system, step, state.place)},
-                        {"exchange", exchangeOf(system, step, {state.place, concreteOf(state).values}, message)}};
+                        {"exchange", chartRowOf(system, step, {state.place, concreteOf(state).values}, message)}};
   }
 
-  /// Returns the variables that describeSharedReads() depends on. If an array is reported, that is every variable read, since
-  /// any may be part of an index.
+  /// Returns the variables that describeSharedReads() depends on. If an array is reported, that is every variable read,
+  /// since any may be part of an index.
   std::vector<VariableId> variablesOfLabel(const ProgramAction &access) const {
     std::vector<VariableId> read = access.variablesRead();
     if (none_of(read, [&](VariableId id) {
           return isReportedAsRead(id, system) && system.variables[id].sort.kind == SortKind::Array;
         }))
-      llvm::erase_if(read, [&](VariableId id) { return system.variables[id].item.isSet(); });
+      llvm::erase_if(read, [&](VariableId id) { return system.variables[id].elementType.isSet(); });
     return read;
   }
 
   /// Returns the index of a step's label. Two steps share a label if they take the same transitions, pass the same
   /// values and read the same shared values.
-  uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, const Unpacked &state) {
+  uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, const UnpackedState &state) {
     std::vector<DataValue> message;
     for (Term value : successor.message)
       message.push_back(states.evaluator().evaluate(value, state.row));
-    Numbers key{static_cast<int64_t>(step.delivery), step.target.back() == ErrorLocation};
+    CacheKey key{static_cast<int64_t>(step.delivery), step.target.back() == ErrorLocation};
     for (auto mover : step.movers) {
       key.append({mover.first, mover.second});
-      if (transitionAt(system, mover).memories.empty())
+      if (transitionAt(system, mover).sharedVariableOwners.empty())
         continue;
       const ProgramAction &access = transitionAt(system, mover).action;
       auto [read, isNew] = variablesReadBy.try_emplace(&access);
       if (isNew)
         read->second = variablesOfLabel(access);
       for (VariableId id : read->second)
-        append_range(key, numbersOf(id, state));
+        append_range(key, scalarsOf(id, state));
     }
     std::vector<Rational> values;
     for (const DataValue &value : concat<const DataValue>(message, successor.inputs))
@@ -301,7 +307,7 @@ private:
     if (!isNew)
       return known->second;
     // Merge equal labels. A label shows only a few of the values read, so many keys give the same one.
-    json::Value label = describe(step, message, successor.inputs, state);
+    json::Value label = stepToJson(step, message, successor.inputs, state);
     std::string text;
     raw_string_ostream(text) << static_cast<int>(step.delivery) << label;
     auto [same, isFirst] = labelsByText.try_emplace({std::move(text), known->first.second}, labels.size());
@@ -311,81 +317,84 @@ private:
   }
 
   /// Returns the states of the monitored properties after a step with this label.
-  const std::vector<Watcher::Standing> &follow(const Node &node, const Unpacked &state, uint32_t label,
-                                               const SystemStep &step, const FiniteStates::Successor &successor) {
+  const std::vector<Watcher::StateSet> &watcherStatesAfter(const Node &node, const UnpackedState &state, uint32_t label,
+                                                           const SystemStep &step,
+                                                           const FiniteStates::Successor &successor) {
     if (watchers.empty())
       return node.second;
-    Unpacked next = unpacked(successor.state);
+    UnpackedState next = unpacked(successor.state);
     // For an invariant without `old`, Watcher::statesAfter() looks only at the state after the step.
     bool stepMatters = any_of(watchers, [](const Watcher &one) {
       const Monitor &monitor = *one.programs->monitor;
       return monitor.role != Monitor::Role::Invariant ||
-             any_of(monitor.program.transitions, std::mem_fn(&ProgramTransition::breach));
+             any_of(monitor.program.transitions, std::mem_fn(&ProgramTransition::stepViolation));
     });
-    Numbers key{stepMatters ? label : 0, is_contained(next.place, ErrorLocation)};
-    for (VariableId id : watched) {
+    CacheKey key{stepMatters ? label : 0, is_contained(next.place, ErrorLocation)};
+    for (VariableId id : monitoredVariables) {
       if (stepMatters)
-        append_range(key, numbersOf(id, state));
-      append_range(key, numbersOf(id, next));
+        append_range(key, scalarsOf(id, state));
+      append_range(key, scalarsOf(id, next));
     }
-    appendStandings(node.second, key);
+    appendWatcherStates(node.second, key);
     key.push_back(step.isCut);
     for (VariableId id : system.observed) { // An invariant with `old` reads both states.
-      append_range(key, numbersOf(id, state));
-      append_range(key, numbersOf(id, next));
+      append_range(key, scalarsOf(id, state));
+      append_range(key, scalarsOf(id, next));
     }
-    auto [known, isNew] = standingsAfter.try_emplace(std::move(key));
+    auto [known, isNew] = watcherSuccessorCache.try_emplace(std::move(key));
     if (isNew) {
       Run::Step taken;
-      taken.inPrograms = moveOf(system, step, successor.inputs);
+      taken.programMove = moveOf(system, step, successor.inputs);
       ConcreteState before = concreteOf(state), after = concreteOf(next);
       for (auto [watcher, standing] : zip(watchers, node.second))
-        known->second.push_back(watcher.follow(standing, before, taken, after));
+        known->second.push_back(watcher.statesAfter(standing, before, taken, after));
     }
     return known->second;
   }
 
-  Extent expand(StateId number, std::vector<TableStep> &found) override {
-    if (numbers.size() >= MaxStates || !isInTime)
-      return Extent::Cut;
+  EdgeCoverage expand(StateId number, std::vector<TableStep> &found) override {
+    if (numbers.size() >= MaxStates || !isWithinBudget)
+      return EdgeCoverage::Truncated;
     Node node = nodeOf(number);
-    Unpacked state = unpacked(node.first);
-    uint64_t most = MaxChoices;
-    bool isWhole = states.successors(node.first, most, [&](const FiniteStates::Successor &successor) {
+    UnpackedState state = unpacked(node.first);
+    uint64_t most = MaxInputCombinations;
+    bool isWhole = states.forEachSuccessor(node.first, most, [&](const FiniteStates::Successor &successor) {
       SystemStep step = successor.step;
       step.target = states.place(successor.state);
       uint32_t label = labelOf(step, successor, state);
-      found.push_back({label, numberOf(successor.state, follow(node, state, label, step, successor))});
+      found.push_back({label, numberOf(successor.state, watcherStatesAfter(node, state, label, step, successor))});
     });
     if (!isWhole || states.hasOverflowed()) {
       found.clear(); // The page lists either all steps of a state or none.
-      return Extent::Cut;
+      return EdgeCoverage::Truncated;
     }
     work += found.size();
-    return Extent::Whole;
+    return EdgeCoverage::Complete;
   }
 
-  bool isAtRest(StateId number) override { return rest.contains(states.place(nodeOf(number).first)); }
+  bool isValidEndState(StateId number) override {
+    return validEndLocations.contains(states.place(nodeOf(number).first));
+  }
 
   const ProgramSystem system;
-  size_t width; ///< The number of programs that the page shows, which excludes the dummy monitor.
+  size_t shownProgramCount; ///< The number of programs that the page shows, which excludes the dummy monitor.
   ArrayRef<Watcher> watchers;
-  PlacesOfRest rest{system};
+  PlacesOfRest validEndLocations{system};
   FiniteStates states;
   RowLayout layout;
   json::Array labels;
   std::vector<std::string> texts;
   json::Object shownValues;
-  std::vector<std::vector<uint32_t>> columns, broken;
+  std::vector<std::vector<uint32_t>> columns, violatingStatesOfWatcher;
   StateNumbers numbers;
-  bool isInTime = true;
-  std::set<VariableId> watched;
+  bool isWithinBudget = true;
+  std::set<VariableId> monitoredVariables;
   StringMap<uint32_t> textNumbers;
-  std::vector<std::map<Numbers, uint32_t>> textsOfValues;
-  std::map<std::pair<Numbers, std::vector<Rational>>, uint32_t> labelNumbers;
+  std::vector<std::map<CacheKey, uint32_t>> textsOfValues;
+  std::map<std::pair<CacheKey, std::vector<Rational>>, uint32_t> labelNumbers;
   std::map<std::pair<std::string, std::vector<Rational>>, uint32_t> labelsByText;
   DenseMap<const ProgramAction *, std::vector<VariableId>> variablesReadBy;
-  std::map<Numbers, std::vector<Watcher::Standing>> standingsAfter;
+  std::map<CacheKey, std::vector<Watcher::StateSet>> watcherSuccessorCache;
 };
 
 } // namespace

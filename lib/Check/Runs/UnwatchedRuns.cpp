@@ -7,6 +7,7 @@
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -17,17 +18,17 @@ using namespace llvm;
 namespace tenon {
 
 static void addReason(Run::Condition &condition, const ConditionReason &reason, ArrayRef<Valuation> values) {
-  condition.part = reason.text;
-  condition.partSource.range = reason.range;
+  condition.decidingPart = reason.text;
+  condition.decidingPartSource.range = reason.range;
   condition.isPartNegated = reason.isTrue != (condition.outcome == Run::Condition::Outcome::Holds);
-  condition.indices = join(reason.indices, ", ");
-  condition.failure = reason.failure;
+  condition.quantifierValues = join(reason.indices, ", ");
+  condition.undefinedReason = reason.failure;
   condition.readElements = reason.reads;
   std::map<VariableId, std::vector<size_t>> elements;
   for (auto [id, element] : reason.reads)
     elements[id].push_back(element);
   for (const auto &[id, own] : elements) {
-    append_range(condition.reads, values[id].describeElements(own));
+    append_range(condition.decidingValues, values[id].describeElements(own));
     condition.readsMutex |= values[id].isMutex();
   }
 }
@@ -38,7 +39,8 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
                     : holdsIn(recorder.state(), constraint.action.defined) ? Outcome::Fails
                                                                            : Outcome::Undefined;
   Run::Condition condition{outcome, shortSourceText(constraint.range), {}, {constraint.range}};
-  if (constraint.breach) // An invariant with `old` needs the previous state, so explainStepViolation() explains it.
+  if (constraint
+          .stepViolation) // An invariant with `old` needs the previous state, so explainStepViolation() explains it.
     return condition;
   std::vector<Valuation> all = recorder.values();
   std::vector<VariableId> read = constraint.action.variablesRead();
@@ -51,15 +53,15 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
     addReason(condition, *reason, all);
     return condition;
   }
-  condition.reads = describeValues(condition.values, /*withInternal=*/true);
+  condition.decidingValues = describeValues(condition.values, /*withInternal=*/true);
   condition.readsMutex =
-      any_of(condition.values, [](const Valuation &one) { return one.isMutex() && !one.changes().empty(); });
+      any_of(condition.values, [](const Valuation &one) { return one.isMutex() && !one.describeChanges().empty(); });
   return condition;
 }
 
 /// Explains why the last step violates an invariant with `old`.
-static Run::Condition breachOf(const Monitor &monitor, const ProgramTransition &test, ArrayRef<Valuation> before,
-                               const Recorder &recorder) {
+static Run::Condition explainStepViolation(const Monitor &monitor, const ProgramTransition &test,
+                                           ArrayRef<Valuation> before, const Recorder &recorder) {
   Run::Condition condition = conditionOf(monitor, test, recorder);
   std::vector<DataValue> values = recorder.state().values;
   append_range(values, map_range(before, std::mem_fn(&Valuation::value)));
@@ -73,14 +75,15 @@ static Run::Condition breachOf(const Monitor &monitor, const ProgramTransition &
   for (auto [id, element] : std::exchange(reason->reads, {}))
     (id < before.size() ? *reason : earlier).reads.emplace_back(id % before.size(), element);
   addReason(condition, earlier, before);
-  for (std::string &read : condition.reads)
+  for (std::string &read : condition.decidingValues)
     read += " before the step";
   addReason(condition, *reason, recorder.values());
   return condition;
 }
 
-/// Returns a recorder for evaluating the condition `test` after a move that exceeds the model's `bound`. In that recorder's state, the variables of `test` have the values that the move would give them without the bound.
-static Recorder recorderAfterCut(const Recorder &before, const ConcreteMove &move, Term test) {
+/// Returns a recorder for evaluating the condition `test` after a move that exceeds the model's `bound`. In that
+/// recorder's state, the variables of `test` have the values that the move would give them without the bound.
+static Recorder recorderBeyondBound(const Recorder &before, const ConcreteMove &move, Term test) {
   ProgramSystem unbounded = *before.run().programs;
   unbounded.bound = nullptr;
   std::vector<DataValue> values = before.state().values;
@@ -93,13 +96,12 @@ static Recorder recorderAfterCut(const Recorder &before, const ConcreteMove &mov
 }
 
 Run::Detail detailOf(const Run &run) {
-  return hasOmissions(run) ? Run::Detail::Ends : Run::Detail::Whole;
+  return hasOmittedSteps(run) ? Run::Detail::EndsOnly : Run::Detail::AllSteps;
 }
 
 /// Records the step that has this move's transitions and inputs. Returns true if the step exceeds the model's `bound`.
 static bool addMove(Recorder &recorder, const ConcreteMove &move, std::map<Place, std::vector<SystemStep>> &stepsAt) {
-  constexpr size_t KeptPlaces = 1000;
-  if (stepsAt.size() > KeptPlaces)
+  if (stepsAt.size() > tuning::MaxCachedLocationsInReplay)
     stepsAt.clear();
   auto [known, isNew] = stepsAt.try_emplace(recorder.state().place);
   if (isNew)
@@ -107,7 +109,7 @@ static bool addMove(Recorder &recorder, const ConcreteMove &move, std::map<Place
   for (const SystemStep &candidate : known->second)
     if (auto after =
             candidate.movers == move.movers ? successorOf(recorder.state(), candidate, move.inputs) : std::nullopt) {
-      recorder.add(candidate, move.inputs, std::move(*after));
+      recorder.addStep(candidate, move.inputs, std::move(*after));
       return candidate.isCut;
     }
   report_fatal_error("a monitor has added a step");
@@ -117,10 +119,10 @@ Run runWithoutMonitor(const ProgramSystem &watched, ArrayRef<Valuation> initialV
                       const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
                       Run::Detail detail) {
   if (hasChoices(*system)) {
-    auto copies = std::make_shared<const ProgramSystem>(withCopiesFor(*system, watched, moves.distinct()));
-    Run told = runWithoutMonitor(watched, initialValues, moves, std::move(copies), detail);
-    told.unexpandedSystem = std::move(system);
-    return told;
+    auto copies = std::make_shared<const ProgramSystem>(withCopiesFor(*system, watched, moves.distinctValues()));
+    Run recorded = runWithoutMonitor(watched, initialValues, moves, std::move(copies), detail);
+    recorded.unexpandedSystem = std::move(system);
+    return recorded;
   }
   std::vector<DataValue> initial;
   append_range(initial, map_range(initialValues, std::mem_fn(&Valuation::value)));
@@ -148,17 +150,18 @@ Run runWithoutMonitor(const ProgramSystem &watched, ArrayRef<Valuation> initialV
       break;
     }
     const ProgramTransition &last = transitionAt(watched, watchedMove.movers.back());
-    std::vector<Valuation> before = last.breach ? recorder.values() : std::vector<Valuation>();
+    std::vector<Valuation> before = last.stepViolation ? recorder.values() : std::vector<Valuation>();
     erase_if(move.movers, [&](auto mover) { return mover.first == own.components.size(); });
     bool isCut = addMove(recorder, move, stepsAt);
     if (Term test = isCut ? testAfterCut(last, *watched.terms) : nullptr) {
-      Recorder beyond = recorderAfterCut(recorder, move, test);
-      condition = last.breach ? breachOf(*monitor, last, before, beyond) : conditionOf(*monitor, last, beyond);
-    } else if (last.breach) {
-      condition = breachOf(*monitor, last, before, recorder);
+      Recorder beyond = recorderBeyondBound(recorder, move, test);
+      condition = last.stepViolation ? explainStepViolation(*monitor, last, before, beyond)
+                                     : conditionOf(*monitor, last, beyond);
+    } else if (last.stepViolation) {
+      condition = explainStepViolation(*monitor, last, before, recorder);
     }
   }
-  recorder.finishPart();
+  recorder.finishTraceOrCycle();
   bool fails = is_contained(recorder.state().place, ErrorLocation);
   Run result = std::move(recorder).runWithEnding(fails ? Run::Ending::Error : Run::Ending::Unfinished);
   result.condition = std::move(condition);
@@ -179,10 +182,10 @@ Run runWithoutMonitor(const Run &run, Network system) {
         step.targets.push_back(target);
       }
     if (!step.movers.empty())
-      recorder.add(step);
+      recorder.addStep(step);
     return !step.movers.empty();
   });
-  recorder.finishPart();
+  recorder.finishTraceOrCycle();
   return recorder.runWithEnding(isInError(recorder.configuration()) ? Run::Ending::Error : Run::Ending::Unfinished);
 }
 

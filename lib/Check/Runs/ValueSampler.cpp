@@ -3,12 +3,13 @@
 #include "tenon/Check/Runs/ValueSampler.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-static void sortFromZero(std::vector<Rational> &integers) {
+static void sortUniqueByMagnitude(std::vector<Rational> &integers) {
   llvm::sort(integers, [](const Rational &a, const Rational &b) {
     return abs(a.numerator) == abs(b.numerator) ? b < a : abs(a.numerator) < abs(b.numerator);
   });
@@ -23,7 +24,7 @@ ValueSampler::ValueSampler(ArrayRef<Rational> numbers, uint64_t maxExhaustive)
       // Also sample the absolute value: `x - 4` is stored as `x + -4`, but changes its sign at 4.
       samples.emplace_back(abs(number.numerator) / number.denominator + offset);
     }
-  sortFromZero(samples);
+  sortUniqueByMagnitude(samples);
 }
 
 std::vector<DataValue> ValueSampler::samplesFor(const StepInput &input, TermContext &terms) const {
@@ -40,7 +41,7 @@ std::vector<DataValue> ValueSampler::samplesFor(const StepInput &input, TermCont
   // Add the greatest bit vector, where sums wrap around.
   if (sort.kind == SortKind::Bits)
     fitting.push_back(terms.number(sort, Rational(DynamicAPInt(-1)))->constant());
-  sortFromZero(fitting);
+  sortUniqueByMagnitude(fitting);
   std::vector<DataValue> values;
   values.reserve(fitting.size());
   for (const Rational &number : fitting)
@@ -48,9 +49,9 @@ std::vector<DataValue> ValueSampler::samplesFor(const StepInput &input, TermCont
   return values;
 }
 
-ValueSampler::Choices ValueSampler::choicesFor(ArrayRef<StepInput> inputs, TermContext &terms, size_t important) const {
-  constexpr size_t MaxCombined = 32;
-  std::vector<Row> rows;
+ValueSampler::Combinations ValueSampler::combinationsFor(ArrayRef<StepInput> inputs, TermContext &terms,
+                                                         size_t important) const {
+  std::vector<Combination> rows;
   if (countValues(inputs) <= maxExhaustive) {
     forEachValue(inputs, [&](ArrayRef<DataValue> row) { rows.push_back(row.vec()); });
     return {std::move(rows), /*isSampled=*/false};
@@ -58,7 +59,7 @@ ValueSampler::Choices ValueSampler::choicesFor(ArrayRef<StepInput> inputs, TermC
   rows.emplace_back();
   for (auto [position, input] : enumerate(inputs)) {
     std::vector<DataValue> values = samplesFor(input, terms);
-    bool combinesAll = rows.size() <= (position < important ? MaxCombined : 1);
+    bool combinesAll = rows.size() <= (position < important ? tuning::MaxFullyCombinedSamples : 1);
     for (auto [number, row] : enumerate(std::exchange(rows, {})))
       for (const DataValue &value : combinesAll ? ArrayRef(values) : ArrayRef(values[number % values.size()]))
         rows.emplace_back(row).push_back(value);

@@ -19,59 +19,66 @@ namespace tenon {
 
 class Model;
 
-/// Finds who holds the resources that a run's blocked components wait for, and sets Run::resourceWaits and Run::waitCycle. For each thread and each resource that blocks it, this takes one pass over the run, and one over the code of the resource and its users. No state of the system is searched.
-void findWaits(Run &run, const Model &model);
+/// Finds who holds the resources that a run's blocked components wait for, and sets Run::resourceWaits and
+/// Run::waitCycle. For each thread and each resource that blocks it, this takes one pass over the run, and one over the
+/// code of the resource and its users. No state of the system is searched.
+void findResourceWaits(Run &run, const Model &model);
 
-/// The participants of a run, with the steps that each has taken. They are the run's programs if it has any, and otherwise the components of its network.
-struct Parties {
-  struct Party {
+/// The participants of a run, with the steps that each has taken. They are the run's programs if it has any, and
+/// otherwise the components of its network.
+struct RunParticipants {
+  struct RunParticipant {
     std::string name;
-    bool canHoldResources =
-        true; ///< False for properties, buffers and the component that holds the shared variables.
-    bool waits = false;
-    uint32_t first = 0, last = 0; ///< The participant's state before and after the trace.
+    bool canHoldResources = true; ///< False for properties, buffers and the component that holds the shared variables.
+    bool isWaiting = false;
+    uint32_t initialState = 0, finalState = 0; ///< The participant's state before and after the trace.
     std::vector<std::pair<size_t, uint32_t>> moves =
-        {}; ///< The trace steps that the participant takes part in, with its state after each.
+        {};                    ///< The trace steps that the participant takes part in, with its state after each.
     bool movesInCycle = false; ///< True if the participant changes its state in the run's cycle.
   };
 
-  Parties(const Run &run, const Model &model);
-  /// Returns the participants of a trace step, other than `party`, that can hold resources.
+  RunParticipants(const Run &run, const Model &model);
+  /// Returns the participants of a trace step, other than `participant`, that can hold resources.
   llvm::SmallVector<uint32_t, 2> partnersIn(size_t step, uint32_t party) const;
 
   const Run &run;
-  std::vector<Party> all;
+  std::vector<RunParticipant> all;
 };
 
 /// Tracks how much of one resource, such as a lock or a semaphore, each participant of a run has acquired.
 class ResourceLedger {
 public:
   struct Entry {
-    std::optional<uint32_t> party; ///< The participant that acquired or released the resource. Unset if the resource changed by itself.
+    std::optional<uint32_t> participant; ///< The participant that acquired or released the resource. Unset if the
+                                         ///< resource changed by itself.
     size_t step = 0;
     Rational amount;
   };
 
-  /// Records an acquisition, or a release if the amount is negative. A release cancels the participant's own latest acquisitions first, and then the oldest ones of other participants.
+  /// Records an acquisition, or a release if the amount is negative. A release cancels the participant's own latest
+  /// acquisitions first, and then the oldest ones of other participants.
   void recordChange(Entry entry);
   /// Forgets who holds what has been acquired so far, because omitted steps have changed the resource.
   void forgetHolders();
-  /// Returns the participants that still hold some of the resource and satisfy `accepts`, each with the step of its oldest unreleased acquisition.
-  std::vector<Run::Wait::Holder> holders(const Parties &parties,
-                                         llvm::function_ref<bool(uint32_t party, size_t step)> accepts) const;
+  /// Returns the participants that still hold some of the resource and satisfy `accepts`, each with the step of its
+  /// oldest unreleased acquisition.
+  std::vector<Run::ResourceWait::Holder> holders(const RunParticipants &parties,
+                                                 llvm::function_ref<bool(uint32_t party, size_t step)> accepts) const;
 
 private:
-  std::vector<Entry> outstanding;
+  std::vector<Entry> unreleasedAcquisitions;
   std::vector<std::optional<uint32_t>>
       unmatchedReleasers; ///< The participants that released the resource while nobody held it.
-  bool isSignal = false; ///< True if one of `unmatchedReleasers` acquired the resource later, as at a barrier. The resource is then a signal, not a lock.
+  bool isSignal = false;  ///< True if one of `unmatchedReleasers` acquired the resource later, as at a barrier. The
+                          ///< resource is then a signal, not a lock.
 };
 
-/// Finds the threads that wait for a variable which another thread holds, such as a mutex, a flag, or a variable of a component with operations (HeldValues.cpp).
-std::vector<Run::Wait> waitsForValues(const Parties &parties);
+/// Finds the threads that wait for a variable which another thread holds, such as a mutex, a flag, or a variable of a
+/// component with operations (HeldValues.cpp).
+std::vector<Run::ResourceWait> findWaitsForVariables(const RunParticipants &parties);
 /// Finds the waits for a partner that is in the wrong state to synchronize, such as a philosopher's fork
 /// (ProcessLockAnalysis.cpp).
-std::vector<Run::Wait> waitsForStates(const Parties &parties);
+std::vector<Run::ResourceWait> findWaitsForProcesses(const RunParticipants &parties);
 
 } // namespace tenon
 

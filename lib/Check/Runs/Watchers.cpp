@@ -22,12 +22,13 @@ static ConcreteState withMonitorAt(ConcreteState state, Location location) {
   return state;
 }
 
-/// Adds to `reached` each location that the monitor can reach by taking one of its transitions together with the system's `move`.
-static void addJoined(const ProgramSystem &system, const ConcreteState &state, ConcreteMove move,
-                      Watcher::Standing &reached) {
+/// Adds to `reached` each location that the monitor can reach by taking one of its transitions together with the
+/// system's `move`.
+static void addMonitorSuccessors(const ProgramSystem &system, const ConcreteState &state, ConcreteMove move,
+                                 Watcher::StateSet &reached) {
   const Program &monitor = system.monitor->program;
   move.movers.emplace_back(system.components.size(), 0);
-  for (const ProgramTransition &transition : monitor.from(state.place.back())) {
+  for (const ProgramTransition &transition : monitor.transitionsFrom(state.place.back())) {
     move.movers.back().second = static_cast<uint32_t>(&transition - monitor.transitions.data());
     if (auto next = expectedToStdOptional(replayMove(system, state, move));
         next && !is_contained(reached, next->place.back()))
@@ -36,12 +37,13 @@ static void addJoined(const ProgramSystem &system, const ConcreteState &state, C
 }
 
 /// Returns the closure of a watcher's states under its own silent steps.
-static Watcher::Standing closureOf(Watcher::Standing standing, const Watcher &watcher, const ConcreteState &state) {
+static Watcher::StateSet silentClosureOf(Watcher::StateSet standing, const Watcher &watcher,
+                                         const ConcreteState &state) {
   for (size_t next = 0; next < standing.size(); ++next) {
     if (standing[next] == ErrorState)
       continue;
     if (watcher.programs)
-      addJoined(*watcher.programs, withMonitorAt(state, standing[next]), {}, standing);
+      addMonitorSuccessors(*watcher.programs, withMonitorAt(state, standing[next]), {}, standing);
     else
       for (const Transition &transition : watcher.lts->successors(standing[next], TauAction))
         if (!is_contained(standing, transition.target))
@@ -52,44 +54,44 @@ static Watcher::Standing closureOf(Watcher::Standing standing, const Watcher &wa
   return standing;
 }
 
-Watcher::Standing Watcher::begin(const ConcreteState &state) const {
-  return closureOf({programs ? programs->monitor->program.initial : Lts::initial()}, *this, state);
+Watcher::StateSet Watcher::initialStates(const ConcreteState &state) const {
+  return silentClosureOf({programs ? programs->monitor->program.initial : Lts::initial()}, *this, state);
 }
 
-Watcher::Standing Watcher::follow(const Standing &from, const ConcreteState &before, const Run::Step &step,
-                                  const ConcreteState &after) const {
-  LabelId label = step.inNetwork.label;
+Watcher::StateSet Watcher::statesAfter(const StateSet &from, const ConcreteState &before, const Run::Step &step,
+                                       const ConcreteState &after) const {
+  LabelId label = step.networkStep.label;
   std::optional<Action> action = lts && label != LabelTable::Tau ? lts->alphabet().find(label) : std::nullopt;
-  Standing reached;
+  StateSet reached;
   for (uint32_t own : from) {
     if (own == ErrorState)
       continue;
     if (action) {
       for (const Transition &transition : lts->successors(own, *action))
         reached.push_back(transition.target);
-    } else if (lts || step.inPrograms.movers.empty() ||
+    } else if (lts || step.programMove.movers.empty() ||
                (programs->monitor->role == Monitor::Role::Invariant && !hasStepInvariant(*programs))) {
       reached.push_back(own);
     } else {
       ConcreteState state = withMonitorAt(before, own);
-      addJoined(*programs, state, step.inPrograms, reached);
-      if (auto next = expectedToStdOptional(replayMove(*programs, state, step.inPrograms)))
+      addMonitorSuccessors(*programs, state, step.programMove, reached);
+      if (auto next = expectedToStdOptional(replayMove(*programs, state, step.programMove)))
         reached.push_back(next->place.back());
     }
   }
-  return is_contained(after.place, ErrorLocation) ? reached : closureOf(std::move(reached), *this, after);
+  return is_contained(after.place, ErrorLocation) ? reached : silentClosureOf(std::move(reached), *this, after);
 }
 
-bool Watcher::isViolated(const Standing &standing, const ConcreteState &state) const {
+bool Watcher::isViolated(const StateSet &standing, const ConcreteState &state) const {
   if (lts || is_contained(state.place, ErrorLocation))
     return is_contained(standing, ErrorState);
   return any_of(standing, [&](Location own) { return isViolation(*programs, withMonitorAt(state, own).place); });
 }
 
-static bool looksAtVariables(const TemporalFormula &formula, const Model &model) {
+static bool formulaReadsVariables(const TemporalFormula &formula, const Model &model) {
   return (formula.op == TemporalFormula::Op::Fluent && model.fluents[formula.fluent].condition) ||
-         (formula.lhs && looksAtVariables(*formula.lhs, model)) ||
-         (formula.rhs && looksAtVariables(*formula.rhs, model));
+         (formula.lhs && formulaReadsVariables(*formula.lhs, model)) ||
+         (formula.rhs && formulaReadsVariables(*formula.rhs, model));
 }
 
 static TemporalFormulaRef formulaOf(TemporalFormula::Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
@@ -97,7 +99,8 @@ static TemporalFormulaRef formulaOf(TemporalFormula::Op op, TemporalFormulaRef l
       TemporalFormula{.op = op, .labels = {}, .lhs = std::move(lhs), .rhs = std::move(rhs)});
 }
 
-/// Weakens a formula to a safety formula, by dropping each requirement that something happens eventually. Returns null if nothing is left. Null means `true`, or `false` if `isNegated` is set.
+/// Weakens a formula to a safety formula, by dropping each requirement that something happens eventually. Returns null
+/// if nothing is left. Null means `true`, or `false` if `isNegated` is set.
 static TemporalFormulaRef safetyPartOf(const TemporalFormulaRef &formula, bool isNegated = false) {
   using enum TemporalFormula::Op;
   TemporalFormula::Op op = formula->op;
@@ -121,18 +124,18 @@ static TemporalFormulaRef safetyPartOf(const TemporalFormulaRef &formula, bool i
   return isUntil && isNegated ? rhs : nullptr;
 }
 
-static bool fitsVariables(const TemporalFormula &formula, const SystemModel *system, Lowering &lowering) {
+static bool variablesExistInSystem(const TemporalFormula &formula, const SystemModel *system, Lowering &lowering) {
   if (formula.op == TemporalFormula::Op::Fluent)
     if (const auto &condition = lowering.theModel().fluents[formula.fluent].condition)
       return system && bindCondition(*condition, *system, lowering.theDiagnostics());
-  return (!formula.lhs || fitsVariables(*formula.lhs, system, lowering)) &&
-         (!formula.rhs || fitsVariables(*formula.rhs, system, lowering));
+  return (!formula.lhs || variablesExistInSystem(*formula.lhs, system, lowering)) &&
+         (!formula.rhs || variablesExistInSystem(*formula.rhs, system, lowering));
 }
 
 /// Converts a safety formula over actions to a property process. Returns null for any other formula.
 static LtsRef formulaAsProperty(const TemporalFormula &formula, const Lowering &lowering) {
   const Model &model = lowering.theModel();
-  if (looksAtVariables(formula, model) || !isSafety(model, formula))
+  if (formulaReadsVariables(formula, model) || !isSafety(model, formula))
     return nullptr;
   std::optional<Lts> monitor = safetyMonitor(model, formula, lowering.theBudget());
   return monitor ? asProperty(*monitor) : nullptr;
@@ -168,10 +171,10 @@ static std::optional<AssertionModel> safetyClaimOf(StringRef name, StringRef sys
   const Model &model = lowering.theModel();
   const AssertionModel *assertion = model.findAssertion(name);
   if (!assertion || !assertion->deferredErrors.empty() ||
-      !fitsVariables(*assertion->formula, model.findSystem(system), lowering))
+      !variablesExistInSystem(*assertion->formula, model.findSystem(system), lowering))
     return std::nullopt;
   AssertionModel claim = *assertion;
-  if (looksAtVariables(*claim.formula, model) || !isSafety(model, *claim.formula))
+  if (formulaReadsVariables(*claim.formula, model) || !isSafety(model, *claim.formula))
     claim.formula = safetyPartOf(claim.formula);
   return claim.formula ? std::optional(std::move(claim)) : std::nullopt;
 }

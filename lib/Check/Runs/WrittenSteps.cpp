@@ -11,24 +11,24 @@ namespace tenon {
 
 /// Returns the range of the statement with which a move receives from a buffer. The range is invalid for any other
 /// move.
-static SMRange receiveFromBuffer(const ProgramSystem &system, const ConcreteMove &move) {
+static SMRange rangeOfBufferReceive(const ProgramSystem &system, const ConcreteMove &move) {
   if (!programAt(system, move.movers.front().first).isBuffer)
     return {};
   for (auto mover : move.movers)
     if (const ProgramTransition &transition = transitionAt(system, mover);
-        transition.action.kind == ActionKind::Read && programAt(system, mover.first).process.empty())
+        transition.action.kind == ActionKind::Read && programAt(system, mover.first).sourceLtsName.empty())
       return transition.range;
   return {};
 }
 
 static bool areAllProcesses(const ProgramSystem &system, ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
   return all_of(movers, [&](auto mover) {
-    return mover.first == system.components.size() || !programAt(system, mover.first).process.empty();
+    return mover.first == system.components.size() || !programAt(system, mover.first).sourceLtsName.empty();
   });
 }
 
-std::string withWrittenIndices(std::string text, const ProgramSystem &system,
-                               ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
+std::string withBracketedIndices(std::string text, const ProgramSystem &system,
+                                 ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
   if (areAllProcesses(system, movers))
     return text;
   LabelPath label = system.labels->path(transitionAt(system, movers.front()).action.label);
@@ -40,12 +40,13 @@ std::string withWrittenIndices(std::string text, const ProgramSystem &system,
 void useSourceSpelling(Run &run) {
   const ProgramSystem &system = *run.programs;
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
-    if (step.inPrograms.movers.empty())
+    if (step.programMove.movers.empty())
       continue;
-    SMRange receive = receiveFromBuffer(system, step.inPrograms);
-    std::string text = receive.isValid() ? shortSourceText(receive)
-                                         : withWrittenIndices(step.written(), system, step.inPrograms.movers);
-    if (text != step.written()) {
+    SMRange receive = rangeOfBufferReceive(system, step.programMove);
+    std::string text = receive.isValid()
+                           ? shortSourceText(receive)
+                           : withBracketedIndices(step.textWithoutReads(), system, step.programMove.movers);
+    if (text != step.textWithoutReads()) {
       step.text = std::move(text);
       step.traceNotes.clear();
     }

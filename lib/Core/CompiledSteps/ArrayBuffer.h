@@ -19,34 +19,36 @@ namespace tenon {
 
 class ArrayBuffer {
 public:
-  enum class Base : uint8_t {
-    Filled, ///< The unchanged elements all equal `baseValueOrVariable`.
-    Variable, ///< The unchanged elements are those of the variable whose id is `baseValueOrVariable`.
-    Previous, ///< The unchanged elements are those of the preceding buffer.
+  enum class BaseKind : uint8_t {
+    Filled,         ///< The unchanged elements all equal `baseValueOrVariable`.
+    Variable,       ///< The unchanged elements are those of the variable whose id is `baseValueOrVariable`.
+    PreviousBuffer, ///< The unchanged elements are those of the preceding buffer.
   };
 
   struct Change {
     int64_t position, value;
   };
 
-  void reset(Base kind, int64_t given) {
+  void reset(BaseKind kind, int64_t given) {
     base = kind;
-    number = given;
+    baseValueOrVariable = given;
     sortedChanges.clear();
   }
 
   llvm::ArrayRef<Change> changes() const { return sortedChanges; }
-  llvm::ArrayRef<Change> changesFrom(int64_t position) const { return changes().drop_front(changesBefore(position)); }
+  llvm::ArrayRef<Change> changesFrom(int64_t position) const {
+    return changes().drop_front(countChangesBefore(position));
+  }
 
-  std::optional<int64_t> changeAt(int64_t position) const {
-    size_t rank = changesBefore(position);
+  std::optional<int64_t> changedValueAt(int64_t position) const {
+    size_t rank = countChangesBefore(position);
     return rank < sortedChanges.size() && sortedChanges[rank].position == position
                ? std::optional(sortedChanges[rank].value)
                : std::nullopt;
   }
 
   void store(int64_t position, int64_t value) {
-    auto place = sortedChanges.begin() + static_cast<ptrdiff_t>(changesBefore(position));
+    auto place = sortedChanges.begin() + static_cast<ptrdiff_t>(countChangesBefore(position));
     if (place != sortedChanges.end() && place->position == position)
       place->value = value;
     else
@@ -55,19 +57,19 @@ public:
 
   /// Makes this buffer hold the array of `next`, which was built for the next iteration. `next` is unusable afterward.
   void commit(ArrayBuffer &next) {
-    if (next.base != Base::Previous)
+    if (next.base != BaseKind::PreviousBuffer)
       return std::swap(*this, next);
     for (auto [position, value] : next.sortedChanges)
       store(position, value);
   }
 
-  Base base = Base::Filled;
-  int64_t number = 0;
+  BaseKind base = BaseKind::Filled;
+  int64_t baseValueOrVariable = 0;
 
 private:
   /// Returns the number of changed elements before a position. The fast path is for lists, in which usually every
   /// position up to the length has changed.
-  size_t changesBefore(int64_t position) const {
+  size_t countChangesBefore(int64_t position) const {
     if (static_cast<uint64_t>(position) < sortedChanges.size() && sortedChanges[position].position == position)
       return position;
     return llvm::partition_point(sortedChanges, [&](Change one) { return one.position < position; }) -

@@ -12,7 +12,8 @@ namespace tenon {
 
 std::string Asymmetry::describe(const ProgramSystem &system, const SourceMgr *sources) const {
   auto nameOf = [](const Program &program) { return program.shownName.empty() ? program.name : program.shownName; };
-  std::string both = nameOf(system.components[first]) + " and " + nameOf(system.components[second]), place = "a step";
+  std::string both = nameOf(system.components[firstComponent]) + " and " + nameOf(system.components[secondComponent]),
+              place = "a step";
   if (unsigned file = sources && statement.isValid() ? sources->FindBufferContainingLoc(statement.Start) : 0) {
     place = "line " + std::to_string(sources->FindLineNumber(statement.Start, file));
     if (file != sources->getMainFileID())

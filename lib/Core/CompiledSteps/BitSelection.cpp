@@ -5,14 +5,14 @@
 namespace tenon {
 
 /// Adds some bits of a state word, rotated so that they overlap no earlier piece. Returns false if there is no room.
-bool BitSelection<0>::Pieces::add(uint32_t word, uint64_t bits) {
+bool BitSelection<0>::KeyWordPieces::tryAddPiece(uint32_t word, uint64_t bits) {
   uint64_t taken = 0;
   for (unsigned i = 0; i < count; ++i)
     taken |= std::rotl(masks[i], rotations[i]);
   for (uint8_t rotation = 0; rotation < 64 && count < masks.size(); ++rotation)
     if ((std::rotl(bits, rotation) & taken) == 0) {
       masks[count] = bits;
-      words[count] = word;
+      sourceWords[count] = word;
       rotations[count++] = rotation;
       return true;
     }
@@ -27,11 +27,11 @@ bool BitSelection<0>::add(llvm::ArrayRef<uint64_t> bits) {
   }
   if (!isWider)
     return false;
-  pieces.assign(1, {});
+  piecesOfKeyWord.assign(1, {});
   for (uint32_t w = 0; w < mask.size(); ++w)
-    if (mask[w] != 0 && !pieces.back().add(w, mask[w]))
-      pieces.emplace_back().add(w, mask[w]);
-  key.resize(pieces.size());
+    if (mask[w] != 0 && !piecesOfKeyWord.back().tryAddPiece(w, mask[w]))
+      piecesOfKeyWord.emplace_back().tryAddPiece(w, mask[w]);
+  key.resize(piecesOfKeyWord.size());
   return true;
 }
 

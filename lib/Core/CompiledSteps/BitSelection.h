@@ -39,7 +39,7 @@ private:
 /// of several state words so that they fit into one key word without overlap.
 template <> class BitSelection<0> {
 public:
-  explicit BitSelection(size_t words) : pieces(1), key(1), mask(words) {}
+  explicit BitSelection(size_t words) : piecesOfKeyWord(1), key(1), mask(words) {}
 
   bool add(llvm::ArrayRef<uint64_t> bits);
   size_t keyWords() const { return key.size(); }
@@ -50,22 +50,22 @@ public:
     return key;
   }
   uint64_t wordOfKey(size_t number, const uint64_t *state) const {
-    const Pieces &of = pieces.data()[number];
-    auto piece = [&](unsigned i) { return std::rotl(state[of.words[i]] & of.masks[i], of.rotations[i]); };
+    const KeyWordPieces &of = piecesOfKeyWord.data()[number];
+    auto piece = [&](unsigned i) { return std::rotl(state[of.sourceWords[i]] & of.masks[i], of.rotations[i]); };
     return piece(0) | piece(1) | piece(2) | piece(3);
   }
 
 private:
   /// Up to four masked and rotated state words that form one key word. All four are always combined, to avoid branches.
-  struct Pieces {
+  struct KeyWordPieces {
     std::array<uint64_t, 4> masks{};
-    std::array<uint32_t, 4> words{};
+    std::array<uint32_t, 4> sourceWords{};
     std::array<uint8_t, 4> rotations{};
     uint8_t count = 0;
 
-    bool add(uint32_t word, uint64_t bits);
+    bool tryAddPiece(uint32_t word, uint64_t bits);
   };
-  llvm::SmallVector<Pieces, 1> pieces;
+  llvm::SmallVector<KeyWordPieces, 1> piecesOfKeyWord;
   llvm::SmallVector<uint64_t, 2> key;
   std::vector<uint64_t> mask;
 };

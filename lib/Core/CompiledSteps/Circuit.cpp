@@ -2,20 +2,20 @@
 
 #include "Circuit.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/Sequence.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-void Circuit::spend(size_t operations) {
-  constexpr size_t Batch = 4096;
-  constexpr Work WorkOfOperation = 100;
-  if ((unchargedOps += operations) >= Batch)
-    gaveUp |= budget.spend(WorkOfOperation * std::exchange(unchargedOps, 0)) != Budget::Limit::None;
+void Circuit::spendOperations(size_t operations) {
+  if ((unchargedOps += operations) >= tuning::CircuitOperationsPerCharge)
+    gaveUp |= budget.spend(tuning::WorkOfCircuitOperation * std::exchange(unchargedOps, 0)) != Budget::Limit::None;
 }
 
-Circuit::Wire Circuit::all(ArrayRef<Wire> wires) {
+Circuit::Wire Circuit::andOf(ArrayRef<Wire> wires) {
   SmallVector<Wire, 8> parts;
   for (Wire wire : wires) {
     if (wire == 0)
@@ -30,37 +30,37 @@ Circuit::Wire Circuit::all(ArrayRef<Wire> wires) {
   for (size_t i = 1; i < parts.size(); ++i)
     if (parts[i] == negated(parts[i - 1]))
       return 0;
-  spend(parts.size());
-  if (Wire known = knownGates.lookup(parts))
+  spendOperations(parts.size());
+  if (Wire known = wireOfOperands.lookup(parts))
     return known;
-  gates.push_back({ArrayRef(parts).copy(memory)});
-  return knownGates[gates.back().operands] = 2 * (gates.size() - 1);
+  gates.push_back({ArrayRef(parts).copy(allocator)});
+  return wireOfOperands[gates.back().operands] = 2 * (gates.size() - 1);
 }
 
-Circuit::Wire Circuit::any(ArrayRef<Wire> wires) {
-  return negated(all(to_vector<8>(map_range(wires, negated))));
+Circuit::Wire Circuit::orOf(ArrayRef<Wire> wires) {
+  return negated(andOf(to_vector<8>(map_range(wires, negated))));
 }
 
-int64_t Circuit::smallValueOf(const Rational &value) {
-  gaveUp |= !SmallDomain{-FirstOpaque, FirstOpaque - 1}.contains(value);
+int64_t Circuit::toInt64OrGiveUp(const Rational &value) {
+  gaveUp |= !SmallDomain{-FirstOpaqueValue, FirstOpaqueValue - 1}.contains(value);
   return gaveUp ? 0 : static_cast<int64_t>(value.numerator);
 }
 
 Circuit::Number Circuit::input(SmallDomain domain) {
   uint32_t first = gates.size(), count = domain.size() == 2 ? 1 : domain.size();
   gates.resize(first + count, {{}, first, count});
-  Cases cases;
+  ValueCases cases;
   for (uint32_t i : seq<uint32_t>(domain.size()))
     cases.emplace_back(domain.low + i, count == 1 ? 2 * first + 1 - i : 2 * (first + i));
-  return numberOf(std::move(cases));
+  return numberFromCases(std::move(cases));
 }
 
-Circuit::Number Circuit::wideInput(SmallDomain domain, ArrayRef<int64_t> values) {
+Circuit::Number Circuit::partlyOpaqueInput(SmallDomain domain, ArrayRef<int64_t> values) {
   SmallVector<int64_t, 8> all;
   int64_t next = domain.low;
   auto addGapBelow = [&](int64_t end) {
     if (next < end)
-      opaqueBounds[all.emplace_back(nextOpaque++)] = {next, end - 1};
+      opaqueBounds[all.emplace_back(nextOpaqueValue++)] = {next, end - 1};
   };
   for (int64_t value : values)
     if (value >= domain.low && value <= domain.high) {
@@ -71,10 +71,10 @@ Circuit::Number Circuit::wideInput(SmallDomain domain, ArrayRef<int64_t> values)
   addGapBelow(domain.high + 1);
   if (all.size() == 1)
     return constant(all.front());
-  Cases cases = casesOf(input({0, std::ssize(all) - 1}));
+  ValueCases cases = casesOf(input({0, std::ssize(all) - 1}));
   for (int64_t &value : make_first_range(cases))
     value = all[value];
-  return numberOf(std::move(cases));
+  return numberFromCases(std::move(cases));
 }
 
 std::optional<SmallDomain> Circuit::boundsOf(int64_t value) const {
@@ -84,26 +84,26 @@ std::optional<SmallDomain> Circuit::boundsOf(int64_t value) const {
   return gap == opaqueBounds.end() ? std::nullopt : std::optional(gap->second);
 }
 
-Circuit::Cases Circuit::casesOf(Number number) const {
-  if (number >= FirstWideNumber)
-    return Cases(wideNumbers[number - FirstWideNumber]);
-  return number < 2 ? Cases{{number, 1}} : Cases{{0, negated(number)}, {1, number}};
+Circuit::ValueCases Circuit::casesOf(Number number) const {
+  if (number >= FirstNonBooleanNumber)
+    return ValueCases(nonBooleanCases[number - FirstNonBooleanNumber]);
+  return number < 2 ? ValueCases{{number, 1}} : ValueCases{{0, negated(number)}, {1, number}};
 }
 
-int64_t Circuit::greatestOf(Number number) const {
-  return number >= FirstWideNumber ? wideNumbers[number - FirstWideNumber].back().first : number != 0;
+int64_t Circuit::maxValueOf(Number number) const {
+  return number >= FirstNonBooleanNumber ? nonBooleanCases[number - FirstNonBooleanNumber].back().first : number != 0;
 }
 
-Circuit::Number Circuit::numberOf(Cases cases) {
-  spend(cases.size());
+Circuit::Number Circuit::numberFromCases(ValueCases cases) {
+  spendOperations(cases.size());
   std::sort(cases.begin(), cases.end());
-  Cases merged;
+  ValueCases merged;
   for (size_t i = 0; i < cases.size();) {
-    SmallVector<Wire, 8> ways;
+    SmallVector<Wire, 8> alternatives;
     int64_t value = cases[i].first;
     for (; i < cases.size() && cases[i].first == value; ++i)
-      ways.push_back(cases[i].second);
-    if (Wire wire = ways.size() == 1 ? ways.front() : any(ways))
+      alternatives.push_back(cases[i].second);
+    if (Wire wire = alternatives.size() == 1 ? alternatives.front() : orOf(alternatives))
       merged.emplace_back(value, wire);
   }
   if (merged.empty())
@@ -112,27 +112,27 @@ Circuit::Number Circuit::numberOf(Cases cases) {
     merged.front().second = 1;
   if (merged.front().first >= 0 && merged.back().first <= 1)
     return merged.back().first == 0 ? 0 : merged.back().second;
-  if (Number known = merged.size() == 1 ? constants.lookup(merged.front().first) : knownNumbers.lookup(merged))
+  if (Number known = merged.size() == 1 ? numberOfConstant.lookup(merged.front().first) : numberOfCases.lookup(merged))
     return known;
-  wideNumbers.push_back(ArrayRef(merged).copy(memory));
-  return (merged.size() == 1 ? constants[merged.front().first] : knownNumbers[wideNumbers.back()]) =
-             FirstWideNumber + wideNumbers.size() - 1;
+  nonBooleanCases.push_back(ArrayRef(merged).copy(allocator));
+  return (merged.size() == 1 ? numberOfConstant[merged.front().first] : numberOfCases[nonBooleanCases.back()]) =
+             FirstNonBooleanNumber + nonBooleanCases.size() - 1;
 }
 
-void Circuit::addCases(Cases &cases, Wire condition, Number number) {
+void Circuit::addCases(ValueCases &cases, Wire condition, Number number) {
   for (auto [value, wire] : casesOf(number))
-    cases.emplace_back(value, all({condition, wire}));
+    cases.emplace_back(value, andOf({condition, wire}));
 }
 
-Circuit::Number Circuit::choose(Wire condition, Number a, Number b) {
+Circuit::Number Circuit::ifThenElse(Wire condition, Number a, Number b) {
   if (condition < 2 || a == b)
     return condition == 0 ? b : a;
-  if (a < FirstWideNumber && b < FirstWideNumber)
-    return any({all({condition, a}), all({negated(condition), b})});
-  Cases cases;
+  if (a < FirstNonBooleanNumber && b < FirstNonBooleanNumber)
+    return orOf({andOf({condition, a}), andOf({negated(condition), b})});
+  ValueCases cases;
   addCases(cases, condition, a);
   addCases(cases, negated(condition), b);
-  return numberOf(std::move(cases));
+  return numberFromCases(std::move(cases));
 }
 
 Circuit::Wire Circuit::compareOpaque(TermOp op, int64_t a, int64_t b) {
@@ -149,23 +149,23 @@ Circuit::Wire Circuit::compareOpaque(TermOp op, int64_t a, int64_t b) {
   Wire &wire = opaqueComparisons[{unsigned(op), a, b}];
   if (wire == 0)
     wire = input({0, 1});
-  return oracle ? oracle->holds(wire) : wire;
+  return opaqueComparisonSolver ? opaqueComparisonSolver->holds(wire) : wire;
 }
 
 Circuit::Wire Circuit::compare(TermOp op, Number a, Number b) {
   Operation key(unsigned(op), a, b);
-  if (auto known = results.find(key); known != results.end())
+  if (auto known = operationCache.find(key); known != operationCache.end())
     return known->second;
-  Cases left = casesOf(a), right = casesOf(b);
-  SmallVector<Wire, 8> ways;
+  ValueCases left = casesOf(a), right = casesOf(b);
+  SmallVector<Wire, 8> alternatives;
   if (isOpaque(left.back().first) || isOpaque(right.back().first)) {
     for (auto [x, hasX] : left)
       for (auto [y, hasY] : right) {
         Wire holds = isOpaque(x) || isOpaque(y) ? compareOpaque(op, x, y) : op == TermOp::Equal ? x == y : x < y;
-        ways.push_back(all({hasX, hasY, holds}));
+        alternatives.push_back(andOf({hasX, hasY, holds}));
       }
-    spend(ways.size());
-    return any(ways);
+    spendOperations(alternatives.size());
+    return orOf(alternatives);
   }
   if (op == TermOp::Less && left.back().first < right.front().first)
     return 1;
@@ -176,11 +176,11 @@ Circuit::Wire Circuit::compare(TermOp op, Number a, Number b) {
     for (; next != left.end() && next->first < value; ++next)
       lower.push_back(next->second);
     if (op == TermOp::Less)
-      ways.push_back(all({wire, isBelow = any(lower)}));
+      alternatives.push_back(andOf({wire, isBelow = orOf(lower)}));
     else if (next != left.end() && next->first == value)
-      ways.push_back(all({wire, next->second}));
+      alternatives.push_back(andOf({wire, next->second}));
   }
-  return results[key] = any(ways);
+  return operationCache[key] = orOf(alternatives);
 }
 
 Circuit::Wire Circuit::equal(Number a, Number b) {
@@ -192,16 +192,15 @@ Circuit::Wire Circuit::less(Number a, Number b) {
 }
 
 int64_t Circuit::opaqueResult(Operation operation) {
-  return opaqueResults.try_emplace(operation, nextOpaque++).first->second;
+  return opaqueResults.try_emplace(operation, nextOpaqueValue++).first->second;
 }
 
 Circuit::Number Circuit::apply(TermOp op, const Sort &sort, Number a, std::optional<Number> b) {
-  constexpr size_t MaxPairs = 1 << 16;
   unsigned code = unsigned(op) | sort.width << 8;
   Operation key(code, a, b.value_or(0));
-  if (auto known = results.find(key); known != results.end())
+  if (auto known = operationCache.find(key); known != operationCache.end())
     return known->second;
-  Cases left = casesOf(a), right = casesOf(b.value_or(0)), cases;
+  ValueCases left = casesOf(a), right = casesOf(b.value_or(0)), cases;
   auto compute = [&](int64_t x, int64_t y) {
     if (isOpaque(x) || isOpaque(y))
       return opaqueResult({code, x, y});
@@ -209,20 +208,21 @@ Circuit::Number Circuit::apply(TermOp op, const Sort &sort, Number a, std::optio
     SmallVector<const Rational *, 2> operands{&first, &second};
     operands.truncate(b ? 2 : 1);
     gaveUp |= !isComputable(op, sort, operands);
-    return gaveUp ? 0 : smallValueOf(applyScalar(op, sort, operands));
+    return gaveUp ? 0 : toInt64OrGiveUp(applyScalar(op, sort, operands));
   };
-  if (left.size() * right.size() > MaxPairs) // With too many pairs of values, the result is one opaque value.
-    return results[key] = constant(opaqueResult({~code >> 1, a, b.value_or(0)}));
+  if (left.size() * right.size() >
+      tuning::MaxCircuitValuePairs) // With too many pairs of values, the result is one opaque value.
+    return operationCache[key] = constant(opaqueResult({~code >> 1, a, b.value_or(0)}));
   if (gaveUp)
     return 0;
   for (auto [x, hasX] : left)
     for (auto [y, hasY] : right)
-      cases.emplace_back(compute(x, y), all({hasX, hasY}));
-  return results[key] = numberOf(std::move(cases));
+      cases.emplace_back(compute(x, y), andOf({hasX, hasY}));
+  return operationCache[key] = numberFromCases(std::move(cases));
 }
 
-void Circuit::rename(MutableArrayRef<Number> numbers, ArrayRef<Wire> conditions, const ValueRenaming &renaming) {
-  int64_t name = renamings.try_emplace(renaming, renamings.size()).first->second;
+void Circuit::renameValues(MutableArrayRef<Number> numbers, ArrayRef<Wire> conditions, const ValueRenaming &renaming) {
+  int64_t name = idOfRenaming.try_emplace(renaming, idOfRenaming.size()).first->second;
   auto imageOf = [&](int64_t value) {
     if (!isOpaque(value))
       return renaming.contains(value) ? renaming.at(value) : value;
@@ -232,13 +232,13 @@ void Circuit::rename(MutableArrayRef<Number> numbers, ArrayRef<Wire> conditions,
   };
   for (auto [number, condition] : zip(numbers, conditions)) {
     Operation key(unsigned(TermOp::Select), number, name);
-    if (!results.contains(key)) {
-      Cases cases = casesOf(number);
+    if (!operationCache.contains(key)) {
+      ValueCases cases = casesOf(number);
       for (int64_t &value : make_first_range(cases))
         value = imageOf(value);
-      results[key] = numberOf(std::move(cases));
+      operationCache[key] = numberFromCases(std::move(cases));
     }
-    number = choose(condition, results[key], number);
+    number = ifThenElse(condition, operationCache[key], number);
   }
 }
 
@@ -247,16 +247,15 @@ void Circuit::rename(MutableArrayRef<Number> numbers, ArrayRef<Wire> conditions,
 //===----------------------------------------------------------------------===//
 
 CircuitSolver::CircuitSolver(Circuit &source) : circuit(source) {
-  constexpr uint64_t MaxConflicts = 25'000; // About a second. A query that needs more usually needs far more.
-  solver.limitConflicts(MaxConflicts);
-  solver.addClause(~(literals[0] = solver.addVariable()));
+  solver.limitConflicts(tuning::MaxSymmetrySatConflicts);
+  solver.addClause(~(literalOfGate[0] = solver.addVariable()));
 }
 
 /// Encodes that exactly one of the inputs is true, with the sequential counter encoding, whose size is linear.
-void CircuitSolver::addInputs(uint32_t first, uint32_t count) {
+void CircuitSolver::encodeOneHotInputs(uint32_t first, uint32_t count) {
   SmallVector<SatLiteral, 8> inputs;
   for (uint32_t gate : seq(first, first + count))
-    inputs.push_back(literals[gate] = solver.addVariable());
+    inputs.push_back(literalOfGate[gate] = solver.addVariable());
   if (count > 1)
     solver.addClause(inputs);
   SatLiteral earlier = inputs.front();
@@ -295,15 +294,15 @@ std::optional<SatLiteral> CircuitSolver::literalOfIfThenElse(ArrayRef<Wire> oper
 SatLiteral CircuitSolver::literalOf(Wire wire) {
   if (wire % 2 != 0)
     return ~literalOf(Circuit::negated(wire));
-  if (auto known = literals.find(wire / 2); known != literals.end())
+  if (auto known = literalOfGate.find(wire / 2); known != literalOfGate.end())
     return known->second;
   const Circuit::Gate &gate = circuit.gates[wire / 2];
   if (gate.operands.empty()) {
-    addInputs(gate.first, gate.count);
-    return literals[wire / 2];
+    encodeOneHotInputs(gate.firstOneHotInput, gate.oneHotInputCount);
+    return literalOfGate[wire / 2];
   }
   if (std::optional<SatLiteral> choice = literalOfIfThenElse(gate.operands))
-    return literals[wire / 2] = *choice;
+    return literalOfGate[wire / 2] = *choice;
   SmallVector<SatLiteral, 8> clause;
   for (Wire operand : gate.operands)
     clause.push_back(~literalOf(operand));
@@ -312,13 +311,13 @@ SatLiteral CircuitSolver::literalOf(Wire wire) {
     solver.addClause({~result, ~lacking});
   clause.push_back(result);
   solver.addClause(clause);
-  return literals[wire / 2] = result;
+  return literalOfGate[wire / 2] = result;
 }
 
 bool CircuitSolver::solve(ArrayRef<Wire> wires) {
   if (circuit.hasGivenUp() || is_contained(wires, 0))
     return false;
-  computed.clear();
+  wireValueCache.clear();
   SmallVector<SatLiteral, 8> assumptions;
   for (Wire wire : wires)
     assumptions.push_back(literalOf(wire));
@@ -330,15 +329,15 @@ bool CircuitSolver::solve(ArrayRef<Wire> wires) {
 bool CircuitSolver::holds(Wire wire) {
   if (wire % 2 != 0)
     return !holds(Circuit::negated(wire));
-  if (auto known = literals.find(wire / 2); known != literals.end())
+  if (auto known = literalOfGate.find(wire / 2); known != literalOfGate.end())
     return solver.value(known->second);
   const Circuit::Gate &gate = circuit.gates[wire / 2];
   if (gate.operands.empty())
-    return gate.count > 1 && gate.first == wire / 2;
-  if (auto known = computed.find(wire); known != computed.end())
+    return gate.oneHotInputCount > 1 && gate.firstOneHotInput == wire / 2;
+  if (auto known = wireValueCache.find(wire); known != wireValueCache.end())
     return known->second;
-  circuit.spend(1);
-  return computed[wire] = all_of(gate.operands, [&](Wire operand) { return holds(operand); });
+  circuit.spendOperations(1);
+  return wireValueCache[wire] = all_of(gate.operands, [&](Wire operand) { return holds(operand); });
 }
 
 int64_t CircuitSolver::valueOf(Circuit::Number number) {

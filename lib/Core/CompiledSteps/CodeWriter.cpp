@@ -2,25 +2,26 @@
 
 #include "CodeWriter.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-static constexpr size_t MaxFactsOfEdge = 64, MaxOpenEdges = 32;
-
 void CodeWriter::setJumpTarget(const Edge &edge, size_t target) {
-  (edge.isTrueBranch ? code[edge.from].yes : code[edge.from].no) = static_cast<int32_t>(target - edge.from);
+  (edge.isTrueBranch ? code[edge.sourceInstruction].trueOffset : code[edge.sourceInstruction].falseOffset) =
+      static_cast<int32_t>(target - edge.sourceInstruction);
 }
 
 /// Points all pending edges at the end of the code, and replaces them by one edge with their common facts.
-void CodeWriter::join() {
+void CodeWriter::joinPendingEdges() {
   bool fallsThrough = code.back().code == Opcode::Jump &&
-                      any_of(pendingEdges, [&](const Edge &edge) { return edge.from + 1 == code.size(); });
+                      any_of(pendingEdges, [&](const Edge &edge) { return edge.sourceInstruction + 1 == code.size(); });
   size_t target = code.size() - fallsThrough;
   if (!fallsThrough || pendingEdges.size() > 1)
-    lastTarget = target;
+    lastJumpTarget = target;
   for (const Edge &edge : pendingEdges)
     setJumpTarget(edge, target);
   code.truncate(target);
@@ -31,11 +32,10 @@ void CodeWriter::join() {
 void CodeWriter::write(const Instruction &instruction) {
   if (!isReachable())
     return;
-  join();
+  joinPendingEdges();
   // Merge consecutive WriteBits instructions for the same word. Look back only a short distance: such instructions are
   // close together, and a longer search would take quadratic time for a long array.
-  constexpr size_t Nearby = 64;
-  size_t first = std::max<size_t>(lastTarget, code.size() - std::min(code.size(), Nearby));
+  size_t first = std::max<size_t>(lastJumpTarget, code.size() - std::min(code.size(), tuning::WriteBitsMergeDistance));
   Instruction *same = nullptr;
   if (instruction.code == Opcode::WriteBits)
     for (size_t at = code.size(); at-- > first && code[at].code == Opcode::WriteBits && !same;)
@@ -46,16 +46,16 @@ void CodeWriter::write(const Instruction &instruction) {
   } else if (instruction.code != Opcode::Jump) {
     code.push_back(instruction);
   }
-  pendingEdges.front().from = code.size();
+  pendingEdges.front().sourceInstruction = code.size();
   pendingEdges.front().isTrueBranch = true;
   code.emplace_back();
 }
 
-CodeWriter::Edges CodeWriter::test(const Instruction &instruction, bool wanted) {
+CodeWriter::Edges CodeWriter::writeTest(const Instruction &instruction, bool wanted) {
   if (!isReachable())
     return {};
-  join();
-  pendingEdges.front().from = code.size();
+  joinPendingEdges();
+  pendingEdges.front().sourceInstruction = code.size();
   Edges other = pendingEdges;
   pendingEdges.front().isTrueBranch = wanted;
   other.front().isTrueBranch = !wanted;
@@ -63,13 +63,13 @@ CodeWriter::Edges CodeWriter::test(const Instruction &instruction, bool wanted) 
   return other;
 }
 
-void CodeWriter::divertKnowing(Fact fact, Edges &to) {
+void CodeWriter::detachEdgesWithFact(Fact fact, Edges &to) {
   for (size_t i = pendingEdges.size(); i-- > 0;)
     if (binary_search(pendingEdges[i].facts, fact)) {
       to.push_back(std::move(pendingEdges[i]));
       pendingEdges.erase(pendingEdges.begin() + static_cast<ptrdiff_t>(i));
     }
-  if (pendingEdges.size() > MaxOpenEdges)
+  if (pendingEdges.size() > tuning::MaxUnresolvedJumps)
     write({.code = Opcode::Jump});
 }
 
@@ -80,14 +80,14 @@ void CodeWriter::jumpBack(uint32_t target) {
 
 void CodeWriter::addFact(Fact fact, Edges &edges) {
   for (Edge &edge : edges) {
-    if (edge.facts.size() == MaxFactsOfEdge)
+    if (edge.facts.size() == tuning::MaxJumpThreadingFacts)
       edge.facts.erase(edge.facts.begin());
     if (Fact *place = lower_bound(edge.facts, fact); place == edge.facts.end() || *place != fact)
       edge.facts.insert(place, fact);
   }
 }
 
-void CodeWriter::append(Edges &to, Edges more) {
+void CodeWriter::appendEdges(Edges &to, Edges more) {
   if (to.size() < more.size())
     to.swap(more);
   for (Edge &edge : more)
@@ -96,10 +96,10 @@ void CodeWriter::append(Edges &to, Edges more) {
 
 ArrayRef<Instruction> CodeWriter::finish(uint32_t result) {
   assert(isReachable());
-  join();
+  joinPendingEdges();
   code.push_back({.code = Opcode::Return, .a = result});
   for (Instruction &jump : code)
-    if (jump.code == Opcode::Jump && &jump + jump.yes == &code.back())
+    if (jump.code == Opcode::Jump && &jump + jump.trueOffset == &code.back())
       jump = code.back();
   return code;
 }

@@ -23,7 +23,7 @@ public:
   /// Something known to hold on a path, encoded as a number by the caller. An edge with too many drops the smallest.
   using Fact = uint32_t;
   struct Edge {
-    uint32_t from = 0;
+    uint32_t sourceInstruction = 0;
     bool isTrueBranch = true;
     llvm::SmallVector<Fact, 10> facts = {}; ///< The facts that hold on this edge, sorted.
   };
@@ -33,31 +33,32 @@ public:
   bool isReachable() const { return !pendingEdges.empty(); }
   void write(const Instruction &instruction);
   /// Writes a conditional branch, and continues on the edge where its result is `wanted`. Returns the opposite edge.
-  Edges test(const Instruction &instruction, bool wanted);
+  Edges writeTest(const Instruction &instruction, bool wanted);
 
   /// Removes and returns all edges to the next instruction. detachEdgesWithFact() moves only those with a given fact.
   Edges detachEdges() { return std::exchange(pendingEdges, {}); }
-  void divertKnowing(Fact fact, Edges &to);
+  void detachEdgesWithFact(Fact fact, Edges &to);
   /// Adds these edges to those that lead to the next instruction.
-  void attachEdges(Edges edges) { append(pendingEdges, std::move(edges)); }
+  void attachEdges(Edges edges) { appendEdges(pendingEdges, std::move(edges)); }
   /// Points all pending edges back at an earlier instruction. The facts that were known at the target must still hold.
   void jumpBack(uint32_t target);
 
   void addFact(Fact fact) { addFact(fact, pendingEdges); }
   static void addFact(Fact fact, Edges &edges);
-  static void append(Edges &to, Edges more);
+  static void appendEdges(Edges &to, Edges more);
 
   /// Ends the routine with the value of a register.
   llvm::ArrayRef<Instruction> finish(uint32_t result);
 
 private:
-  void join();
+  void joinPendingEdges();
   void setJumpTarget(const Edge &edge, size_t target);
 
-  /// The instructions so far. Each non-branch is followed by a jump, which joinPendingEdges() removes if it falls through.
+  /// The instructions so far. Each non-branch is followed by a jump, which joinPendingEdges() removes if it falls
+  /// through.
   llvm::SmallVector<Instruction, 0> code{Instruction()};
   Edges pendingEdges{Edge()};
-  size_t lastTarget = 0;
+  size_t lastJumpTarget = 0;
 };
 
 } // namespace tenon

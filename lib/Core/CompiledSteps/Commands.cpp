@@ -8,6 +8,7 @@
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Support/Numbers.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -17,35 +18,35 @@ using namespace llvm;
 
 namespace tenon {
 
-bool CommandSystem::canList(const ProgramSystem &system) {
-  constexpr double MostCommands = 1 << 18;
-  struct Users {
-    double writes = 0, reads = 0, inputs = 1, events = 1;
-    unsigned holders = 0;
+bool CommandSystem::canListCommands(const ProgramSystem &system) {
+  struct LabelUseCounts {
+    double writes = 0, reads = 0, maxInputValues = 1, eventCombinations = 1;
+    unsigned componentCount = 0;
   };
-  std::map<LabelId, Users> labels;
+  std::map<LabelId, LabelUseCounts> labels;
   for (const Program &program : system.components) {
     std::map<LabelId, double> events;
     for (const ProgramTransition &transition : program.transitions) {
       const ProgramAction &action = transition.action;
-      Users &users = labels[action.label];
+      LabelUseCounts &users = labels[action.label];
       if (action.communicates()) {
         ++(action.kind == ActionKind::Read ? users.reads : users.writes);
-        users.inputs = std::max(users.inputs, double(countValues(action.inputs)));
+        users.maxInputValues = std::max(users.maxInputValues, double(countValues(action.inputs)));
       } else if (action.label != LabelTable::Tau) {
         ++events[action.label];
       }
     }
     for (auto [label, count] : events)
-      labels[label].events *= count;
+      labels[label].eventCombinations *= count;
     for (LabelId label : program.channels)
-      ++labels[label].holders;
+      ++labels[label].componentCount;
   }
   double count = 0;
-  for (const Users &users : make_second_range(labels))
-    count += users.events * std::max(1.0, users.holders > 1 ? users.writes * users.reads
-                                                            : (users.writes + users.reads) * users.inputs);
-  return count <= MostCommands && FiniteStates::canEnumerate(system) &&
+  for (const LabelUseCounts &users : make_second_range(labels))
+    count += users.eventCombinations * std::max(1.0, users.componentCount > 1
+                                                         ? users.writes * users.reads
+                                                         : (users.writes + users.reads) * users.maxInputValues);
+  return count <= tuning::MaxGuardedCommands && FiniteStates::canEnumerate(system) &&
          none_of(system.components, [](const Program &program) { return program.initial == ErrorLocation; });
 }
 
@@ -55,39 +56,39 @@ bool CommandSystem::canList(const ProgramSystem &system) {
 
 class CommandSystem::Builder {
 public:
-  Builder(CommandSystem &target, StepPasses passes, bool stopsAtViolation, Spend spend)
+  Builder(CommandSystem &target, StepPasses passes, bool stopsAtViolation, WorkCallback spend)
       : out(target), system(target.system), terms(target.terms),
         table(system, planSteps(system, passes), stopsAtViolation), stopsAtViolation(stopsAtViolation),
-        keepsRoles(passes.keepsRoles), spend(spend) {}
+        keepsRoles(passes.preservesThreadRoles), spend(spend) {}
 
   void run();
 
 private:
   /// The term of a scalar, or the terms of an array's elements.
-  using Numbers = SmallVector<Term, 1>;
+  using ScalarTerms = SmallVector<Term, 1>;
 
   void addCells();
-  void addConditions();
-  void addRule(const StepTable::Rule &rule, Place &place, SmallVector<uint32_t, 4> involved);
+  void addViolationAndEndConditions();
+  void addCommandsOfRule(const StepTable::Rule &rule, Place &place, SmallVector<uint32_t, 4> involved);
   void addCommand(const SystemStep &step, ArrayRef<DataValue> inputs);
   void addWrites(VariableId variable, ArrayRef<Term> values, Command &command);
-  Numbers translate(Term term, Command &command);
-  Numbers translateNode(Term node, ArrayRef<const Numbers *> operands, Command &command);
-  Numbers constantsOf(const DataValue &value);
+  ScalarTerms translate(Term term, Command &command);
+  ScalarTerms translateNode(Term node, ArrayRef<const ScalarTerms *> operands, Command &command);
+  ScalarTerms constantsOf(const DataValue &value);
   Term locationTerm(Location location) { return terms.integer(static_cast<int32_t>(location)); }
-  Term isAt(uint32_t component, Location location);
-  Term isAtAny(uint32_t component, function_ref<bool(Location, const ProgramLocation &)> fits);
+  Term atLocationCondition(uint32_t component, Location location);
+  Term atAnyLocationCondition(uint32_t component, function_ref<bool(Location, const ProgramLocation &)> fits);
 
   CommandSystem &out;
   const ProgramSystem &system;
   TermContext &terms;
   StepTable table;
   bool stopsAtViolation, keepsRoles;
-  Spend spend;
+  WorkCallback spend;
 };
 
-CommandSystem::Builder::Numbers CommandSystem::Builder::constantsOf(const DataValue &value) {
-  Numbers numbers;
+CommandSystem::Builder::ScalarTerms CommandSystem::Builder::constantsOf(const DataValue &value) {
+  ScalarTerms numbers;
   for (const Rational &number : value.elements)
     numbers.push_back(terms.number(value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort, number));
   return numbers;
@@ -100,22 +101,22 @@ void CommandSystem::Builder::addCells() {
     out.cells.push_back({name, component, isWide, std::move(initial)});
   };
   Place start = initialPlace(system);
-  out.firstCells.resize(system.variables.size());
+  out.firstCellOfVariable.resize(system.variables.size());
   for (auto [component, location] : enumerate(start)) {
-    out.locationCells.push_back(out.cells.size());
+    out.locationCellOfComponent.push_back(out.cells.size());
     add(component, /*isWide=*/false, {locationTerm(location)});
     for (auto [id, variable] : enumerate(system.variables)) {
       if (variable.component != component)
         continue;
-      out.firstCells[id] = out.cells.size();
+      out.firstCellOfVariable[id] = out.cells.size();
       bool isLive = table.isLive(start, id);
       std::optional<SmallDomain> domain = smallDomainOf(variable);
       for (Term value :
-           constantsOf(isLive && variable.initial ? evaluate(variable.initial, {}) : leastValue(variable))) {
+           constantsOf(isLive && variable.initial ? evaluate(variable.initial, {}) : valueNearestZero(variable))) {
         std::vector<Term> initial{value};
         if (isLive && !variable.initial) {
 
-          out.hasUnlistedStarts |= !domain;
+          out.hasTooManyInitialValues |= !domain;
           for (int64_t number = domain ? domain->low : 0; domain && number <= domain->high; ++number)
             if (Term other = terms.number(value->sort(), Rational(Integer(number))); other != value)
               initial.push_back(other);
@@ -126,34 +127,35 @@ void CommandSystem::Builder::addCells() {
   }
 }
 
-Term CommandSystem::Builder::isAt(uint32_t component, Location location) {
+Term CommandSystem::Builder::atLocationCondition(uint32_t component, Location location) {
   if (component < system.components.size() && system.components[component].locations.size() == 1)
     return terms.boolean(true);
-  return terms.equal(out.cells[out.locationCells[component]].name, locationTerm(location));
+  return terms.equal(out.cells[out.locationCellOfComponent[component]].variableTerm, locationTerm(location));
 }
 
 /// Returns the condition that a component is at a location that satisfies `fits`. ERROR never counts as satisfying it.
 /// The term lists the matching locations, or excludes the non-matching ones if they are fewer.
-Term CommandSystem::Builder::isAtAny(uint32_t component, function_ref<bool(Location, const ProgramLocation &)> fits) {
+Term CommandSystem::Builder::atAnyLocationCondition(uint32_t component,
+                                                    function_ref<bool(Location, const ProgramLocation &)> fits) {
   std::vector<Term> others, fitting;
   for (auto [number, location] : enumerate(programAt(system, component).locations))
-    (fits(number, location) ? fitting : others).push_back(isAt(component, number));
+    (fits(number, location) ? fitting : others).push_back(atLocationCondition(component, number));
   if (component == system.components.size())
-    others.push_back(isAt(component, ErrorLocation));
+    others.push_back(atLocationCondition(component, ErrorLocation));
   spend(500 * (others.size() + fitting.size()));
   return fitting.size() <= others.size() ? terms.orOf(fitting) : terms.notOf(terms.orOf(others));
 }
 
-void CommandSystem::Builder::addConditions() {
+void CommandSystem::Builder::addViolationAndEndConditions() {
   auto count = static_cast<uint32_t>(system.components.size());
   auto accepts = [](Location, const ProgramLocation &location) { return location.accepting; };
   std::vector<Term> parts{terms.boolean(stopsAtViolation && isViolation(system, initialPlace(system)))};
-  if (table.needsAllLocations) {
-    parts = {terms.notOf(isAtAny(count, accepts))};
+  if (table.violationNeedsAllLocations) {
+    parts = {terms.notOf(atAnyLocationCondition(count, accepts))};
     for (uint32_t component = 0; component < count; ++component)
-      parts.push_back(isAtAny(component, accepts));
+      parts.push_back(atAnyLocationCondition(component, accepts));
   }
-  out.violation = terms.andOf(parts);
+  out.violationCondition = terms.andOf(parts);
 
   std::vector<RestProfile> profiles;
   profiles.reserve(count);
@@ -161,25 +163,25 @@ void CommandSystem::Builder::addConditions() {
     profiles.push_back(restProfileOf(system, component));
   RestRule rule(profiles);
   auto stands = [&](uint32_t component, unsigned standings) {
-    return isAtAny(component, [&](Location number, const ProgramLocation &location) {
-      return rule.standing(component, number, location.end, location.idle) & standings;
+    return atAnyLocationCondition(component, [&](Location number, const ProgramLocation &location) {
+      return rule.statusOf(component, number, location.end, location.idle) & standings;
     });
   };
-  parts = {terms.boolean(rule.isPossible())};
-  for (uint32_t component = 0; rule.isPossible() && component < count; ++component)
-    parts.push_back(stands(component, rule.allowed(component)));
-  for (const RestRule::Cover &cover : rule.covers()) {
+  parts = {terms.boolean(rule.isSatisfiable())};
+  for (uint32_t component = 0; rule.isSatisfiable() && component < count; ++component)
+    parts.push_back(stands(component, rule.allowedStatuses(component)));
+  for (const RestRule::StatusClause &cover : rule.clauses()) {
     std::vector<Term> members;
     for (auto [component, standing] : cover)
       members.push_back(stands(component, standing));
     parts.push_back(terms.orOf(members));
   }
-  out.rest = terms.andOf(parts);
+  out.validEndCondition = terms.andOf(parts);
 }
 
-CommandSystem::Builder::Numbers CommandSystem::Builder::translateNode(Term node, ArrayRef<const Numbers *> operands,
-                                                                      Command &command) {
-  Numbers result;
+CommandSystem::Builder::ScalarTerms
+CommandSystem::Builder::translateNode(Term node, ArrayRef<const ScalarTerms *> operands, Command &command) {
+  ScalarTerms result;
   auto isIndex = [&](size_t i) { return terms.equal(operands[1]->front(), terms.integer(static_cast<int64_t>(i))); };
   switch (node->op()) {
   case TermOp::Constant:
@@ -187,11 +189,11 @@ CommandSystem::Builder::Numbers CommandSystem::Builder::translateNode(Term node,
   case TermOp::Variable:
     if (VariableId id = node->variable(); id >= FirstInput)
       return constantsOf(command.inputs[id - FirstInput]);
-    for (size_t i = 0; i < table.layout.rows.size(node->variable()); ++i)
-      result.push_back(out.cells[out.firstCells[node->variable()] + i].name);
+    for (size_t i = 0; i < table.layout.rowLayout.size(node->variable()); ++i)
+      result.push_back(out.cells[out.firstCellOfVariable[node->variable()] + i].variableTerm);
     return result;
   case TermOp::Fill:
-    return Numbers(node->sort().length, operands[0]->front());
+    return ScalarTerms(node->sort().length, operands[0]->front());
   case TermOp::IfThenElse:
     for (auto [a, b] : zip(*operands[1], *operands[2]))
       result.push_back(terms.ifThenElse(operands[0]->front(), a, b));
@@ -213,18 +215,18 @@ CommandSystem::Builder::Numbers CommandSystem::Builder::translateNode(Term node,
     return {selected};
   }
   default:
-    for (const Numbers *operand : operands)
+    for (const ScalarTerms *operand : operands)
       result.push_back(operand->front());
     return {terms.make(node->op(), result, node->sort())};
   }
 }
 
-CommandSystem::Builder::Numbers CommandSystem::Builder::translate(Term term, Command &command) {
+CommandSystem::Builder::ScalarTerms CommandSystem::Builder::translate(Term term, Command &command) {
   std::vector<Term> nodes = subtermsOf(term);
-  std::vector<Numbers> results(nodes.size());
-  SmallDenseMap<Term, const Numbers *, 16> known;
+  std::vector<ScalarTerms> results(nodes.size());
+  SmallDenseMap<Term, const ScalarTerms *, 16> known;
   for (auto [node, result] : zip(nodes, results)) {
-    SmallVector<const Numbers *, 4> operands;
+    SmallVector<const ScalarTerms *, 4> operands;
     size_t size = 1;
     for (Term operand : node->operands())
       size += operands.emplace_back(known.lookup(operand))->size();
@@ -238,57 +240,58 @@ CommandSystem::Builder::Numbers CommandSystem::Builder::translate(Term term, Com
 
 void CommandSystem::Builder::addWrites(VariableId variable, ArrayRef<Term> values, Command &command) {
   for (auto [i, value] : enumerate(values))
-    if (uint32_t cell = out.firstCells[variable] + i; value != out.cells[cell].name)
+    if (uint32_t cell = out.firstCellOfVariable[variable] + i; value != out.cells[cell].variableTerm)
       command.writes.emplace_back(cell, value);
 }
 
 /// Adds the command for a step with these inputs. The step must belong to the last entry of `out.origins`.
 void CommandSystem::Builder::addCommand(const SystemStep &step, ArrayRef<DataValue> inputs) {
-  ArrayRef<Origin::LocationChange> locationChanges = out.origins.back().locationChanges;
+  ArrayRef<CommandOrigin::LocationChange> locationChanges = out.origins.back().locationChanges;
   if (!spend(1000 + 500 * locationChanges.size() + 4 * step.target.size()))
     return;
-  Command command{.origin = static_cast<uint32_t>(out.origins.size() - 1), .inputs = inputs};
+  Command command{.originIndex = static_cast<uint32_t>(out.origins.size() - 1), .inputs = inputs};
   SmallVector<Term, 4> conditions;
-  for (const Origin::LocationChange &hop : locationChanges)
-    conditions.push_back(isAt(hop.component, hop.from));
+  for (const CommandOrigin::LocationChange &hop : locationChanges)
+    conditions.push_back(atLocationCondition(hop.component, hop.from));
   conditions.push_back(translate(step.guard, command).front());
   command.guard = terms.andOf(conditions);
   if (command.guard == terms.boolean(false))
     return;
-  command.fails = is_contained(ArrayRef(step.target).take_front(system.components.size()), ErrorLocation) ||
-                  (stopsAtViolation && !table.needsAllLocations && isViolation(system, step.target));
+  command.leadsToError = is_contained(ArrayRef(step.target).take_front(system.components.size()), ErrorLocation) ||
+                         (stopsAtViolation && !table.violationNeedsAllLocations && isViolation(system, step.target));
   SmallVector<Term, 4> changes;
   for (const SystemStep::Update &update : step.updates) {
     size_t first = command.writes.size();
-    if (!command.fails && table.isLive(step.target, update.variable))
+    if (!command.leadsToError && table.isLive(step.target, update.variable))
       addWrites(update.variable, translate(update.value, command), command);
-    if (keepsRoles && isReaderVariable(system.variables[update.variable], step, system))
+    if (keepsRoles && isSharedOrReaderVariable(system.variables[update.variable], step, system))
       for (auto [cell, value] : drop_begin(command.writes, first))
-        changes.push_back(terms.notEqual(out.cells[cell].name, value));
+        changes.push_back(terms.notEqual(out.cells[cell].variableTerm, value));
   }
   if (keepsRoles)
     command.changesSharedOrReader = terms.orOf(changes);
   for (auto [component, from, to] : locationChanges) {
-    if (command.fails || from == to)
+    if (command.leadsToError || from == to)
       continue;
-    command.writes.emplace_back(out.locationCells[component], locationTerm(to));
+    command.writes.emplace_back(out.locationCellOfComponent[component], locationTerm(to));
     if (component < system.components.size())
-      for (unsigned id : table.plan.components[component][from].live.set_bits())
+      for (unsigned id : table.plan.locationPlans[component][from].liveVariables.set_bits())
         if (!table.isLive(step.target, id))
-          addWrites(id, constantsOf(leastValue(system.variables[id])), command);
+          addWrites(id, constantsOf(valueNearestZero(system.variables[id])), command);
   }
   out.commands.push_back(std::move(command));
 }
 
 /// Adds a rule's commands for each combination of locations of its components and the monitor. The recursion has
 /// already fixed the locations of the components in `involved`.
-void CommandSystem::Builder::addRule(const StepTable::Rule &rule, Place &place, SmallVector<uint32_t, 4> involved) {
+void CommandSystem::Builder::addCommandsOfRule(const StepTable::Rule &rule, Place &place,
+                                               SmallVector<uint32_t, 4> involved) {
   auto branch = [&](uint32_t component, Location location) {
     Location before = std::exchange(place[component], location);
     SmallVector<uint32_t, 4> more = involved;
     more.push_back(component);
     if (spend(100))
-      addRule(rule, place, std::move(more));
+      addCommandsOfRule(rule, place, std::move(more));
     place[component] = before;
   };
   auto monitor = static_cast<uint32_t>(system.components.size());
@@ -296,20 +299,20 @@ void CommandSystem::Builder::addRule(const StepTable::Rule &rule, Place &place, 
     return branch(rule.component, rule.transition->from);
   if (involved.size() <= rule.partners.size()) {
     const StepTable::Partner &partner = *rule.partners[involved.size() - 1];
-    for (unsigned location : partner.isReady.set_bits())
+    for (unsigned location : partner.readyLocations.set_bits())
       branch(partner.component, location);
     return;
   }
   if (rule.dependsOnMonitor && !is_contained(involved, monitor)) {
     for (Location location = 0; location < system.monitor->program.locations.size(); ++location)
       branch(monitor, location);
-    if (!stopsAtViolation || table.needsAllLocations)
+    if (!stopsAtViolation || table.violationNeedsAllLocations)
       branch(monitor, ErrorLocation);
     return;
   }
   spend(4000 + 80 * place.size());
   for (SystemStep &step : stepsLedBy(system, place, rule.component, *rule.transition, rule.reader)) {
-    Origin &origin = out.origins.emplace_back();
+    CommandOrigin &origin = out.origins.emplace_back();
     for (uint32_t component : involved)
       origin.locationChanges.push_back({component, place[component], step.target[component]});
     for (uint32_t component : make_first_range(step.movers))
@@ -324,22 +327,22 @@ void CommandSystem::Builder::addRule(const StepTable::Rule &rule, Place &place, 
 
 void CommandSystem::Builder::run() {
   addCells();
-  addConditions();
+  addViolationAndEndConditions();
   Place place = initialPlace(system);
   for (const StepTable::Rule &rule : table.rules)
-    addRule(rule, place, {});
+    addCommandsOfRule(rule, place, {});
 }
 
-Term CommandSystem::isResting(uint32_t component) {
+Term CommandSystem::endedOrIdleCondition(uint32_t component) {
   std::vector<Term> places;
   for (auto [location, at] : enumerate(system.components[component].locations))
     if (at.end || at.idle)
-      places.push_back(
-          terms.equal(cells[locationCells[component]].name, terms.integer(static_cast<int64_t>(location))));
+      places.push_back(terms.equal(cells[locationCellOfComponent[component]].variableTerm,
+                                   terms.integer(static_cast<int64_t>(location))));
   return terms.orOf(places);
 }
 
-CommandSystem::CommandSystem(const ProgramSystem &source, StepPasses passes, bool stopsAtViolation, Spend spend)
+CommandSystem::CommandSystem(const ProgramSystem &source, StepPasses passes, bool stopsAtViolation, WorkCallback spend)
     : system(source) {
   size_t size = system.variables.size();
   for (const Program &program : system.components)
@@ -352,8 +355,8 @@ CommandSystem::CommandSystem(const ProgramSystem &source, StepPasses passes, boo
 // Runs
 //===----------------------------------------------------------------------===//
 
-std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, ArrayRef<CellWrites> changes, bool fails,
-                                                  Spend spend) const {
+std::optional<ProgramRun> CommandSystem::reconstructRun(std::vector<Term> state, ArrayRef<CellWrites> changes,
+                                                        bool fails, WorkCallback spend) const {
   auto valueOf = [&](Term term) {
     spend(300);
     return evaluate(term,
@@ -366,22 +369,22 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
   Place place = initialPlace(system);
   auto isEnabled = [&](const Command &command) {
     spend(20);
-    return all_of(origins[command.origin].locationChanges,
-                  [&](Origin::LocationChange hop) { return place[hop.component] == hop.from; }) &&
+    return all_of(origins[command.originIndex].locationChanges,
+                  [&](CommandOrigin::LocationChange hop) { return place[hop.component] == hop.from; }) &&
            isTrue(valueOf(command.guard));
   };
   ProgramRun run;
   auto take = [&](const Command &command) {
-    const Origin &origin = origins[command.origin];
-    for (Origin::LocationChange hop : origin.locationChanges)
+    const CommandOrigin &origin = origins[command.originIndex];
+    for (CommandOrigin::LocationChange hop : origin.locationChanges)
       place[hop.component] = hop.to;
     SystemStep step = origin.step;
     step.target = place;
     run.append(system, step, command.inputs);
   };
-  for (auto [variable, first] : zip(system.variables, firstCells)) {
+  for (auto [variable, first] : zip(system.variables, firstCellOfVariable)) {
     DataValue &value =
-        run.initialValues.emplace_back(variable.initial ? evaluate(variable.initial, {}) : leastValue(variable));
+        run.initialValues.emplace_back(variable.initial ? evaluate(variable.initial, {}) : valueNearestZero(variable));
     for (size_t i = 0; !variable.initial && i < value.elements.size(); ++i)
       value.elements.edit()[i] = state[first + i]->constant();
   }
@@ -406,8 +409,8 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
     for (auto [cell, value] : change)
       state[cell] = value;
   }
-  if (fails && !isTrue(valueOf(violation)))
-    take(*find_if(commands, [&](const Command &command) { return command.fails && isEnabled(command); }));
+  if (fails && !isTrue(valueOf(violationCondition)))
+    take(*find_if(commands, [&](const Command &command) { return command.leadsToError && isEnabled(command); }));
   run.replay = replayRun(system, run.initialValues, run.moves);
   return run;
 }

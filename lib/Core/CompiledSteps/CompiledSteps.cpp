@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Support/ExpensiveChecks.h"
+#include "tenon/Support/Tuning.h"
 
 #include "RunReconstructor.h"
 #include "StepMemo.h"
@@ -29,15 +30,15 @@ namespace {
 template <unsigned Words, bool Records = false> class StepGenerator final : public StepSampler {
 public:
   StepGenerator(StepTable &steps, const StepReducers &shared)
-      : table(steps), reducers(shared), runner(steps, Records), memos(steps.stations.size()),
-        eagerMemos(steps.stations.size()), scratch(3 * words()) {
-    for (auto [component, field] : enumerate(table.layout.locations))
-      seats.push_back({field.mask, field.word, field.shift,
-                       static_cast<uint32_t>(table.stationNumber(component, field.domain.low))});
-    for (const StepTable::Station &station : table.stations)
-      mayBeEager.push_back(!station.eager.empty());
-    if (reducers.facts) {
-      persistent.emplace(table, *reducers.facts);
+      : table(steps), reducers(shared), runner(steps, Records), memos(steps.locationRules.size()),
+        eagerMemos(steps.locationRules.size()), scratch(3 * words()) {
+    for (auto [component, field] : enumerate(table.layout.locationFields))
+      locationFields.push_back({field.mask, field.word, field.shift,
+                                static_cast<uint32_t>(table.locationIndexOf(component, field.domain.low))});
+    for (const StepTable::LocationRules &atLocation : table.locationRules)
+      locationHasEagerRules.push_back(!atLocation.eagerRules.empty());
+    if (reducers.stepDependencies) {
+      persistentSets.emplace(table, *reducers.stepDependencies);
       ruleMemos.resize(table.rules.size());
     }
   }
@@ -46,72 +47,70 @@ public:
   void sample(const uint64_t *state, uint64_t random, SuccessorBuffer &out) override;
 
   std::vector<StepRunner::StepSequence>
-      trails; ///< With `Records`, the steps that led to each successor of the last state.
+      stepsOfSuccessor; ///< With `Records`, the steps that led to each successor of the last state.
   /// With `Records`, the symmetries that were applied to each successor.
-  std::vector<std::vector<uint32_t>> symmetries;
+  std::vector<std::vector<uint32_t>> symmetriesOfSuccessor;
 
 private:
   using Memo = StepMemo<Words>;
   /// The bit field of a component's location, and the component's first index in StepTable::locationRules.
-  struct Seat {
-    size_t stationIn(const uint64_t *state) const { return first + ((state[word] & mask) >> shift); }
+  struct LocationField {
+    size_t locationIndexIn(const uint64_t *state) const { return firstLocationIndex + ((state[word] & mask) >> shift); }
 
     uint64_t mask;
-    uint32_t word, shift, first;
+    uint32_t word, shift, firstLocationIndex;
   };
   /// A list of outcomes that have not been turned into successors yet.
-  struct Pending {
+  struct PendingOutcomes {
     const uint64_t *data;
     uint32_t count, firstAction;
   };
-  static constexpr size_t FewEntries = 2048, MaxEntries = size_t(1) << 16, MaxBytes = size_t(32) << 20;
 
   size_t words() const { return Words ? Words : wordCount; }
-  /// Returns true if a cache should be split in two. The rules of a location share one cache until it gets large, or has
-  /// cost much work and still misses most of the time. Each half of the rules then gets a cache with shorter keys.
+  /// Returns true if a cache should be split in two. The rules of a location share one cache until it gets large, or
+  /// has cost much work and still misses most of the time. Each half of the rules then gets a cache with shorter keys.
   bool isToBeSplit(const Memo &memo) const {
-    constexpr Work MuchWork = 200'000;
-    constexpr size_t FewRules = 4;
-    bool isDue =
-        memo.size() >= FewEntries || (memo.rules.size() > FewRules && memo.work >= MuchWork && memo.missRateExceeds(2));
-    return !memo.isDisabled && isDue && middleOf(memo.rules) != 0;
+    bool isDue = memo.size() >= tuning::StepMemoEntriesBeforeSplit ||
+                 (memo.rules.size() > tuning::MaxRulesOfUnsplitStepMemo &&
+                  memo.work >= tuning::MinWorkToSplitStepMemo && memo.missRateExceeds(2));
+    return !memo.isDisabled && isDue && splitPositionOf(memo.rules) != 0;
   }
 
   /// Returns the position nearest to the middle at which the rules can be split without separating rules that are
   /// compiled together (StepTable::Rule::firstRuleOfBundle), or 0 if there is none.
-  size_t middleOf(ArrayRef<uint32_t> rules) const {
+  size_t splitPositionOf(ArrayRef<uint32_t> rules) const {
     auto distanceOf = [&](size_t position) {
       return std::abs(std::ssize(rules) / 2 - static_cast<ptrdiff_t>(position));
     };
     size_t best = 0;
     for (size_t position = 1; position < rules.size(); ++position)
-      if (std::optional<uint32_t> bundle = table.rules[rules[position]].bundle;
-          (!bundle || bundle != table.rules[rules[position - 1]].bundle) &&
+      if (std::optional<uint32_t> bundle = table.rules[rules[position]].firstRuleOfBundle;
+          (!bundle || bundle != table.rules[rules[position - 1]].firstRuleOfBundle) &&
           (best == 0 || distanceOf(position) < distanceOf(best)))
         best = position;
     return best;
   }
 
   LLVM_ATTRIBUTE_ALWAYS_INLINE
-  StepOutcomes outcomesOf(Memo &memo, const StepTable::Station *eager, const uint64_t *state) {
+  StepOutcomes outcomesOf(Memo &memo, const StepTable::LocationRules *eager, const uint64_t *state) {
     StepOutcomes outcomes;
-    return memo.find(state, outcomes) ? outcomes : learn(memo, eager, state);
+    return memo.find(state, outcomes) ? outcomes : runAndCacheOutcomes(memo, eager, state);
   }
   LLVM_ATTRIBUTE_ALWAYS_INLINE std::vector<Memo> &memosOf(uint32_t component, const uint64_t *state) {
-    size_t number = seats[component].stationIn(state);
+    size_t number = locationFields[component].locationIndexIn(state);
     if (memos[number].empty()) [[unlikely]]
-      addMemo(memos[number], table.stations[number].rules);
+      addMemo(memos[number], table.locationRules[number].rules);
     return memos[number];
   }
   LLVM_ATTRIBUTE_NOINLINE void addMemo(std::vector<Memo> &parts, ArrayRef<uint32_t> rules) {
-    bytes += parts.emplace_back(rules, words()).bytes();
-    pending.emplace_back();
+    memoBytes += parts.emplace_back(rules, words()).memoBytes();
+    pendingOutcomes.emplace_back();
   }
-  StepOutcomes learn(Memo &memo, const StepTable::Station *eager, const uint64_t *state);
+  StepOutcomes runAndCacheOutcomes(Memo &memo, const StepTable::LocationRules *eager, const uint64_t *state);
   LLVM_ATTRIBUTE_ALWAYS_INLINE StepOutcomes eagerOutcomes(uint32_t component, const uint64_t *state);
-  void regroup(std::vector<Memo> &parts);
-  void expandStart(const uint64_t *zero, SuccessorBuffer &out) {
-    emit(runner.start(zero), 0, zero, out);
+  void splitAndMergeMemos(std::vector<Memo> &parts);
+  void emitInitialStates(const uint64_t *zero, SuccessorBuffer &out) {
+    emitSuccessors(runner.runInitialStep(zero), 0, zero, out);
     work += runner.takeWork();
   }
   bool expandEager(const uint64_t *state, SuccessorBuffer &out);
@@ -119,16 +118,16 @@ private:
   void expandAll(const uint64_t *state, SuccessorBuffer &out);
   /// Appends a successor for each outcome. The lists have `count` outcomes in total, and only the last list may be
   /// empty.
-  void emit(ArrayRef<Pending> lists, size_t count, const uint64_t *state, SuccessorBuffer &out);
-  void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out) {
-    emit(Pending{outcomes.data, outcomes.count, firstAction}, outcomes.count, state, out);
+  void emitSuccessors(ArrayRef<PendingOutcomes> lists, size_t count, const uint64_t *state, SuccessorBuffer &out);
+  void emitSuccessors(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out) {
+    emitSuccessors(PendingOutcomes{outcomes.data, outcomes.count, firstAction}, outcomes.count, state, out);
   }
-  bool goOn(uint64_t *state, uint32_t wokenComponents, size_t successor);
-  LLVM_ATTRIBUTE_NOINLINE void representNamed(SuccessorBuffer &out, size_t successor) {
-    applied.clear();
-    reducers.representatives->choose<Words>(out.vector(successor), scratch.data(), &applied);
-    if (!applied.empty())
-      out.setAction(successor, runner.nameWithImages(out.action(successor), applied));
+  bool takeEagerSteps(uint64_t *state, uint32_t wokenComponents, size_t successor);
+  LLVM_ATTRIBUTE_NOINLINE void canonicalizeNamedSuccessor(SuccessorBuffer &out, size_t successor) {
+    appliedSymmetries.clear();
+    reducers.representatives->canonicalize<Words>(out.vector(successor), scratch.data(), &appliedSymmetries);
+    if (!appliedSymmetries.empty())
+      out.setAction(successor, runner.actionWithSymmetries(out.action(successor), appliedSymmetries));
   }
 
   StepTable &table;
@@ -137,29 +136,30 @@ private:
   /// For each location, the caches for all of its rules, and those for its eager rules only.
   std::vector<std::vector<Memo>> memos, eagerMemos;
   std::vector<std::vector<Memo>> ruleMemos;
-  std::vector<uint8_t> mayBeEager;
-  std::vector<Seat> seats;
+  std::vector<uint8_t> locationHasEagerRules;
+  std::vector<LocationField> locationFields;
   size_t wordCount = table.layout.words();
-  std::optional<PersistentSteps> persistent;
+  std::optional<PersistentSteps> persistentSets;
   std::vector<uint64_t> scratch;
-  std::vector<uint32_t> applied;
-  size_t bytes = 0;
-  bool mayRegroup = false;
+  std::vector<uint32_t> appliedSymmetries;
+  size_t memoBytes = 0;
+  bool memosNeedRegrouping = false;
   std::vector<std::pair<size_t, uint32_t>>
-      awake; ///< The index of each successor whose PackedStep::bufferEagerComponents is not 0, with that mask.
-  size_t awakeCount = 0;
-  std::vector<Pending> pending; ///< Scratch space for expandAll(), with an entry for each cache.
+      successorsWithEagerSteps; ///< The index of each successor whose PackedStep::bufferEagerComponents is not 0, with
+                                ///< that mask.
+  size_t eagerSuccessorCount = 0;
+  std::vector<PendingOutcomes> pendingOutcomes; ///< Scratch space for expandAll(), with an entry for each cache.
   Work work = 0;
 };
 
 } // namespace
 
 template <unsigned Words, bool Records>
-LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &memo, const StepTable::Station *eager,
-                                                                          const uint64_t *state) {
-  // Once a list has outgrown the space that states reserve for it, the search will be restarted anyway. So skip the rest
-  // of the breadth-first level, whose states may be slow to expand.
-  if (!Records && table.plan.room.items != 0 && table.isIncomplete)
+LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::runAndCacheOutcomes(
+    Memo &memo, const StepTable::LocationRules *eager, const uint64_t *state) {
+  // Once a list has outgrown the space that states reserve for it, the search will be restarted anyway. So skip the
+  // rest of the breadth-first level, whose states may be slow to expand.
+  if (!Records && table.plan.reservedCapacity.listItems != 0 && table.isIncomplete)
     return {};
   StepOutcomes outcomes = runner.run(memo, eager, state, /*needsFootprint=*/!memo.isDisabled);
   Work done = runner.takeWork();
@@ -168,35 +168,35 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
     return outcomes;
   ++memo.runs;
   memo.work += done;
-  bytes -= memo.bytes();
+  memoBytes -= memo.bytes();
   // Clear a cache that has grown too large, and disable it unless it has saved work. A table that exceeds the
   // processor's cache is slower than running fast rules.
-  constexpr Work EntriesForWork = 64;
-  if (memo.size() > std::clamp<Work>(EntriesForWork * memo.workOfRun(), FewEntries, MaxEntries) ||
-      (memo.size() == FewEntries && memo.hasLongKeys() && !memo.isWorthwhile()) ||
-      (memo.size() != 0 && bytes + 2 * memo.bytes() > MaxBytes)) {
+  if (memo.size() > std::clamp<Work>(tuning::StepMemoEntriesPerWork * memo.workOfRun(),
+                                     tuning::StepMemoEntriesBeforeSplit, tuning::MaxStepMemoEntries) ||
+      (memo.size() == tuning::StepMemoEntriesBeforeSplit && memo.hasLongKeys() && !memo.isWorthwhile()) ||
+      (memo.size() != 0 && memoBytes + 2 * memo.bytes() > tuning::MaxStepMemoBytes)) {
     memo.isDisabled = !memo.isWorthwhile();
     memo.clear();
-  } else if (bytes <= MaxBytes) {
+  } else if (memoBytes <= tuning::MaxStepMemoBytes) {
     memo.add(state, runner.footprint(), outcomes);
   }
-  bytes += memo.bytes();
-  mayRegroup |= !eager && (memo.isDisabled || isToBeSplit(memo));
+  memoBytes += memo.bytes();
+  memosNeedRegrouping |= !eager && (memo.isDisabled || isToBeSplit(memo));
   return outcomes;
 }
 
 /// Splits the caches for which isToBeSplit() holds, and merges adjacent disabled caches, so that their rules are
 /// compiled into one routine.
 template <unsigned Words, bool Records>
-LLVM_ATTRIBUTE_NOINLINE void StepGenerator<Words, Records>::regroup(std::vector<Memo> &parts) {
-  mayRegroup = false;
+LLVM_ATTRIBUTE_NOINLINE void StepGenerator<Words, Records>::splitAndMergeMemos(std::vector<Memo> &parts) {
+  memosNeedRegrouping = false;
   for (Memo &memo : std::exchange(parts, {})) {
     if (isToBeSplit(memo)) {
-      bytes -= memo.bytes();
-      addMemo(parts, memo.rules.take_front(middleOf(memo.rules)));
-      addMemo(parts, memo.rules.drop_front(middleOf(memo.rules)));
+      memoBytes -= memo.bytes();
+      addMemo(parts, memo.rules.take_front(splitPositionOf(memo.rules)));
+      addMemo(parts, memo.rules.drop_front(splitPositionOf(memo.rules)));
     } else if (memo.isDisabled && !parts.empty() && parts.back().isDisabled) {
-      bytes -= memo.bytes();
+      memoBytes -= memo.bytes();
       static_cast<RuleGroup &>(parts.back()) = RuleGroup({parts.back().rules.begin(), memo.rules.end()});
     } else {
       parts.push_back(std::move(memo));
@@ -206,44 +206,44 @@ LLVM_ATTRIBUTE_NOINLINE void StepGenerator<Words, Records>::regroup(std::vector<
 
 template <unsigned Words, bool Records>
 inline StepOutcomes StepGenerator<Words, Records>::eagerOutcomes(uint32_t component, const uint64_t *state) {
-  size_t number = seats[component].stationIn(state);
-  if (!mayBeEager[number])
+  size_t number = locationFields[component].locationIndexIn(state);
+  if (!locationHasEagerRules[number])
     return {};
   if (eagerMemos[number].empty()) [[unlikely]]
-    addMemo(eagerMemos[number], table.stations[number].eager);
-  work += Memo::WorkOfLookUp;
-  return outcomesOf(eagerMemos[number].front(), &table.stations[number], state);
+    addMemo(eagerMemos[number], table.locationRules[number].eagerRules);
+  work += tuning::WorkOfStepMemoLookup;
+  return outcomesOf(eagerMemos[number].front(), &table.locationRules[number], state);
 }
 
 template <unsigned Words, bool Records>
-void StepGenerator<Words, Records>::emit(ArrayRef<Pending> lists, size_t count, const uint64_t *state,
-                                         SuccessorBuffer &out) {
+void StepGenerator<Words, Records>::emitSuccessors(ArrayRef<PendingOutcomes> lists, size_t count, const uint64_t *state,
+                                                   SuccessorBuffer &out) {
   out.reserve(count);
-  if (awake.size() < awakeCount + count) [[unlikely]]
-    awake.resize(2 * (awakeCount + count));
+  if (successorsWithEagerSteps.size() < eagerSuccessorCount + count) [[unlikely]]
+    successorsWithEagerSteps.resize(2 * (eagerSuccessorCount + count));
   // Use a single loop over all lists, so that the processor need not predict the length of each.
-  const Pending *list = lists.data();
-  size_t length = words(), woken = awakeCount;
+  const PendingOutcomes *list = lists.data();
+  size_t length = words(), woken = eagerSuccessorCount;
   for (uint32_t i = 0; count != 0; --count) {
     const uint64_t *outcome = list->data + i * (length + 1);
     auto wokenComponents = static_cast<uint32_t>(*outcome >> 32);
-    awake[woken] = {out.size(), wokenComponents};
+    successorsWithEagerSteps[woken] = {out.size(), wokenComponents};
     woken += wokenComponents != 0;
-    flipBits(state, outcome + 1, length, out.append(static_cast<uint32_t>(*outcome) + list->firstAction));
+    xorWords(state, outcome + 1, length, out.append(static_cast<uint32_t>(*outcome) + list->firstAction));
     if constexpr (Records)
-      trails.push_back(runner.trail(i));
+      stepsOfSuccessor.push_back(runner.stepsOfOutcome(i));
     uint32_t isLast = ++i == list->count;
     list += isLast;
     i &= isLast - 1;
   }
-  awakeCount = woken;
+  eagerSuccessorCount = woken;
 }
 
 template <unsigned Words, bool Records>
 bool StepGenerator<Words, Records>::expandEager(const uint64_t *state, SuccessorBuffer &out) {
   for (uint32_t component : table.eagerComponents)
     if (StepOutcomes outcomes = eagerOutcomes(component, state); outcomes.count != 0) {
-      emit(outcomes, 0, state, out);
+      emitSuccessors(outcomes, 0, state, out);
       return true;
     }
   return false;
@@ -251,17 +251,18 @@ bool StepGenerator<Words, Records>::expandEager(const uint64_t *state, Successor
 
 template <unsigned Words, bool Records>
 bool StepGenerator<Words, Records>::expandPersistent(const uint64_t *state, SuccessorBuffer &out) {
-  ArrayRef<uint32_t> rules = persistent->choose(state);
+  ArrayRef<uint32_t> rules = persistentSets->choosePersistentSet(state);
   uint32_t action = 0;
   for (uint32_t rule : rules) {
     if (ruleMemos[rule].empty()) [[unlikely]] {
       const StepTable::Rule &source = table.rules[rule];
-      ArrayRef<uint32_t> all = table.stations[table.stationNumber(source.component, source.transition->from)].rules;
+      ArrayRef<uint32_t> all =
+          table.locationRules[table.locationIndexOf(source.component, source.transition->from)].rules;
       addMemo(ruleMemos[rule], *find(all, rule));
     }
     StepOutcomes outcomes = outcomesOf(ruleMemos[rule].front(), nullptr, state);
-    emit(outcomes, action, state, out);
-    action += outcomes.actions;
+    emitSuccessors(outcomes, action, state, out);
+    action += outcomes.actionCount;
   }
   return !rules.empty();
 }
@@ -272,37 +273,39 @@ void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBu
   // processor.
   uint32_t action = 0;
   size_t lists = 0, count = 0, lookUps = 0;
-  auto flush = [&] { emit({pending.data(), std::exchange(lists, 0)}, std::exchange(count, 0), state, out); };
+  auto flush = [&] {
+    emitSuccessors({pendingOutcomes.data(), std::exchange(lists, 0)}, std::exchange(count, 0), state, out);
+  };
   for (uint32_t component : table.leadingComponents) {
     std::vector<Memo> &parts = memosOf(component, state);
     for (Memo &memo : parts) {
       StepOutcomes outcomes;
       bool isKnown = memo.find(state, outcomes);
       if (!isKnown) [[unlikely]]
-        outcomes = learn(memo, nullptr, state);
+        outcomes = runAndCacheOutcomes(memo, nullptr, state);
       __builtin_prefetch(outcomes.data);
-      pending[lists] = {outcomes.data, outcomes.count, action};
+      pendingOutcomes[lists] = {outcomes.data, outcomes.count, action};
       lists += outcomes.count != 0;
       count += outcomes.count;
-      action += outcomes.actions;
+      action += outcomes.actionCount;
       ++lookUps;
       if (!isKnown && outcomes.count != 0) [[unlikely]]
         flush();
     }
-    if (mayRegroup) [[unlikely]] {
+    if (memosNeedRegrouping) [[unlikely]] {
       flush();
-      regroup(parts);
+      splitAndMergeMemos(parts);
     }
   }
   flush();
-  work += Memo::WorkOfLookUp * lookUps;
+  work += tuning::WorkOfStepMemoLookup * lookUps;
 }
 
 /// Continues a successor with the eager steps (StepPlan.h) of the components in the given bit mask, as long as
 /// these steps are deterministic. Returns false if they lead to ERROR.
 template <unsigned Words, bool Records>
-bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wokenComponents, size_t successor) {
-  for (unsigned length = 0; wokenComponents != 0 && length < StepRunner::MaxChain;) {
+bool StepGenerator<Words, Records>::takeEagerSteps(uint64_t *state, uint32_t wokenComponents, size_t successor) {
+  for (unsigned length = 0; wokenComponents != 0 && length < tuning::MaxMergedEagerSteps;) {
     uint32_t component = countr_zero(wokenComponents);
     wokenComponents &= wokenComponents - 1;
     for (; component < table.system.components.size(); component += 32) {
@@ -310,10 +313,10 @@ bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wokenComponen
       if (outcomes.count != 1)
         continue;
       if constexpr (Records)
-        append_range(trails[successor], runner.trail(0));
+        append_range(stepsOfSuccessor[successor], runner.stepsOfOutcome(0));
       if (*outcomes.data & SuccessorBuffer::ErrorFlag)
         return false;
-      flipBits(state, outcomes.data + 1, words(), state);
+      xorWords(state, outcomes.data + 1, words(), state);
       wokenComponents |= static_cast<uint32_t>(*outcomes.data >> 32);
       ++length;
     }
@@ -325,21 +328,21 @@ template <unsigned Words, bool Records>
 void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffer &out) {
   size_t first = out.size();
   if constexpr (Records)
-    trails.clear();
-  awakeCount = 0;
+    stepsOfSuccessor.clear();
+  eagerSuccessorCount = 0;
   bool postpones = false;
   if (table.layout.startedBit.get(state) == 0) [[unlikely]]
-    expandStart(state, out);
-  else if (expandEager(state, out) || (persistent && expandPersistent(state, out)))
+    emitInitialStates(state, out);
+  else if (expandEager(state, out) || (persistentSets && expandPersistent(state, out)))
     postpones = true;
   else
     expandAll(state, out);
-  for (auto [successor, wokenComponents] : ArrayRef(awake.data(), awakeCount))
-    if (!out.isError(successor) && !goOn(out.vector(successor), wokenComponents, successor - first))
+  for (auto [successor, wokenComponents] : ArrayRef(successorsWithEagerSteps.data(), eagerSuccessorCount))
+    if (!out.isError(successor) && !takeEagerSteps(out.vector(successor), wokenComponents, successor - first))
       out.markError(successor);
   if constexpr (Records)
-    symmetries.assign(out.size() - first, {});
-  if (reducers.representatives && (!postpones || reducers.canonicalizesAll)) {
+    symmetriesOfSuccessor.assign(out.size() - first, {});
+  if (reducers.representatives && (!postpones || reducers.mayCanonicalizeReducedStates)) {
     [[maybe_unused]] auto staysInOrbit = [&](size_t i) {
       return out.isError(i) || reducers.representatives->staysInOrbit<Words>(out.vector(i));
     };
@@ -347,47 +350,47 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
            "a representative is an image of its state");
     for (size_t i = first; i < out.size(); ++i)
       if (!out.isError(i) && table.plan.namesSteps)
-        representNamed(out, i);
+        canonicalizeNamedSuccessor(out, i);
       else if (!out.isError(i))
-        reducers.representatives->choose<Words>(out.vector(i), scratch.data(),
-                                                Records ? &symmetries[i - first] : nullptr);
+        reducers.representatives->canonicalize<Words>(out.vector(i), scratch.data(),
+                                                      Records ? &symmetriesOfSuccessor[i - first] : nullptr);
   }
   out.reductionWork += std::exchange(work, 0);
 }
 
 template <unsigned Words, bool Records>
 void StepGenerator<Words, Records>::sample(const uint64_t *state, uint64_t random, SuccessorBuffer &out) {
-  if (Records || table.layout.startedBit.get(state) == 0 || !table.eagerComponents.empty() || persistent ||
+  if (Records || table.layout.startedBit.get(state) == 0 || !table.eagerComponents.empty() || persistentSets ||
       reducers.representatives)
     return expand(state, out);
   auto rotated = [](size_t i, uint32_t fraction, size_t count) {
     i += uint64_t(fraction) * count >> 32;
     return i < count ? i : i - count;
   };
-  awakeCount = 0;
+  eagerSuccessorCount = 0;
   bool moves = false;
   for (size_t leader = 0, seen = out.size(); !moves && leader < table.leadingComponents.size(); ++leader) {
     std::vector<Memo> &parts =
         memosOf(table.leadingComponents[rotated(leader, random >> 32, table.leadingComponents.size())], state);
     for (size_t part = 0; !moves && part < parts.size(); ++part) {
-      emit(outcomesOf(parts[rotated(part, random, parts.size())], nullptr, state), 0, state, out);
+      emitSuccessors(outcomesOf(parts[rotated(part, random, parts.size())], nullptr, state), 0, state, out);
       for (; !moves && seen < out.size(); ++seen)
         moves = !out.isError(seen) && !std::equal(state, state + words(), out.vector(seen));
     }
-    if (mayRegroup) [[unlikely]]
-      regroup(parts);
+    if (memosNeedRegrouping) [[unlikely]]
+      splitAndMergeMemos(parts);
   }
   out.reductionWork += std::exchange(work, 0);
 }
 
 CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation) : sourceSystem(system) {
-  const ProgramSystem &planned = plan.copies ? *plan.copies : system;
+  const ProgramSystem &planned = plan.expandedSystem ? *plan.expandedSystem : system;
   table = std::make_unique<StepTable>(planned, std::move(plan), stopsAtViolation);
   reducers = std::make_unique<StepReducers>(*table);
   // Search on the steps that keep their loops, unless the state fits into one word. Sets are then so small that the
   // expanded steps are faster.
-  bool isNarrow = table->layout.words() == 1 && !hasLists();
-  if (table->plan.copies && !reducers->facts && !isNarrow)
+  bool isNarrow = table->layout.words() == 1 && !hasReducedCapacity();
+  if (table->plan.expandedSystem && !reducers->stepDependencies && !isNarrow)
     if (std::optional<StepPlan> same = planWithoutExpansion(system, table->plan))
       unexpandedTable = std::make_unique<StepTable>(system, std::move(*same), stopsAtViolation);
 }
@@ -405,38 +408,38 @@ std::unique_ptr<NextState::Generator> CompiledSteps::generator() const {
   }
 }
 
-ArrayRef<uint64_t> CompiledSteps::endsOfFields() const {
-  return table->layout.ends;
+ArrayRef<uint64_t> CompiledSteps::fieldEndMask() const {
+  return table->layout.fieldEndBits;
 }
 
 bool CompiledSteps::mayRest(const uint64_t *state) const {
-  return table->rest.contains(table->layout.placeOf(state));
+  return table->validEndPlaces.contains(table->layout.placeOf(state));
 }
 
 Work CompiledSteps::workOfState() const {
   Work work = 60 + 10 * table->layout.words() + 3 * (table->leadingComponents.size() + table->eagerComponents.size());
-  if (reducers->facts)
-    work += 10 * reducers->facts->steps.size();
+  if (reducers->stepDependencies)
+    work += 10 * reducers->stepDependencies->steps.size();
   if (reducers->representatives)
-    work += reducers->representatives->work() * table->leadingComponents.size();
+    work += reducers->representatives->minCanonicalizationWork() * table->leadingComponents.size();
   return work;
 }
 
-bool CompiledSteps::reduces() const {
-  return table->plan.reduces || reducers->facts;
+bool CompiledSteps::appliesReduction() const {
+  return table->plan.appliesReduction || reducers->stepDependencies;
 }
 
 bool CompiledSteps::isIncomplete() const {
   return (unexpandedTable ? unexpandedTable : table)->isIncomplete;
 }
 
-bool CompiledSteps::hasSeenCut() const {
-  return (unexpandedTable ? unexpandedTable : table)->hasSeenCut;
+bool CompiledSteps::hasSeenStepCutByBound() const {
+  return (unexpandedTable ? unexpandedTable : table)->hasSeenStepCutByBound;
 }
 
 bool CompiledSteps::hasSeenChangeOf(VariableId variable) const {
   const StepTable &searched = *(unexpandedTable ? unexpandedTable : table);
-  return any_of(searched.layout.cellsOf(variable),
+  return any_of(searched.layout.fieldsOf(variable),
                 [&](const BitField &field) { return (searched.changedBits[field.word] & field.mask) != 0; });
 }
 
@@ -444,16 +447,16 @@ Work CompiledSteps::takeWorkOfCompiling() {
   return std::exchange((unexpandedTable ? unexpandedTable : table)->workOfCompiling, 0);
 }
 
-bool CompiledSteps::hasLists() const {
-  return table->layout.hasReducedRoom;
+bool CompiledSteps::hasReducedCapacity() const {
+  return table->layout.hasReducedCapacity;
 }
 
 const StepPlan &CompiledSteps::plan() const {
   return table->plan;
 }
 
-uint64_t CompiledSteps::initialCount() const {
-  return table->start().inputCount;
+uint64_t CompiledSteps::initialValuationCount() const {
+  return table->stepToInitialStates().inputCombinationCount;
 }
 
 //===----------------------------------------------------------------------===//
@@ -475,7 +478,8 @@ static StepRunner::StepSequence stepsAlong(const StatePath &path, StepGenerator<
     while ((hasSameActions && buffer.action(i) != action) || buffer.isError(i) != !target ||
            (target && !std::equal(target->begin(), target->end(), buffer.vector(i))))
       ++i;
-    real.append(generator.trails[i], generator.symmetries[i], path.states[depth].vec(), target ? &*target : nullptr, steps);
+    real.appendRealSteps(generator.stepsOfSuccessor[i], generator.symmetriesOfSuccessor[i], path.states[depth].vec(),
+                         target ? &*target : nullptr, steps);
   }
   return steps;
 }
@@ -483,74 +487,76 @@ static StepRunner::StepSequence stepsAlong(const StatePath &path, StepGenerator<
 namespace {
 
 /// Enumerates the combinations of values that the inputs and choices of one step can have in a given state.
-class InputRows {
+class InputCombinations {
 public:
-  explicit InputRows(StepRunner &runner) : runner(runner) {}
+  explicit InputCombinations(StepRunner &runner) : runner(runner) {}
 
-  void moveTo(const PackedStep &next, const uint64_t *state) {
+  void selectStep(const PackedStep &next, const uint64_t *state) {
     step = &next;
-    runner.listChoices(next, state, chosen);
+    runner.listChoices(next, state, choiceRows);
   }
-  uint64_t size() const { return chosen.count * step->inputCount; }
+  uint64_t size() const { return choiceRows.count * step->inputCombinationCount; }
   const int64_t *operator[](uint64_t row) const {
-    return runner.inputsOf(*step, row % step->inputCount, chosen.row(*step, row / step->inputCount));
+    return runner.buildInputValues(*step, row % step->inputCombinationCount,
+                                   choiceRows.row(*step, row / step->inputCombinationCount));
   }
 
 private:
   StepRunner &runner;
   const PackedStep *step = nullptr;
-  StepRunner::ChoiceRows chosen;
+  StepRunner::ChoiceRows choiceRows;
 };
 
 /// For each step of a run, the packed state before it and the index of its input values in InputCombinations.
 struct TakenInputs {
-  std::vector<uint64_t> states, rows;
+  std::vector<uint64_t> states, inputIndices;
 };
 
 } // namespace
 
 /// Searches depth first for the lexicographically least inputs of the steps with which the last step satisfies
 /// `isFault`. The run must begin with the states in `through`.
-static std::optional<TakenInputs> leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
-                                              function_ref<bool(StepRunner::Result, const uint64_t *)> isFault,
-                                              const StateSequence &through, const Budget &budget) {
+static std::optional<TakenInputs>
+findLeastInputsToFault(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
+                       function_ref<bool(StepRunner::Result, const uint64_t *)> isFault, const StateSequence &through,
+                       const Budget &budget) {
   TakenInputs taken{std::vector<uint64_t>((steps.size() + 1) * words), std::vector<uint64_t>(steps.size())};
   auto stateAt = [&](size_t depth) { return MutableArrayRef(taken.states).slice(depth * words, words); };
   std::set<std::pair<size_t, std::vector<uint64_t>>> deadEnds;
-  InputRows rows(runner);
-  rows.moveTo(*steps.front(), stateAt(0).data());
+  InputCombinations rows(runner);
+  rows.selectStep(*steps.front(), stateAt(0).data());
   size_t depth = 0;
   for (uint64_t tries = 1;; ++tries) {
     if (tries % 4096 == 0 && !is_contained({Budget::Limit::None, Budget::Limit::States}, budget.exceeded()))
       return std::nullopt;
-    if (taken.rows[depth] == rows.size()) {
+    if (taken.inputIndices[depth] == rows.size()) {
       if (depth == 0)
         return std::nullopt;
       deadEnds.emplace(depth, stateAt(depth).vec());
-      ++taken.rows[--depth];
-      rows.moveTo(*steps[depth], stateAt(depth).data());
+      ++taken.inputIndices[--depth];
+      rows.selectStep(*steps[depth], stateAt(depth).data());
       continue;
     }
     MutableArrayRef<uint64_t> after = stateAt(depth + 1);
     StepRunner::Result result =
-        runner.takeStep(*steps[depth], rows[taken.rows[depth]], stateAt(depth).data(), after.data());
+        runner.takeStep(*steps[depth], rows[taken.inputIndices[depth]], stateAt(depth).data(), after.data());
     bool isOnPath = depth + 1 >= through.size() || equal(through[depth + 1], after), isLast = depth + 1 == steps.size();
     if (isOnPath && isLast && isFault(result, after.data()))
       return taken;
     if (isOnPath && !isLast && result == StepRunner::Result::Taken && !deadEnds.contains({depth + 1, after.vec()})) {
-      taken.rows[++depth] = 0;
-      rows.moveTo(*steps[depth], after.data());
+      taken.inputIndices[++depth] = 0;
+      rows.selectStep(*steps[depth], after.data());
     } else {
-      ++taken.rows[depth];
+      ++taken.inputIndices[depth];
     }
   }
 }
 
-std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const Budget &budget) const {
+std::optional<ProgramRun> CompiledSteps::runToFault(const StatePath &path, const Budget &budget) const {
   return reconstructRun(path, /*keepsStates=*/false, budget);
 }
 
-std::optional<ProgramRun> CompiledSteps::runThrough(const StatePath &path, const Budget &budget) const {
+std::optional<ProgramRun> CompiledSteps::runThroughStates(const StatePath &path, const Budget &budget) const {
   return reconstructRun(path, /*keepsStates=*/true, budget);
 }
 
@@ -575,13 +581,13 @@ std::optional<ProgramRun> CompiledSteps::reconstructRun(const StatePath &path, b
   StepRunner runner(*table, false);
   const StateSequence anyStates;
   std::optional<TakenInputs> inputs =
-      leastInputs(trail, runner, words, isFault, keepsStates ? path.states : anyStates, budget);
+      findLeastInputsToFault(trail, runner, words, isFault, keepsStates ? path.states : anyStates, budget);
   if (!inputs)
     return std::nullopt;
-  InputRows rows(runner);
+  InputCombinations rows(runner);
   auto inputsOf = [&](size_t depth) {
-    rows.moveTo(*trail[depth], &inputs->states[depth * words]);
-    return trail[depth]->code.inputValues(rows[inputs->rows[depth]]);
+    rows.selectStep(*trail[depth], &inputs->states[depth * words]);
+    return trail[depth]->code.inputValues(rows[inputs->inputIndices[depth]]);
   };
 
   Place place = initialPlace(system);
@@ -589,10 +595,10 @@ std::optional<ProgramRun> CompiledSteps::reconstructRun(const StatePath &path, b
   auto chosen = initial.begin();
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.initial)
-      values.push_back(table->isLive(place, id) ? *chosen++ : leastValue(variable));
+      values.push_back(table->isLive(place, id) ? *chosen++ : valueNearestZero(variable));
   ProgramRun run = runOf(system, {}, TraceFormula(system), values);
   for (size_t depth = 1; depth < trail.size(); ++depth) {
-    for (auto [component, location] : trail[depth]->targets)
+    for (auto [component, location] : trail[depth]->targetLocations)
       place[component] = location;
     SystemStep step = trail[depth]->source;
     step.target = place;

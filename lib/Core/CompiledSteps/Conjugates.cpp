@@ -9,15 +9,15 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the composition of two maps of components and locations, with `first` applied first.
-static std::vector<StepSymmetry::Image> composedPlaces(ArrayRef<StepSymmetry::Image> first,
-                                                       ArrayRef<StepSymmetry::Image> second) {
-  std::vector<StepSymmetry::Image> both;
-  for (const StepSymmetry::Image &one : first) {
-    const StepSymmetry::Image &other = second[one.slot];
+static std::vector<StepSymmetry::SlotImage> composeComponentImages(ArrayRef<StepSymmetry::SlotImage> first,
+                                                                   ArrayRef<StepSymmetry::SlotImage> second) {
+  std::vector<StepSymmetry::SlotImage> both;
+  for (const StepSymmetry::SlotImage &one : first) {
+    const StepSymmetry::SlotImage &other = second[one.targetSlot];
     std::vector<uint32_t> values;
-    for (uint32_t location : seq<uint32_t>(std::max(one.values.size(), other.values.size())))
+    for (uint32_t location : seq<uint32_t>(std::max(one.imageOfValue.size(), other.imageOfValue.size())))
       values.push_back(other(one(location)));
-    both.push_back({other.slot, is_sorted(values) ? std::vector<uint32_t>() : std::move(values)});
+    both.push_back({other.targetSlot, is_sorted(values) ? std::vector<uint32_t>() : std::move(values)});
   }
   return both;
 }
@@ -34,30 +34,34 @@ static StepSymmetry::Counterparts composedCounterparts(const StepSymmetry::Count
 }
 
 Conjugates::Conjugates(const StepSymmetry &rotation, const StateMap &map)
-    : rotation(rotation), map(map), inversePlaces(map.places), inverseCounterparts(rotation.counterparts) {
-  for (unsigned power = 2; power < rotation.order; ++power) {
-    inversePlaces = composedPlaces(inversePlaces, map.places);
+    : rotation(rotation), rotationMap(map), inverseComponentImages(map.componentImages),
+      inverseCounterparts(rotation.counterparts) {
+  for (unsigned power = 2; power < rotation.cycleLength; ++power) {
+    inverseComponentImages = composeComponentImages(inverseComponentImages, map.componentImages);
     inverseCounterparts = composedCounterparts(inverseCounterparts, rotation.counterparts);
   }
 }
 
 bool Conjugates::appliesTo(const StateMap &exchange) const {
-  for (auto [slot, image] : enumerate(composedPlaces(inversePlaces, map.places)))
-    if (image.slot != slot || !image.values.empty())
+  for (auto [slot, image] : enumerate(composeComponentImages(inverseComponentImages, rotationMap.componentImages)))
+    if (image.targetSlot != slot || !image.imageOfValue.empty())
       return false;
-  auto haveOneUnknown = [](const StateMap::Site &a, const StateMap::Site &b) { return a.unknown == b.unknown; };
-  for (const StateMap *one : {&map, &exchange})
-    for (auto [sites, target] : zip(one->sites, one->targets))
-      if (!std::ranges::equal(sites, one->sites[target], haveOneUnknown))
+  auto haveOneUnknown = [](const StateMap::GuardedPermutation &a, const StateMap::GuardedPermutation &b) {
+    return a.guessVariable == b.guessVariable;
+  };
+  for (const StateMap *one : {&rotationMap, &exchange})
+    for (auto [sites, target] : zip(one->permutationsOfVariable, one->targetOfVariable))
+      if (!std::ranges::equal(sites, one->permutationsOfVariable[target], haveOneUnknown))
         return false;
   return true;
 }
 
-std::vector<StepSymmetry::Image> Conjugates::placesOfPrecedingSwap(ArrayRef<StepSymmetry::Image> places) const {
-  return composedPlaces(composedPlaces(map.places, places), inversePlaces);
+std::vector<StepSymmetry::SlotImage> Conjugates::imagesOfPrecedingSwap(ArrayRef<StepSymmetry::SlotImage> places) const {
+  return composeComponentImages(composeComponentImages(rotationMap.componentImages, places), inverseComponentImages);
 }
 
-StepSymmetry::Counterparts Conjugates::counterpartsOfPreceding(const StepSymmetry::Counterparts &counterparts) const {
+StepSymmetry::Counterparts
+Conjugates::counterpartsOfPrecedingSwap(const StepSymmetry::Counterparts &counterparts) const {
   return composedCounterparts(composedCounterparts(rotation.counterparts, counterparts), inverseCounterparts);
 }
 

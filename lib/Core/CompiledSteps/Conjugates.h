@@ -17,19 +17,20 @@ public:
   /// The rotation and its map must have been proved, and must outlive this object.
   Conjugates(const StepSymmetry &rotation, const StateMap &map);
 
-  /// Returns true if conjugating the swap `exchange` by the rotation gives the swap of the preceding pair. Both maps must
-  /// move each variable to one with the same guess variables, and a full turn of the rotation must be the identity.
+  /// Returns true if conjugating the swap `exchange` by the rotation gives the swap of the preceding pair. Both maps
+  /// must move each variable to one with the same guess variables, and a full turn of the rotation must be the
+  /// identity.
   bool appliesTo(const StateMap &exchange) const;
-  /// Given the component images of a swap of adjacent threads, returns those of the swap of the preceding pair. The next
-  /// function does the same for the counterparts of steps.
-  std::vector<StepSymmetry::Image> placesOfPrecedingSwap(llvm::ArrayRef<StepSymmetry::Image> places) const;
-  StepSymmetry::Counterparts counterpartsOfPreceding(const StepSymmetry::Counterparts &counterparts) const;
+  /// Given the component images of a swap of adjacent threads, returns those of the swap of the preceding pair. The
+  /// next function does the same for the counterparts of steps.
+  std::vector<StepSymmetry::SlotImage> imagesOfPrecedingSwap(llvm::ArrayRef<StepSymmetry::SlotImage> places) const;
+  StepSymmetry::Counterparts counterpartsOfPrecedingSwap(const StepSymmetry::Counterparts &counterparts) const;
 
 private:
   const StepSymmetry &rotation;
-  const StateMap &map;
+  const StateMap &rotationMap;
   /// The component images and step counterparts of the inverse rotation, computed as a power of the rotation.
-  std::vector<StepSymmetry::Image> inversePlaces;
+  std::vector<StepSymmetry::SlotImage> inverseComponentImages;
   StepSymmetry::Counterparts inverseCounterparts;
 };
 

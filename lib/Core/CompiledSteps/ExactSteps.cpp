@@ -14,11 +14,11 @@ namespace tenon {
 
 /// UnreadSlotMarker marks a slot that no step reads. The values above it, up to MaxNumberCode, are codes for fractions
 /// and big numbers, so an integer in that range must be encoded too.
-static constexpr int64_t MarkOfSlot = INT64_MIN, GreatestCode = INT64_MIN / 2;
+static constexpr int64_t UnreadSlotMarker = INT64_MIN, MaxNumberCode = INT64_MIN / 2;
 
 ExactSteps::ExactSteps(const SystemRules &given, bool keepsAll)
-    : evaluator(given.system.variables), rules(given), system(given.system), hasCodes(keepsAll),
-      locationCount(initialPlace(system).size()), layout(system.variables), compiled(given.all().size()) {}
+    : evaluator(given.system.variables), rules(given), system(given.system), encodesLargeNumbers(keepsAll),
+      locationCount(initialPlace(system).size()), layout(system.variables), flatStepCache(given.all().size()) {}
 
 //===----------------------------------------------------------------------===//
 // Rows
@@ -28,19 +28,19 @@ size_t ExactSteps::HashOfNumber::operator()(const Rational &number) const {
   return hash_combine(number.numerator, number.denominator);
 }
 
-bool ExactSteps::isCode(int64_t number) const {
-  return hasCodes && number <= GreatestCode;
+bool ExactSteps::isEncodedNumber(int64_t number) const {
+  return encodesLargeNumbers && number <= MaxNumberCode;
 }
 
-std::optional<int64_t> ExactSteps::codeOf(const Rational &number) {
-  if (number.denominator == 1 && number.numerator > (hasCodes ? GreatestCode : MarkOfSlot) &&
+std::optional<int64_t> ExactSteps::encodeNumber(const Rational &number) {
+  if (number.denominator == 1 && number.numerator > (encodesLargeNumbers ? MaxNumberCode : UnreadSlotMarker) &&
       number.numerator <= INT64_MAX)
     return static_cast<int64_t>(number.numerator);
-  if (!hasCodes)
+  if (!encodesLargeNumbers)
     return std::nullopt;
-  auto [entry, isNew] = codes.try_emplace(number, MarkOfSlot + 1 + std::ssize(codedNumbers));
+  auto [entry, isNew] = codeOfNumber.try_emplace(number, UnreadSlotMarker + 1 + std::ssize(numberOfCode));
   if (isNew)
-    codedNumbers.push_back(&entry->first);
+    numberOfCode.push_back(&entry->first);
   return entry->second;
 }
 
@@ -48,7 +48,7 @@ std::optional<StateRow> ExactSteps::rowOf(const ConcreteState &state) {
   StateRow row(state.place.begin(), state.place.end());
   for (const DataValue &value : state.values)
     for (const Rational &number : value.elements) {
-      std::optional<int64_t> code = codeOf(number);
+      std::optional<int64_t> code = encodeNumber(number);
       if (!code)
         return std::nullopt;
       row.push_back(*code);
@@ -60,10 +60,10 @@ DataValue ExactSteps::variableIn(ArrayRef<int64_t> row, VariableId variable) con
   ValueRow numbers = valuesIn(row).slice(layout.offset(variable), layout.size(variable));
   DataValue value = layout.valueOf(variable, valuesIn(row));
   for (auto [element, number] : zip(value.elements.edit(), numbers))
-    if (number == MarkOfSlot)
-      element = leastValue(system.variables[variable]).elements.front();
-    else if (isCode(number))
-      element = *codedNumbers[number - MarkOfSlot - 1];
+    if (number == UnreadSlotMarker)
+      element = valueNearestZero(system.variables[variable]).elements.front();
+    else if (isEncodedNumber(number))
+      element = *numberOfCode[number - UnreadSlotMarker - 1];
   return value;
 }
 
@@ -78,9 +78,9 @@ ConcreteState ExactSteps::stateOf(ArrayRef<int64_t> row) const {
 // Compiling
 //===----------------------------------------------------------------------===//
 
-SystemStep FlatStep::at(Place place) const {
-  SystemStep step = original;
-  for (auto [component, location] : targets)
+SystemStep FlatStep::systemStepAt(Place place) const {
+  SystemStep step = sourceStep;
+  for (auto [component, location] : targetLocations)
     place[component] = location;
   step.target = std::move(place);
   return step;
@@ -128,10 +128,10 @@ FlatStep ExactSteps::flatten(uint32_t rule, SystemStep step, const Place &place)
     addStores(flat, update.variable, flattened(update.value));
     flat.usesInputs |= mentionsInputs(update.value);
   }
-  size_t sent = action.kind == ActionKind::Read ? 0 : action.sent.size();
+  size_t sent = action.kind == ActionKind::Read ? 0 : action.sentValues.size();
   for (auto [position, part] : enumerate(withoutColumns(action, step.message, terms))) {
     if (position == sent)
-      flat.firstInput = flat.message.size();
+      flat.firstInputInMessage = flat.message.size();
     flat.usesInputs |= position >= sent + given.size() && mentionsInputs(part);
     if (part->sort().length == 0)
       flat.message.push_back(flattened(part));
@@ -140,18 +140,18 @@ FlatStep ExactSteps::flatten(uint32_t rule, SystemStep step, const Place &place)
   }
   for (auto [component, location] : enumerate(step.target))
     if (location != place[component])
-      flat.targets.emplace_back(component, location);
-  flat.fails = is_contained(ArrayRef(step.target).take_front(system.components.size()), ErrorLocation);
+      flat.targetLocations.emplace_back(component, location);
+  flat.leadsToError = is_contained(ArrayRef(step.target).take_front(system.components.size()), ErrorLocation);
   flat.rule = rule;
-  flat.original = std::move(step);
+  flat.sourceStep = std::move(step);
   return flat;
 }
 
 ArrayRef<FlatStep> ExactSteps::stepsOf(uint32_t number, const Place &place) {
   const SystemRule &rule = rules.all()[number];
-  if (!rule.isReadyAt(place))
+  if (!rule.arePartnersReadyAt(place))
     return {};
-  auto [known, isNew] = compiled[number].try_emplace(rule.locationsIn(place));
+  auto [known, isNew] = flatStepCache[number].try_emplace(rule.relevantLocationsIn(place));
   if (isNew)
     for (SystemStep &step : rules.stepsOf(rule, place))
       known->second.push_back(flatten(number, std::move(step), place));
@@ -182,53 +182,53 @@ DataValue ExactSteps::valueOf(Term term) {
 Rational ExactSteps::scalarOf(Term term) {
   if (isConstant(term))
     return term->constant();
-  return currentRowHasCodes ? valueOf(term).scalar() : evaluator.scalar(term, valuesIn(currentRow));
+  return currentRowHasCodes ? valueOf(term).scalar() : evaluator.evaluateScalar(term, valuesIn(currentRow));
 }
 
 bool ExactSteps::isEnabled(const FlatStep &step, ArrayRef<int64_t> row, ArrayRef<DataValue> values) {
   inputs = values;
   if (any_of(values, [](const DataValue &value) { return value.sort.kind == SortKind::Array; })) {
-    scalars.clear();
+    flattenedInputs.clear();
     for (const DataValue &value : values)
       for (const Rational &number : value.elements)
-        scalars.push_back({step.inputs[scalars.size()].name->sort(), {number}});
-    inputs = scalars;
+        flattenedInputs.push_back({step.inputs[flattenedInputs.size()].name->sort(), {number}});
+    inputs = flattenedInputs;
   }
   evaluator.setInputs(inputs);
   currentRow = row;
-  currentRowHasCodes = !codedNumbers.empty() && any_of(row, [&](int64_t number) { return isCode(number); });
+  currentRowHasCodes = !numberOfCode.empty() && any_of(row, [&](int64_t number) { return isEncodedNumber(number); });
   return isTrue(scalarOf(step.guard));
 }
 
-std::optional<int64_t> ExactSteps::numberOf(Term term) {
-  return codeOf(scalarOf(term));
+std::optional<int64_t> ExactSteps::evaluateToSlotValue(Term term) {
+  return encodeNumber(scalarOf(term));
 }
 
 /// Stores a value in a slot, and returns false if it does not fit. An array element that holds UnreadSlotMarker and is
 /// copied onto itself keeps the marker.
-bool ExactSteps::store(const Rational &value, int64_t &slot) {
-  if (slot == MarkOfSlot && value.numerator == MarkOfSlot)
+bool ExactSteps::storeInSlot(const Rational &value, int64_t &slot) {
+  if (slot == UnreadSlotMarker && value.numerator == UnreadSlotMarker)
     return true;
-  std::optional<int64_t> code = codeOf(value);
+  std::optional<int64_t> code = encodeNumber(value);
   slot = code.value_or(slot);
   return code.has_value();
 }
 
-bool ExactSteps::follow(const FlatStep &step, StateRow &next) {
+bool ExactSteps::computeSuccessor(const FlatStep &step, StateRow &next) {
   next.assign(currentRow.begin(), currentRow.end());
   for (const auto &[slot, length, index, value] : step.stores) {
     if (value->sort().kind == SortKind::Array) {
       DataValue array = valueOf(value);
       for (auto [element, number] : enumerate(array.elements))
-        if (!store(number, next[slot + element]))
+        if (!storeInSlot(number, next[slot + element]))
           return false;
     } else if (Rational position = index ? scalarOf(index) : Rational();
                SmallDomain{0, length - 1}.contains(position) &&
-               !store(scalarOf(value), next[slot + static_cast<int64_t>(position.numerator)])) {
+               !storeInSlot(scalarOf(value), next[slot + static_cast<int64_t>(position.numerator)])) {
       return false;
     }
   }
-  for (auto [component, location] : step.targets)
+  for (auto [component, location] : step.targetLocations)
     next[component] = location;
   return true;
 }

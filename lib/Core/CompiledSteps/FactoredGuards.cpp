@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-Term GuardFactorizer::disjunctionOf(ArrayRef<ArrayRef<Term>> cases) {
+Term GuardFactorizer::factoredDisjunctionOf(ArrayRef<ArrayRef<Term>> cases) {
   // Flatten nested disjunctions first, because their cases may share a prefix with the others.
   auto isDisjunction = [](ArrayRef<Term> parts) { return parts.size() == 1 && parts.front()->op() == TermOp::Or; };
   if (cases.size() > 1 && any_of(cases, isDisjunction))
@@ -28,7 +28,7 @@ Term GuardFactorizer::disjunctionOf(ArrayRef<ArrayRef<Term>> cases) {
     auto all = to_vector<8>(map_range(common, [&](Term part) { return factored(part); }));
     for (ArrayRef<Term> &parts : group)
       parts = parts.drop_front(common.size());
-    all.push_back(disjunctionOf(group));
+    all.push_back(factoredDisjunctionOf(group));
     groups.push_back(terms.andOf(all));
   }
   return terms.orOf(groups);
@@ -38,19 +38,19 @@ Term GuardFactorizer::factored(Term condition) {
   TermOp op = condition->op();
   if (op != TermOp::And && op != TermOp::Or && op != TermOp::Not)
     return condition;
-  if (Term known = results.lookup(condition))
+  if (Term known = factoredTermCache.lookup(condition))
     return known;
   Term result = nullptr;
   if (op == TermOp::Or) {
     SmallVector<ArrayRef<Term>, 8> cases;
     for (const Term &part : condition->operands())
       cases.push_back(part->op() == TermOp::And ? part->operands() : ArrayRef(part));
-    result = disjunctionOf(cases);
+    result = factoredDisjunctionOf(cases);
   } else {
     result = terms.make(op, to_vector<8>(map_range(condition->operands(), [&](Term part) { return factored(part); })),
                         condition->sort());
   }
-  return results[condition] = result;
+  return factoredTermCache[condition] = result;
 }
 
 } // namespace tenon

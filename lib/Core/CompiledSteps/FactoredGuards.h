@@ -21,11 +21,11 @@ public:
   /// Returns an equivalent condition with common prefixes factored out: `a && b || a && c` becomes `a && (b || c)`.
   Term factored(Term condition);
   /// Returns the factored disjunction of the cases, each of which is a conjunction.
-  Term disjunctionOf(llvm::ArrayRef<llvm::ArrayRef<Term>> cases);
+  Term factoredDisjunctionOf(llvm::ArrayRef<llvm::ArrayRef<Term>> cases);
 
 private:
   TermContext &terms;
-  llvm::DenseMap<Term, Term> results;
+  llvm::DenseMap<Term, Term> factoredTermCache;
 };
 
 } // namespace tenon

@@ -13,6 +13,7 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/Search/Walkable.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/Support/Allocator.h"
@@ -28,128 +29,131 @@ namespace {
 
 class GrowthSearch {
 public:
-  GrowthSearch(const ProgramSystem &system, StateRoom room);
-  const CompiledSteps &searched() const { return steps; }
+  GrowthSearch(const ProgramSystem &system, ReservedCapacity room);
+  const CompiledSteps &compiledSteps() const { return steps; }
   std::optional<GrowingVariable> run(const Budget &budget);
   /// Returns the values that each variable without a small domain had. Valid only if none of them is reset when dead.
   std::map<VariableId, std::set<int64_t>> valuesSeen() const;
 
 private:
-  struct Watched {
+  struct WatchedVariable {
     VariableId variable;
-    std::vector<BitField> cells; ///< The variable's bit fields, except those of width 0.
+    std::vector<BitField> fields; ///< The variable's bit fields, except those of width 0.
     DenseSet<int64_t> values{};
-    int64_t magnitude = 0;
+    int64_t maxAbsoluteValue = 0;
     size_t lastNewValueAt = 0; ///< The number of the last state in which the variable had a new value.
   };
   struct State {
     const uint64_t *words;
-    int age; ///< The number of steps since some variable had a new value.
+    int stepsSinceNewValue; ///< The number of steps since some variable had a new value.
     bool isExpanded = false;
   };
 
-  void add(ArrayRef<uint64_t> words, int age);
-  State &takeNext(bool goesDeep);
+  void addState(ArrayRef<uint64_t> words, int age);
+  State &popUnexpandedState(bool goesDeep);
 
   CompiledSteps steps;
   PackedLayout layout;
-  std::vector<Watched> watched;
-  BumpPtrAllocator memory;
-  DenseSet<uint64_t> known;
+  std::vector<WatchedVariable> watchedVariables;
+  BumpPtrAllocator allocator;
+  DenseSet<uint64_t> visitedHashes;
   std::vector<State> states;
-  std::vector<uint32_t> deepest;
-  std::priority_queue<std::pair<int, uint32_t>> youngest;
-  size_t lastNewValueAt = 0, mostValues = 0;
+  std::vector<uint32_t> depthFirstStack;
+  std::priority_queue<std::pair<int, uint32_t>> queueByNovelty;
+  size_t lastNewValueAt = 0, maxDistinctValues = 0;
 };
 
 } // namespace
 
-static StepPlan planWithRoom(const ProgramSystem &system, StateRoom room) {
+static StepPlan planWithCapacity(const ProgramSystem &system, ReservedCapacity room) {
   StepPlan plan = planSteps(system, {});
-  plan.room = room;
+  plan.reservedCapacity = room;
   return plan;
 }
 
-GrowthSearch::GrowthSearch(const ProgramSystem &system, StateRoom room)
-    : steps(system, planWithRoom(system, room), /*stopsAtViolation=*/false), layout(system, room, {}, {}) {
+GrowthSearch::GrowthSearch(const ProgramSystem &system, ReservedCapacity room)
+    : steps(system, planWithCapacity(system, room), /*stopsAtViolation=*/false), layout(system, room, {}, {}) {
   for (auto [id, variable] : enumerate(system.variables))
     if (!smallDomainOf(variable)) {
-      watched.push_back({static_cast<VariableId>(id), layout.cellsOf(id).vec()});
-      std::erase_if(watched.back().cells, [](const BitField &cell) { return cell.mask == 0; });
+      watchedVariables.push_back({static_cast<VariableId>(id), layout.fieldsOf(id).vec()});
+      std::erase_if(watchedVariables.back().fields, [](const BitField &cell) { return cell.mask == 0; });
     }
 }
 
-void GrowthSearch::add(ArrayRef<uint64_t> words, int age) {
+void GrowthSearch::addState(ArrayRef<uint64_t> words, int age) {
   uint64_t hash = 0;
   for (uint64_t word : words)
     hash = splitMix64(hash + word + 1);
-  if (!known.insert(hash >> 1).second)
+  if (!visitedHashes.insert(hash >> 1).second)
     return;
-  words = words.copy(memory);
-  for (Watched &each : watched)
-    for (const BitField &cell : each.cells)
+  words = words.copy(allocator);
+  for (WatchedVariable &each : watchedVariables)
+    for (const BitField &cell : each.fields)
       // Ignore the least value, which a dead variable is reset to.
       if (int64_t value = cell.get(words.data()); value != cell.domain.low && each.values.insert(value).second) {
-        each.magnitude = std::max(each.magnitude, std::abs(value));
+        each.maxAbsoluteValue = std::max(each.maxAbsoluteValue, std::abs(value));
         lastNewValueAt = each.lastNewValueAt = states.size();
-        mostValues = std::max<size_t>(mostValues, each.values.size());
+        maxDistinctValues = std::max<size_t>(maxDistinctValues, each.values.size());
         age = 0;
       }
-  deepest.push_back(states.size());
-  youngest.emplace(-age, states.size());
+  depthFirstStack.push_back(states.size());
+  queueByNovelty.emplace(-age, states.size());
   states.push_back({words.data(), age});
 }
 
-GrowthSearch::State &GrowthSearch::takeNext(bool goesDeep) {
+GrowthSearch::State &GrowthSearch::popUnexpandedState(bool goesDeep) {
   while (true) {
-    State &state = states[goesDeep ? deepest.back() : youngest.top().second];
-    goesDeep ? deepest.pop_back() : youngest.pop();
+    State &state = states[goesDeep ? depthFirstStack.back() : queueByNovelty.top().second];
+    goesDeep ? depthFirstStack.pop_back() : queueByNovelty.pop();
     if (!std::exchange(state.isExpanded, true))
       return state;
   }
 }
 
 std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
-  constexpr size_t MaxValues = 1 << 14, FewValues = 256, LeastStates = 30'000, MaxStates = 1 << 20, MaxWords = 1 << 24;
-  constexpr size_t Turn = 256, Patience = 2;
-  constexpr Work WorkOfSuccessor = 200;
-  if (watched.empty())
+  if (watchedVariables.empty())
     return std::nullopt;
-  size_t words = layout.words(), room = std::min(MaxStates, MaxWords / words);
+  size_t words = layout.words(), room = std::min(tuning::MaxGrowthSearchStates, tuning::MaxGrowthSearchWords / words);
   std::unique_ptr<NextState::Generator> generator = steps.generator();
   SuccessorBuffer successors(words);
   std::minstd_rand random;
   WorkMeter meter(budget);
-  add(std::vector<uint64_t>(words), 0);
-  for (size_t done = 0; mostValues <= MaxValues && states.size() < room && !steps.isIncomplete(); ++done) {
+  addState(std::vector<uint64_t>(words), 0);
+  for (size_t done = 0;
+       maxDistinctValues <= tuning::MaxGrowthSearchValues && states.size() < room && !steps.isIncomplete(); ++done) {
     if (done == states.size() ||
-        states.size() > LeastStates + std::min(Patience * lastNewValueAt, MaxStates / FewValues * mostValues) ||
-        !meter.spend(WorkOfSuccessor * successors.size() + std::exchange(successors.reductionWork, 0)))
+        states.size() >
+            tuning::MinGrowthSearchStates +
+                std::min(tuning::GrowthSearchPatienceFactor * lastNewValueAt,
+                         tuning::MaxGrowthSearchStates / tuning::MaxValuesOfSteadyVariable * maxDistinctValues) ||
+        !meter.spend(tuning::WorkOfGrowthSearchSuccessor * successors.size() +
+                     std::exchange(successors.reductionWork, 0)))
       return std::nullopt;
-    State state = takeNext(done / Turn % 2 == 0);
+    State state = popUnexpandedState(done / tuning::GrowthSearchStatesPerTurn % 2 == 0);
     successors.clear();
     generator->expand(state.words, successors);
     for (size_t i = 0, first = random(); i < successors.size(); ++i)
       if (size_t chosen = (first + i) % successors.size(); !successors.isError(chosen))
-        add({successors.vector(chosen), words}, state.age + 1);
+        addState({successors.vector(chosen), words}, state.stepsSinceNewValue + 1);
   }
   bool overflows = steps.isIncomplete();
   // Prefer a user-visible variable to a scratch variable, which only copies its values.
-  const Watched &worst = *std::ranges::max_element(watched, {}, [&](const Watched &each) {
-    int64_t weight = overflows ? each.magnitude + 1 : each.values.size();
+  const WatchedVariable &worst = *std::ranges::max_element(watchedVariables, {}, [&](const WatchedVariable &each) {
+    int64_t weight = overflows ? each.maxAbsoluteValue + 1 : each.values.size();
     return layout.variables[each.variable].isScratch ? weight : 2 * weight;
   });
-  if (!overflows && (mostValues <= FewValues || Patience * worst.lastNewValueAt < states.size()))
+  if (!overflows && (maxDistinctValues <= tuning::MaxValuesOfSteadyVariable ||
+                     tuning::GrowthSearchPatienceFactor * worst.lastNewValueAt < states.size()))
     return std::nullopt;
   return GrowingVariable{worst.variable, worst.values.size(), overflows};
 }
 
 std::map<VariableId, std::set<int64_t>> GrowthSearch::valuesSeen() const {
   std::map<VariableId, std::set<int64_t>> values;
-  for (const Watched &each : watched) {
+  for (const WatchedVariable &each : watchedVariables) {
     std::set<int64_t> &own = values[each.variable];
     for (const State &state : drop_begin(states)) // Skip the artificial start state.
-      for (const BitField &cell : each.cells)
+      for (const BitField &cell : each.fields)
         if (int64_t value = cell.get(state.words); value != cell.domain.low || layout.variables[each.variable].low)
           own.insert(value);
   }
@@ -163,25 +167,25 @@ std::map<VariableId, std::set<int64_t>> sampleValues(ProgramSystem system, const
     system.observed.push_back(static_cast<VariableId>(id));
     if (variable.initial)
       continue;
-    DataValue unset = leastValue(variable);
+    DataValue unset = valueNearestZero(variable);
     if (!variable.low)
       unset.elements.edit().assign(unset.elements.size(),
                                    Rational(DynamicAPInt(FiniteStates::domainOf(variable)->low)));
     variable.initial = constantOf(*system.terms, unset);
   }
   for (ListRoom room;;) {
-    GrowthSearch search(system, room.stateRoom());
+    GrowthSearch search(system, room.reservedCapacity());
     search.run(budget);
-    if (!room.growIfOutgrown(search.searched()))
+    if (!room.growIfOutgrown(search.compiledSteps()))
       return search.valuesSeen();
   }
 }
 
 std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget) {
   for (ListRoom room;;) {
-    GrowthSearch search(system, room.stateRoom());
+    GrowthSearch search(system, room.reservedCapacity());
     std::optional<GrowingVariable> found = search.run(budget);
-    if (!room.growIfOutgrown(search.searched()))
+    if (!room.growIfOutgrown(search.compiledSteps()))
       return found;
   }
 }

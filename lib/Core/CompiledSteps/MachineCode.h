@@ -16,8 +16,7 @@ namespace tenon {
 
 /// The number of change clocks. Each records when some values last changed, which invalidates the cached results that
 /// depend on them. The step's inputs use the first clock, and the loop indices share the others.
-constexpr unsigned ClockCount = 32;
-constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 3;
+constexpr unsigned ChangeClockCount = 32;
 
 /// The cached result of a routine, valid unless something that it depends on has changed since `epoch`.
 struct CachedResult {
@@ -32,10 +31,11 @@ struct MachineFrame {
   uint64_t *successor = nullptr, *nextOutcome = nullptr;
   const int64_t *inputs = nullptr;
   uint64_t *accessedBits = nullptr; ///< The bits that have been read or written.
-  CachedResult *known = nullptr;
-  uint64_t epoch = 0, loadedAt = 0;
-  /// For each change clock, the epoch at which it last advanced. The extra last clock is a dummy that invalidates nothing.
-  uint64_t changedAt[ClockCount + 1] = {};
+  CachedResult *cachedResults = nullptr;
+  uint64_t epoch = 0, epochOfLoad = 0;
+  /// For each change clock, the epoch at which it last advanced. The extra last clock is a dummy that invalidates
+  /// nothing.
+  uint64_t epochOfClockChange[ChangeClockCount + 1] = {};
   size_t outcomesLeft = 0;
   int64_t iterationsLeft = 0;
   Work work = 0; ///< The machine adds its work here.

@@ -4,6 +4,8 @@
 #include "StepReductions.h"
 #include "StepRunner.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SmallString.h"
@@ -15,8 +17,8 @@ using namespace llvm;
 namespace tenon {
 
 /// Appends the first `count` elements of an array to `key`, as text that is the same for fast and exact evaluation.
-static void spellElements(PackedCode::CompiledTerm array, int64_t count, PackedMachine &machine,
-                          SmallVectorImpl<char> &key) {
+static void appendElementsToKey(PackedCode::CompiledTerm array, int64_t count, PackedMachine &machine,
+                                SmallVectorImpl<char> &key) {
   raw_svector_ostream text(key);
   std::optional<DataValue> exact;
   for (int64_t position = 0; position < count; ++position) {
@@ -36,7 +38,8 @@ static void spellElements(PackedCode::CompiledTerm array, int64_t count, PackedM
 
 /// Appends the values of a fairness obligation to `key`. `row` has these values, followed by one count for each array
 /// among them, which says how many of its elements are in use.
-static void spellDuty(ArrayRef<PackedCode::CompiledTerm> row, PackedMachine &machine, SmallVectorImpl<char> &key) {
+static void appendFairnessDutyToKey(ArrayRef<PackedCode::CompiledTerm> row, PackedMachine &machine,
+                                    SmallVectorImpl<char> &key) {
   auto isArray = [](PackedCode::CompiledTerm value) { return value.term->sort().kind == SortKind::Array; };
   size_t arrays = count_if(row, isArray);
   const PackedCode::CompiledTerm *used = row.end() - arrays;
@@ -48,70 +51,70 @@ static void spellDuty(ArrayRef<PackedCode::CompiledTerm> row, PackedMachine &mac
     std::optional<int64_t> count = machine.evaluateFast(*used);
     if (!count)
       count = static_cast<int64_t>(machine.evaluateExactly(used->term).scalar().numerator);
-    spellElements(value, *count, machine, key);
+    appendElementsToKey(value, *count, machine, key);
     ++used;
   }
 }
 
 /// Returns the action number of the NamedStep for the step that the machine has loaded, and registers it if it is new.
 /// All state bits that the NamedStep depends on are recorded as accessed, so a StepMemo can cache the action.
-Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
+Action StepRunner::internNamedStep(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
   bool changesSharedOrReader = false;
   for (auto [word, bits] : enumerate(step.sharedOrReaderBits))
     changesSharedOrReader |= ((state[word] ^ after[word]) & bits) != 0;
-  bool overwrites = step.source.overwrites && machine.holds(step.overwrites);
+  bool overwrites = step.source.overwrites && machine.holds(step.blindWriteCondition);
   auto address = reinterpret_cast<uintptr_t>(&step);
   SmallString<64> key(StringRef(reinterpret_cast<const char *>(&address), sizeof(address)));
-  key.append({isEager ? "e" : "-", changesSharedOrReader ? "c" : "-", overwrites ? "o" : "-"});
+  key.append({isRunningEagerRules ? "e" : "-", changesSharedOrReader ? "c" : "-", overwrites ? "o" : "-"});
   MessageReader message(step, machine);
   message.appendKey(key);
-  bool changesState =
-      !step.duties.empty() && (step.fails || step.source.isCut || !std::equal(state, state + words, after));
+  bool changesState = !step.fairnessDutyValues.empty() &&
+                      (step.leadsToError || step.source.isCut || !std::equal(state, state + wordsPerState, after));
   std::vector<std::string> dutyValues;
   for (ArrayRef<PackedCode::CompiledTerm> values :
-       changesState ? ArrayRef(step.duties) : ArrayRef(step.duties).take_front(0)) {
+       changesState ? ArrayRef(step.fairnessDutyValues) : ArrayRef(step.fairnessDutyValues).take_front(0)) {
     size_t first = (key += '/').size();
-    spellDuty(values, machine, key);
+    appendFairnessDutyToKey(values, machine, key);
     dutyValues.emplace_back(key.substr(first));
   }
-  constexpr Work WorkOfName = 80;
-  machine.work += WorkOfName + key.size();
-  if (auto own = names.find(key); own != names.end())
+  machine.work += tuning::WorkOfNamedStepLookup + key.size();
+  if (auto own = actionOfKeyCache.find(key); own != actionOfKeyCache.end())
     return own->second;
-  std::lock_guard guard(table.named.lock);
-  auto [entry, isNew] = table.named.actions.try_emplace(key, table.named.steps.size());
+  std::lock_guard guard(table.namedStepRegistry.lock);
+  auto [entry, isNew] = table.namedStepRegistry.actions.try_emplace(key, table.namedStepRegistry.steps.size());
   if (isNew)
-    table.named.steps.push_back({&step.source, message.values(), isEager, changesSharedOrReader, overwrites,
-                                 changesState, std::move(dutyValues)});
-  return names[key] = entry->second;
+    table.namedStepRegistry.steps.push_back({&step.source, message.values(), isRunningEagerRules, changesSharedOrReader,
+                                             overwrites, changesState, std::move(dutyValues)});
+  return actionOfKeyCache[key] = entry->second;
 }
 
-Action StepRunner::nameWithImages(Action plain, ArrayRef<uint32_t> symmetries) {
-  // Start with an odd byte, so that the key differs from those of internNamedStep(), which start with an aligned address.
+Action StepRunner::actionWithSymmetries(Action plain, ArrayRef<uint32_t> symmetries) {
+  // Start with an odd byte, so that the key differs from those of internNamedStep(), which start with an aligned
+  // address.
   SmallString<64> key("\1");
   key += StringRef(reinterpret_cast<const char *>(&plain), sizeof(plain));
   key += StringRef(reinterpret_cast<const char *>(symmetries.data()), symmetries.size() * sizeof(uint32_t));
-  if (auto own = names.find(key); own != names.end())
+  if (auto own = actionOfKeyCache.find(key); own != actionOfKeyCache.end())
     return own->second;
 
-  std::lock_guard guard(table.named.lock);
-  auto [entry, isNew] = table.named.actions.try_emplace(key, table.named.steps.size());
+  std::lock_guard guard(table.namedStepRegistry.lock);
+  auto [entry, isNew] = table.namedStepRegistry.actions.try_emplace(key, table.namedStepRegistry.steps.size());
   if (isNew) {
-    NamedStep &named = table.named.steps.emplace_back(NamedStep(table.named.steps[plain]));
-    append_range(named.images, seq<uint32_t>(table.system.components.size()));
+    NamedStep &named = table.namedStepRegistry.steps.emplace_back(NamedStep(table.namedStepRegistry.steps[plain]));
+    append_range(named.componentImages, seq<uint32_t>(table.system.components.size()));
     for (uint32_t symmetry : symmetries)
-      for (uint32_t &component : named.images)
-        component = table.plan.reductions->symmetries[symmetry].images[component].slot;
+      for (uint32_t &component : named.componentImages)
+        component = table.plan.reductions->symmetries[symmetry].images[component].targetSlot;
   }
-  return names[key] = entry->second;
+  return actionOfKeyCache[key] = entry->second;
 }
 
 const std::deque<NamedStep> &CompiledSteps::namedSteps() const {
-  return table->named.steps;
+  return table->namedStepRegistry.steps;
 }
 
 Location CompiledSteps::locationIn(const uint64_t *state, uint32_t component) const {
-  return static_cast<Location>(table->layout.locations[component].get(state));
+  return static_cast<Location>(table->layout.locationFields[component].get(state));
 }
 
 std::optional<DataValue> CompiledSteps::valueIn(const uint64_t *state, VariableId variable) const {
@@ -120,20 +123,21 @@ std::optional<DataValue> CompiledSteps::valueIn(const uint64_t *state, VariableI
   return PackedMachine(table->layout).variableIn(variable, state);
 }
 
-std::function<bool(const uint64_t *)> CompiledSteps::testOf(Term condition) const {
+std::function<bool(const uint64_t *)> CompiledSteps::compileCondition(Term condition) const {
   PackedCode code(table->layout, {});
-  PackedCode::CompiledTerm root = code.add(condition);
+  PackedCode::CompiledTerm root = code.compileTerm(condition);
   return [code, root, machine = PackedMachine(table->layout)](const uint64_t *state) mutable {
     machine.load(code, state, nullptr);
     return machine.holds(root);
   };
 }
 
-std::function<void(const uint64_t *, SmallVectorImpl<char> &)> CompiledSteps::keyOf(ArrayRef<Term> scalars) const {
+std::function<void(const uint64_t *, SmallVectorImpl<char> &)>
+CompiledSteps::compileKeyFunction(ArrayRef<Term> scalars) const {
   PackedCode code(table->layout, {});
   std::vector<PackedCode::CompiledTerm> roots;
   for (Term scalar : scalars)
-    roots.push_back(code.add(scalar));
+    roots.push_back(code.compileTerm(scalar));
   return
       [code, roots, machine = PackedMachine(table->layout)](const uint64_t *state, SmallVectorImpl<char> &key) mutable {
         machine.load(code, state, nullptr);

@@ -12,9 +12,9 @@ namespace tenon {
 
 PackedCode::PackedCode(const PackedLayout &fields, ArrayRef<StepInput> inputs) : layout(fields) {
   for (const StepInput &input : inputs) {
-    inputOffsets.push_back(domains.size());
+    inputOffsets.push_back(inputScalarDomains.size());
     inputSorts.push_back(input.name->sort());
-    chooseValues(input, [&](SmallDomain domain) { return domains.emplace_back(domain).low; });
+    chooseValues(input, [&](SmallDomain domain) { return inputScalarDomains.emplace_back(domain).low; });
   }
 }
 
@@ -50,34 +50,36 @@ static uint16_t maxCompiledDepth() {
 PackedCode::TermInfo PackedCode::analyze(Term term) {
   const uint16_t maxDepth = maxCompiledDepth();
   if (term->op() == TermOp::Index)
-    return {.clocks = uint32_t(2) << indexCount++ % (Clocks - 1),
-            .argument = registerCount++,
+    return {.dependencyClocks = uint32_t(2) << indexCount++ % (NumClocks - 1),
+            .valueRegister = registerCount++,
             .needsExactEval = !fitsRegisters(term)};
-  TermInfo usage{.clocks = term->op() == TermOp::Variable && term->variable() >= FirstInput};
+  TermInfo usage{.dependencyClocks = term->op() == TermOp::Variable && term->variable() >= FirstInput};
   bool loops = isBinder(term->op()) || term->op() == TermOp::Loop ||
                (term->op() == TermOp::Equal && term->operand(0)->sort().kind == SortKind::Array);
-  usage.weight = loops ? UINT8_MAX : !isConstant(term);
+  usage.instructionEstimate = loops ? UINT8_MAX : !isConstant(term);
   if (term->op() == TermOp::Loop)
-    usage.argument = std::exchange(registerCount, registerCount + LoopParts(term).values.size());
+    usage.valueRegister = std::exchange(registerCount, registerCount + LoopParts(term).values.size());
   for (Term index : term->freeIndices())
-    usage.clocks |= infoOf(index).clocks;
+    usage.dependencyClocks |= infoOf(index).dependencyClocks;
   for (Term operand : term->operands()) {
     const TermInfo &part = infoOf(operand);
     usage.depth = std::clamp<uint16_t>(part.depth + 1, usage.depth, maxDepth);
     // A Result term does not count the instructions of its loop, because the loop has its own routine.
-    usage.weight = SaturatingAdd<uint8_t>(usage.weight, term->op() == TermOp::Result ? 0 : part.weight);
-    usage.clocks |= part.clocks & 1;
+    usage.instructionEstimate =
+        SaturatingAdd<uint8_t>(usage.instructionEstimate, term->op() == TermOp::Result ? 0 : part.instructionEstimate);
+    usage.dependencyClocks |= part.dependencyClocks & 1;
   }
   for (Term operand : term->operands()) {
     TermInfo &part = infoOf(operand);
     part.isShared = std::exchange(part.isUsed, true);
-    part.isInvariant |= (usage.clocks & ~part.clocks) != 0 && !isBinder(term->op()) && term->op() != TermOp::Loop;
+    part.isLoopInvariant |=
+        (usage.dependencyClocks & ~part.dependencyClocks) != 0 && !isBinder(term->op()) && term->op() != TermOp::Loop;
   }
   usage.needsExactEval = usage.depth == maxDepth || !fitsRegisters(term);
   return usage;
 }
 
-void PackedCode::analyzeAll(Term term) {
+void PackedCode::analyzeSubterms(Term term) {
   SmallVector<std::pair<Term, unsigned>, 16> open;
   if (!termInfos.contains(term))
     open.emplace_back(term, 0);
@@ -93,43 +95,43 @@ void PackedCode::analyzeAll(Term term) {
 }
 
 void PackedCode::declareTerm(Term term) {
-  analyzeAll(term);
+  analyzeSubterms(term);
   TermInfo &usage = infoOf(term);
   usage.isShared = std::exchange(usage.isUsed, true);
 }
 
 uint32_t PackedCode::routineOf(Term term) {
   TermInfo &usage = infoOf(term);
-  if (usage.routine == None)
+  if (usage.routine == NotCompiled)
     usage.routine = RoutineBuilder(*this).buildValue(term);
   return usage.routine;
 }
 
-uint32_t PackedCode::assignmentOf(Target target, Term value) {
-  std::tuple<uint32_t, unsigned, Term> key{target.number, target.isBuffer, value};
-  if (auto found = assignments.find(key); found != assignments.end())
+uint32_t PackedCode::assignmentRoutineOf(AssignmentTarget target, Term value) {
+  std::tuple<uint32_t, unsigned, Term> key{target.variableOrBuffer, target.isBuffer, value};
+  if (auto found = assignmentRoutineCache.find(key); found != assignmentRoutineCache.end())
     return found->second;
   uint32_t routine = RoutineBuilder(*this).buildAssignment(target, value);
-  return assignments[key] = routine;
+  return assignmentRoutineCache[key] = routine;
 }
 
-PackedCode::CompiledTerm PackedCode::add(Term term) {
-  analyzeAll(term);
+PackedCode::CompiledTerm PackedCode::compileTerm(Term term) {
+  analyzeSubterms(term);
   return {term, routineOf(term)};
 }
 
-PackedCode::CompiledTerm PackedCode::addAssignment(VariableId variable, Term value) {
-  analyzeAll(value);
+PackedCode::CompiledTerm PackedCode::compileAssignment(VariableId variable, Term value) {
+  analyzeSubterms(value);
   return {value, RoutineBuilder(*this).buildAssignment({variable}, value)};
 }
 
-void PackedCode::translate(bool recordsAccesses) {
-  translations[recordsAccesses].wasAttempted = true;
-  translations[recordsAccesses].code = makeMachineCode(
+void PackedCode::jitCompile(bool recordsAccesses) {
+  jitTranslations[recordsAccesses].wasAttempted = true;
+  jitTranslations[recordsAccesses].code = makeMachineCode(
       instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout, recordsAccesses);
 }
 
-uint32_t PackedCode::addCommands(ArrayRef<Term> common, Term excluded, ArrayRef<Command> commands) {
+uint32_t PackedCode::compileCommands(ArrayRef<Term> common, Term excluded, ArrayRef<Command> commands) {
   for (Term condition : common)
     declareTerm(condition);
   if (excluded)

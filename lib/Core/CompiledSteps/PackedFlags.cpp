@@ -11,13 +11,14 @@ static uint64_t bitsWithinWord(uint64_t first, uint64_t last) {
   return UINT64_MAX << first % 64 & UINT64_MAX >> (last / 64 == first / 64 ? 63 - last % 64 : 0);
 }
 
-int64_t PackedFlags::next(const uint64_t *state, int64_t from, int64_t last, uint64_t *touched) const {
-  for (const BitField &entry : list) {
+int64_t PackedFlags::nextTruePosition(const uint64_t *state, int64_t from, int64_t last, uint64_t *touched) const {
+  for (const BitField &entry : sparseEntries) {
     touched[entry.word] |= entry.mask;
     if (int64_t stored = entry.get(state); stored == 0 || stored > from)
       return stored == 0 ? length : stored - 1;
   }
-  for (uint64_t bit = firstBit + from, end = firstBit + last; list.empty() && bit <= end; bit = (bit | 63) + 1) {
+  for (uint64_t bit = firstBit + from, end = firstBit + last; sparseEntries.empty() && bit <= end;
+       bit = (bit | 63) + 1) {
     uint64_t mask = bitsWithinWord(bit, end);
     touched[bit / 64] |= mask;
     if (uint64_t found = state[bit / 64] & mask)
@@ -28,10 +29,10 @@ int64_t PackedFlags::next(const uint64_t *state, int64_t from, int64_t last, uin
 
 bool PackedFlags::set(uint64_t *state, int64_t position, bool value, uint64_t *touched) const {
   auto entryAt = [&](size_t i) -> int64_t {
-    if (i == list.size())
+    if (i == sparseEntries.size())
       return 0;
-    touched[list[i].word] |= list[i].mask;
-    return list[i].get(state);
+    touched[sparseEntries[i].word] |= sparseEntries[i].mask;
+    return sparseEntries[i].get(state);
   };
   size_t at = 0;
   int64_t moved = position + 1;
@@ -39,9 +40,9 @@ bool PackedFlags::set(uint64_t *state, int64_t position, bool value, uint64_t *t
     ++at;
   if ((entryAt(at) == moved) == value)
     return true;
-  for (; moved != 0 && at < list.size(); ++at) {
+  for (; moved != 0 && at < sparseEntries.size(); ++at) {
     int64_t following = entryAt(value ? at : at + 1);
-    list[at].set(state, value ? moved : following);
+    sparseEntries[at].set(state, value ? moved : following);
     moved = following;
   }
   return moved == 0;
@@ -52,9 +53,9 @@ void PackedFlags::clear(uint64_t *state, uint64_t *touched) const {
     touched[word] |= mask;
     state[word] &= ~mask;
   };
-  for (const BitField &entry : list)
+  for (const BitField &entry : sparseEntries)
     clearBits(entry.word, entry.mask);
-  for (uint64_t bit = firstBit, end = firstBit + length - 1; list.empty() && bit <= end; bit = (bit | 63) + 1)
+  for (uint64_t bit = firstBit, end = firstBit + length - 1; sparseEntries.empty() && bit <= end; bit = (bit | 63) + 1)
     clearBits(bit / 64, bitsWithinWord(bit, end));
 }
 

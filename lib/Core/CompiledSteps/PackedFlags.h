@@ -23,14 +23,15 @@ struct BitField {
 /// function adds the bits that it reads or writes to `touched`.
 struct PackedFlags {
   /// Returns the least true position from `from` to `last`, or else a greater number. Both must be inside the array.
-  int64_t next(const uint64_t *state, int64_t from, int64_t last, uint64_t *touched) const;
+  int64_t nextTruePosition(const uint64_t *state, int64_t from, int64_t last, uint64_t *touched) const;
   /// Sets an element of an array that is stored as a list of positions. Returns false if the list is full.
   bool set(uint64_t *state, int64_t position, bool value, uint64_t *touched) const;
   void clear(uint64_t *state, uint64_t *touched) const;
 
   int64_t length = 0; ///< The number of elements, or 0 if the variable is not a Boolean array.
   int64_t firstBit = 0;
-  std::vector<BitField> list; ///< The fields that list the true positions. Empty if the array is stored as one bit per element.
+  std::vector<BitField>
+      sparseEntries; ///< The fields that list the true positions. Empty if the array is stored as one bit per element.
 };
 
 } // namespace tenon

@@ -3,6 +3,7 @@
 #include "PackedMachine.h"
 
 #include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/bit.h"
@@ -12,14 +13,13 @@ using namespace llvm;
 namespace tenon {
 
 /// The limit on the loop iterations of one step in one state, if they run in the much slower TermInterpreter.
-static constexpr int64_t MaxRounds = int64_t(1) << 26, MaxSlowRounds = MaxRounds / 32;
-static constexpr Work WorkOfScan = 8, WorkOfSlowNumber = 100;
+static constexpr int64_t MaxInterpretedIterations = tuning::MaxLoopIterationsPerStep / 32;
 
 //===----------------------------------------------------------------------===//
 // Instructions
 //===----------------------------------------------------------------------===//
 
-static std::optional<int64_t> smallPower(int64_t base, int64_t exponent) {
+static std::optional<int64_t> checkedPower(int64_t base, int64_t exponent) {
   int64_t result = exponent >= 0;
   for (; exponent > 0; exponent /= 2)
     if ((exponent % 2 != 0 && __builtin_mul_overflow(result, base, &result)) ||
@@ -60,7 +60,7 @@ int64_t PackedMachine::applyOperator(TermOp op, unsigned width, int64_t a, int64
   case TermOp::ShiftRight:
     return b < 0 ? 0 : a >> std::min<int64_t>(b, 63);
   case TermOp::Power:
-    if (std::optional<int64_t> power = smallPower(a, b))
+    if (std::optional<int64_t> power = checkedPower(a, b))
       return *power;
     return giveUp();
   case TermOp::BitsToInt:
@@ -73,8 +73,8 @@ int64_t PackedMachine::applyOperator(TermOp op, unsigned width, int64_t a, int64
 
 void PackedMachine::writeElement(VariableId variable, int64_t index, int64_t value) {
   if (!layout.isStoredAsList(variable))
-    write(layout.cellsOf(variable)[index], value);
-  else if (!layout.flags[variable].set(successor, index, value != 0, touchedBits.data()))
+    write(layout.fieldsOf(variable)[index], value);
+  else if (!layout.bitSetOfVariable[variable].set(successor, index, value != 0, touchedBits.data()))
     giveUp();
 }
 
@@ -85,10 +85,10 @@ inline void PackedMachine::beginOutcome(uint64_t head) {
 }
 
 inline int64_t PackedMachine::cachedResultOf(uint32_t routine) {
-  uint64_t changed = loadedAt;
-  for (uint32_t clocks = code->routines[routine].clocks; clocks != 0; clocks &= clocks - 1)
-    changed = std::max(changed, changedAt[countr_zero(clocks)]);
-  CachedResult &result = known[routine];
+  uint64_t changed = epochOfLoad;
+  for (uint32_t clocks = code->routines[routine].dependencyClocks; clocks != 0; clocks &= clocks - 1)
+    changed = std::max(changed, epochOfClockChange[countr_zero(clocks)]);
+  CachedResult &result = cachedResults[routine];
   if (result.epoch < changed && isExact) {
     result.value = run(routine);
     result.epoch = isExact ? epoch : 0;
@@ -102,11 +102,11 @@ bool PackedMachine::advanceLoop(const Instruction &next) {
     giveUp();
   if (!isExact)
     return false;
-  int64_t value = next.x == 0 ? from : nextCandidate(next.x, from, last);
+  int64_t value = next.x == 0 ? from : nextCandidateValue(next.x, from, last);
   if (value > last)
     return false;
   iterationsLeft -= next.y;
-  changedAt[next.bits] = ++epoch;
+  epochOfClockChange[next.bits] = ++epoch;
   registers[next.to] = value;
   registers[next.a] = value + 1;
   return true;
@@ -116,37 +116,38 @@ static bool isInside(int64_t position, int64_t length) {
   return static_cast<uint64_t>(position) < static_cast<uint64_t>(length);
 }
 
-/// Runs one of the rare instructions. Keeping them out of runFrom() lets the compiler keep that loop's variables in
-/// registers.
+/// Runs one of the rare instructions. Keeping them out of interpretFrom() lets the compiler keep that loop's variables
+/// in registers.
 LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRareInstruction(const Instruction &instruction) {
   int64_t a = registers[instruction.a], &result = registers[instruction.to];
   uint32_t b = instruction.b;
   switch (instruction.code) {
-  case Opcode::ListedFlag:
-    result = isInside(a, instruction.x) && layout.flags[b].next(state, a, a, touchedBits.data()) == a;
+  case Opcode::ReadSparseSetElement:
+    result =
+        isInside(a, instruction.x) && layout.bitSetOfVariable[b].nextTruePosition(state, a, a, touchedBits.data()) == a;
     break;
   case Opcode::InputElement:
     result = isInside(a, instruction.x) ? inputs[b + a] : 0;
     break;
-  case Opcode::Operate:
+  case Opcode::ApplyOperator:
     result = applyOperator(instruction.op, instruction.bits, a, registers[b]);
     if (instruction.bits != 0)
       result &= (int64_t(1) << instruction.bits) - 1;
     break;
-  case Opcode::SetIndex:
-    changedAt[instruction.bits] = ++epoch;
+  case Opcode::SetLoopIndex:
+    epochOfClockChange[instruction.bits] = ++epoch;
     result = a;
     break;
   case Opcode::Call:
     registers[instruction.x] = a;
     result = run(b);
     break;
-  case Opcode::WriteFlag:
+  case Opcode::WriteSparseSetElement:
     if (isInside(registers[b], instruction.x))
       writeElement(instruction.y, registers[b], a);
     break;
-  case Opcode::ClearFlags:
-    layout.flags[instruction.y].clear(successor, touchedBits.data());
+  case Opcode::ClearSet:
+    layout.bitSetOfVariable[instruction.y].clear(successor, touchedBits.data());
     break;
   case Opcode::GiveUp:
     giveUp();
@@ -154,13 +155,13 @@ LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRareInstruction(const Instruction
   default:
     // Skip array instructions once the machine has given up, because a register may then name a nonexistent buffer.
     if (isExact)
-      runOnArrays(instruction);
+      runArrayInstruction(instruction);
   }
 }
 
 /// Interprets instructions up to the end of the routine, and returns its result. With `IsSingle`, it runs only one
 /// instruction, and returns whether its test held.
-template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next) {
+template <bool IsSingle> int64_t PackedMachine::interpretFrom(const Instruction *next) {
   int64_t *r = registers;
   for (Work done = 1;; ++done) {
     const Instruction &i = *next++;
@@ -168,16 +169,16 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
       touchedBits.data()[i.b] |= i.x;
       return state[i.b] & i.x;
     };
-    auto branch = [&](bool holds) { next = holds ? &i + i.yes : &i + i.no; };
+    auto branch = [&](bool holds) { next = holds ? &i + i.trueOffset : &i + i.falseOffset; };
     switch (i.code) {
     case Opcode::Constant:
       r[i.to] = i.x;
       break;
-    case Opcode::Cell:
+    case Opcode::ReadField:
       r[i.to] = static_cast<int64_t>(bits() >> i.bits) + i.y;
       break;
-    case Opcode::Element:
-      r[i.to] = isInside(r[i.a], i.x) ? read(layout.cells[i.b + r[i.a]], state) : 0;
+    case Opcode::ReadElement:
+      r[i.to] = isInside(r[i.a], i.x) ? read(layout.scalarFields[i.b + r[i.a]], state) : 0;
       break;
     case Opcode::Input:
       r[i.to] = inputs[i.b];
@@ -188,7 +189,7 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
     case Opcode::ScaleAndAdd:
       r[i.to] = add(add(multiply(r[i.a], i.x), i.y), r[i.b]);
       break;
-    case Opcode::Demand:
+    case Opcode::CallCached:
       r[i.to] = cachedResultOf(i.b);
       break;
     case Opcode::Jump:
@@ -200,10 +201,10 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
     case Opcode::IfBitsLess:
       branch(bits() < static_cast<uint64_t>(i.y));
       break;
-    case Opcode::IfEqualTo:
+    case Opcode::IfEqualConstant:
       branch(r[i.a] == i.x);
       break;
-    case Opcode::IfLessThan:
+    case Opcode::IfLessConstant:
       branch(r[i.a] < i.x);
       break;
     case Opcode::IfEqual:
@@ -212,19 +213,19 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
     case Opcode::IfLess:
       branch(r[i.a] < r[i.b]);
       break;
-    case Opcode::IfNext:
+    case Opcode::IfNextIteration:
       branch(advanceLoop(i));
       break;
     case Opcode::WriteBits:
       touchedBits.data()[i.b] |= i.x;
       successor[i.b] = (successor[i.b] & ~i.x) | i.y;
       break;
-    case Opcode::WriteCell:
-      write(layout.cells[i.b], r[i.a]);
+    case Opcode::WriteField:
+      write(layout.scalarFields[i.b], r[i.a]);
       break;
     case Opcode::WriteElement:
       if (isInside(r[i.b], i.x))
-        write(layout.cells[i.y + r[i.b]], r[i.a]);
+        write(layout.scalarFields[i.y + r[i.b]], r[i.a]);
       break;
     case Opcode::BeginOutcome:
       beginOutcome(i.x);
@@ -233,33 +234,34 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
       [[fallthrough]];
     case Opcode::Return:
       // Count the same work as machine code would, so that results do not depend on the host.
-      work += !recordsAccesses && code->translations[0].wasAttempted ? done : WorkOfInstruction * done;
+      work += !recordsAccesses && code->jitTranslations[0].wasAttempted ? done : tuning::WorkOfPackedInstruction * done;
       return r[i.a];
     default:
       runRareInstruction(i);
     }
     if constexpr (IsSingle)
-      return next == &i + i.yes;
+      return next == &i + i.trueOffset;
   }
 }
 
-bool PackedMachine::runOne(MachineFrame *frame, const Instruction *instruction) {
+bool PackedMachine::interpretOneInstruction(MachineFrame *frame, const Instruction *instruction) {
   auto &machine = *static_cast<PackedMachine *>(frame);
-  if (instruction->code == Opcode::IfNext)
+  if (instruction->code == Opcode::IfNextIteration)
     return machine.advanceLoop(*instruction);
-  if (!isOnArrays(instruction->code))
-    return machine.runFrom<true>(instruction) != 0;
+  if (!isArrayInstruction(instruction->code))
+    return machine.interpretFrom<true>(instruction) != 0;
   if (machine.isExact)
-    machine.runOnArrays(*instruction);
+    machine.runArrayInstruction(*instruction);
   return false;
 }
 
 int64_t PackedMachine::run(uint32_t routine) {
-  work += WorkOfRoutine;
-  if (const MachineCode &translation = code->translations[recordsAccesses || !code->translations[0].wasAttempted].code;
+  work += tuning::WorkOfPackedRoutineCall;
+  if (const MachineCode &translation =
+          code->jitTranslations[recordsAccesses || !code->jitTranslations[0].wasAttempted].code;
       !translation.routines.empty())
     return translation.routines[routine](this);
-  return runFrom<false>(&code->instructions[code->routines[routine].start]);
+  return interpretFrom<false>(&code->instructions[code->routines[routine].start]);
 }
 
 //===----------------------------------------------------------------------===//
@@ -268,71 +270,70 @@ int64_t PackedMachine::run(uint32_t routine) {
 
 /// Returns the least position from `from` to `last` at which a Boolean array variable may be true, or else a greater
 /// number.
-int64_t PackedMachine::nextFlag(VariableId variable, int64_t from, int64_t last) {
+int64_t PackedMachine::nextTrueElement(VariableId variable, int64_t from, int64_t last) {
   // If states reserve reduced space for lists, test only a few elements one by one. Such an array is mostly unused, and
   // another part of the CandidateScan stops the loop at the list's length.
-  constexpr int64_t FewItems = 8;
-  int64_t found = std::max<int64_t>(from, 0), end = std::min(last, layout.rooms[variable].end - 1);
-  if (found <= end && layout.flags[variable].length != 0)
-    found = layout.flags[variable].next(state, found, end, touchedBits.data());
+  int64_t found = std::max<int64_t>(from, 0), end = std::min(last, layout.variableStorage[variable].storedLength - 1);
+  if (found <= end && layout.bitSetOfVariable[variable].length != 0)
+    found = layout.bitSetOfVariable[variable].nextTruePosition(state, found, end, touchedBits.data());
   else
-    while (found <= end && (found < from + FewItems || !layout.hasReducedRoom) &&
-           read(layout.cellsOf(variable)[found], state) == 0)
+    while (found <= end && (found < from + tuning::MaxListElementsPerScan || !layout.hasReducedCapacity) &&
+           read(layout.fieldsOf(variable)[found], state) == 0)
       ++found;
   return found <= end ? found : last + 1;
 }
 
-int64_t PackedMachine::nextOfLeaf(const PackedCode::Scan &scan, int64_t from, int64_t last) {
-  using ScanKind = PackedCode::Scan::ScanKind;
-  if (scan.scanKind == ScanKind::Fixed)
-    return cachedResultOf(scan.subject) == scan.shift ? from : last + 1;
-  if (scan.scanKind == ScanKind::Only)
+int64_t PackedMachine::nextCandidateOfLeafScan(const PackedCode::CandidateScan &scan, int64_t from, int64_t last) {
+  using ScanKind = PackedCode::CandidateScan::ScanKind;
+  if (scan.scanKind == ScanKind::ValueIndependent)
+    return cachedResultOf(scan.operand) == scan.shift ? from : last + 1;
+  if (scan.scanKind == ScanKind::SingleValue)
     return from <= scan.shift ? scan.shift : last + 1;
-  if (scan.scanKind == ScanKind::Buffer) {
+  if (scan.scanKind == ScanKind::TrueInBuffer) {
     for (uint32_t loop : scan.parts)
       cachedResultOf(loop);
-    return isExact ? nextInBuffer(buffers[registers[scan.subject]], from, last) : from;
+    return isExact ? nextTrueInBuffer(buffers[registers[scan.operand]], from, last) : from;
   }
-  if (scan.scanKind == ScanKind::Either)
-    return nextCandidate(scan.parts[cachedResultOf(scan.subject) != 0 ? 0 : 1], from, last);
+  if (scan.scanKind == ScanKind::Conditional)
+    return nextCandidateValue(scan.parts[cachedResultOf(scan.operand) != 0 ? 0 : 1], from, last);
   int64_t shift = scan.shift;
   for (uint32_t part : scan.parts)
     if (__builtin_add_overflow(shift, cachedResultOf(part), &shift) || shift < INT32_MIN || shift > INT32_MAX)
       return from;
   if (scan.scanKind == ScanKind::Shifted)
-    return nextCandidate(scan.subject, from + shift, last + shift) - shift;
+    return nextCandidateValue(scan.operand, from + shift, last + shift) - shift;
   int64_t bound =
-      std::clamp(std::clamp(cachedResultOf(scan.subject), -2 * MaxIndex, 2 * MaxIndex) - shift, -MaxIndex, MaxIndex);
+      std::clamp(std::clamp(cachedResultOf(scan.operand), -2 * MaxIndex, 2 * MaxIndex) - shift, -MaxIndex, MaxIndex);
   if (from > bound)
     return scan.scanKind == ScanKind::AtLeast ? from : last + 1;
   return scan.scanKind == ScanKind::AtMost ? from : bound;
 }
 
-int64_t PackedMachine::nextCandidate(uint32_t number, int64_t from, int64_t last) {
-  using ScanKind = PackedCode::Scan::ScanKind;
+int64_t PackedMachine::nextCandidateValue(uint32_t number, int64_t from, int64_t last) {
+  using ScanKind = PackedCode::CandidateScan::ScanKind;
   if (number == 0 || from > last)
     return from;
-  const PackedCode::Scan &scan = code->scans[number];
-  work += WorkOfScan;
-  if (scan.scanKind == ScanKind::Flag)
-    return nextFlag(scan.subject, from, last);
+  const PackedCode::CandidateScan &scan = code->scans[number];
+  work += tuning::WorkOfCandidateScan;
+  if (scan.scanKind == ScanKind::TrueInVariable)
+    return nextTrueElement(scan.operand, from, last);
   if (scan.scanKind == ScanKind::All) {
     for (size_t i = 0, agreeing = 0; agreeing < scan.parts.size() && from <= last;
          i = i + 1 == scan.parts.size() ? 0 : i + 1) {
-      int64_t found = nextCandidate(scan.parts[i], from, last);
+      int64_t found = nextCandidateValue(scan.parts[i], from, last);
       agreeing = std::exchange(from, found) == found ? agreeing + 1 : 1;
     }
     return from;
   }
-  if (scan.scanKind == ScanKind::Some) {
+  if (scan.scanKind == ScanKind::Any) {
     int64_t least = last + 1;
     for (uint32_t part : scan.parts)
-      least = std::min(least, nextCandidate(part, from, least - 1));
+      least = std::min(least, nextCandidateValue(part, from, least - 1));
     return least;
   }
   // If the machine cannot compute the scan's operands in 64 bits, accept the value, which is always safe.
   bool wasExact = std::exchange(isExact, true);
-  int64_t found = nextOfLeaf(scan, from, last);
+  int64_t found = nextCandidateOfLeafScan(scan, from, last);
   return std::exchange(isExact, wasExact) ? found : from;
 }
 
@@ -344,14 +345,14 @@ void PackedMachine::load(const PackedCode &source, const uint64_t *before, const
   code = &source;
   state = before;
   inputs = sent;
-  loadedAt = ++epoch;
-  iterationsLeft = MaxRounds;
+  epochOfLoad = ++epoch;
+  iterationsLeft = tuning::MaxLoopIterationsPerStep;
   if (registerFile.size() < source.registerCount)
     registerFile.resize(source.registerCount);
   registers = registerFile.data();
-  if (results.size() < source.routines.size())
-    results.resize(source.routines.size());
-  known = results.data();
+  if (resultCache.size() < source.routines.size())
+    resultCache.resize(source.routines.size());
+  cachedResults = resultCache.data();
   if (buffers.size() < source.bufferCount)
     buffers.resize(source.bufferCount);
   accessedBits = touchedBits.data();
@@ -373,15 +374,15 @@ std::optional<int64_t> PackedMachine::evaluateFast(PackedCode::CompiledTerm valu
 
 std::optional<int64_t> PackedMachine::evaluateFast(PackedCode::CompiledTerm array, int64_t position) {
   isExact = true;
-  registers[code->termInfos.at(array.term).argument] = position;
+  registers[code->termInfos.at(array.term).valueRegister] = position;
   int64_t number = run(array.routine);
   return isExact ? std::optional(number) : std::nullopt;
 }
 
 DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
   const Sort &sort = layout.variables[variable].sort;
-  std::vector<Rational> elements(layout.rows.size(variable));
-  for (auto [position, field] : enumerate(layout.cellsOf(variable)))
+  std::vector<Rational> elements(layout.rowLayout.size(variable));
+  for (auto [position, field] : enumerate(layout.fieldsOf(variable)))
     if (int64_t number = read(field, from); !layout.isStoredAsList(variable))
       elements[position].numerator = number;
     else if (number != 0)
@@ -391,13 +392,14 @@ DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
 
 DataValue PackedMachine::evaluateExactly(Term term) {
   for (Term part : subtermsOf(term))
-    work += WorkOfSlowNumber * (2 + (part->op() == TermOp::Store ? 0 : part->sort().length / 8)); // Stores are cheap.
+    work += tuning::WorkOfExactEvaluation *
+            (2 + (part->op() == TermOp::Store ? 0 : part->sort().length / 8)); // Stores are cheap.
   auto given = [&](VariableId id) {
     return id < FirstInput ? variableIn(id, state) : code->inputValues(inputs)[id - FirstInput];
   };
   if (!isIncomplete || !needsInterpreter(term))
     return evaluate(term, given);
-  TermInterpreter interpreter(given, iterationsLeft < 0 ? 0 : MaxSlowRounds);
+  TermInterpreter interpreter(given, iterationsLeft < 0 ? 0 : MaxInterpretedIterations);
   DataValue value = interpreter.valueOf(term);
   if (interpreter.hasGivenUp())
     *isIncomplete = true;
@@ -440,9 +442,9 @@ bool PackedMachine::assign(VariableId variable, PackedCode::CompiledTerm value, 
   DataValue exact = evaluateExactly(value.term);
   isExact = true;
   if (layout.isStoredAsList(variable))
-    layout.flags[variable].clear(after, touchedBits.data());
+    layout.bitSetOfVariable[variable].clear(after, touchedBits.data());
   for (auto [index, number] : enumerate(exact.elements)) {
-    if (!layout.isStoredAsList(variable) && !layout.cellsOf(variable)[index].domain.contains(number))
+    if (!layout.isStoredAsList(variable) && !layout.fieldsOf(variable)[index].domain.contains(number))
       return false;
     writeElement(variable, static_cast<int64_t>(index), static_cast<int64_t>(number.numerator));
   }

@@ -18,14 +18,14 @@ namespace tenon {
 class PackedMachine : MachineFrame {
 public:
   explicit PackedMachine(const PackedLayout &fields)
-      : MachineFrame{.interpret = runOne}, touchedBits(fields.words()), layout(fields) {}
+      : MachineFrame{.interpret = interpretOneInstruction}, touchedBits(fields.words()), layout(fields) {}
 
   /// Selects the code, the source state and the inputs for later evaluations. They must not change until the next call.
   void load(const PackedCode &source, const uint64_t *before, const int64_t *sent);
   /// Changes the inputs, and keeps the cached results that do not depend on them.
   void replaceInputs(const int64_t *sent) {
     inputs = sent;
-    changedAt[0] = ++epoch;
+    epochOfClockChange[0] = ++epoch;
   }
   bool holds(PackedCode::CompiledTerm condition);
   /// Sets the variable in `after`, where it must still have its old value. Returns false if the new value does not fit.
@@ -33,8 +33,8 @@ public:
   /// Like assign(), but also returns false if the machine cannot compute the value in 64 bits.
   bool assignFast(PackedCode::CompiledTerm value, uint64_t *after);
   /// Writes the header word and the successor of each enabled command to `outcomes`, which must have room for all, and
-  /// returns the end of the output. Returns null if the machine cannot compute them in 64 bits, or a value does not fit.
-  /// Stops at the `enough`-th enabled command, for which only the header is valid.
+  /// returns the end of the output. Returns null if the machine cannot compute them in 64 bits, or a value does not
+  /// fit. Stops at the `enough`-th enabled command, for which only the header is valid.
   uint64_t *runCommands(uint32_t routine, uint64_t *outcomes, size_t enough);
   /// Appends a key for the term's value to `bytes`. Two keys are equal only if the values are.
   void appendKey(PackedCode::CompiledTerm value, llvm::SmallVectorImpl<char> &bytes);
@@ -46,7 +46,7 @@ public:
   DataValue variableIn(VariableId variable, const uint64_t *from);
   /// Returns the least value from `from` to `last` that a CandidateScan accepts, or else a number above `last`. The
   /// magnitudes of `from` and `last` must not exceed `MaxIndex`.
-  int64_t nextCandidate(uint32_t scan, int64_t from, int64_t last);
+  int64_t nextCandidateValue(uint32_t scan, int64_t from, int64_t last);
 
   /// The greatest magnitude of a loop index that the machine supports.
   static constexpr int64_t MaxIndex = int64_t(1) << 60;
@@ -64,8 +64,8 @@ public:
 
 private:
   int64_t run(uint32_t routine);
-  template <bool IsSingle> int64_t runFrom(const Instruction *next);
-  static bool runOne(MachineFrame *frame, const Instruction *instruction);
+  template <bool IsSingle> int64_t interpretFrom(const Instruction *next);
+  static bool interpretOneInstruction(MachineFrame *frame, const Instruction *instruction);
   int64_t cachedResultOf(uint32_t routine);
   void runRareInstruction(const Instruction &instruction);
   bool advanceLoop(const Instruction &next);
@@ -81,17 +81,17 @@ private:
       field.set(successor, value);
   }
   void writeElement(VariableId variable, int64_t index, int64_t value);
-  int64_t nextFlag(VariableId variable, int64_t from, int64_t last);
+  int64_t nextTrueElement(VariableId variable, int64_t from, int64_t last);
 
   // Ranges of elements, and buffers (PackedArrays.cpp)
-  void runOnArrays(const Instruction &instruction);
+  void runArrayInstruction(const Instruction &instruction);
   bool moveWithinWord(VariableId variable, int64_t at, int64_t count, int64_t shift);
-  int64_t elementIn(const uint64_t *from, VariableId variable, int64_t position);
-  int64_t elementOf(const ArrayBuffer *buffer, int64_t position);
-  int64_t nextInBuffer(const ArrayBuffer &buffer, int64_t from, int64_t last);
+  int64_t readElementInState(const uint64_t *from, VariableId variable, int64_t position);
+  int64_t readElementInBuffer(const ArrayBuffer *buffer, int64_t position);
+  int64_t nextTrueInBuffer(const ArrayBuffer &buffer, int64_t from, int64_t last);
   void writeBuffer(VariableId variable, const ArrayBuffer &buffer);
 
-  int64_t nextOfLeaf(const PackedCode::Scan &scan, int64_t from, int64_t last);
+  int64_t nextCandidateOfLeafScan(const PackedCode::CandidateScan &scan, int64_t from, int64_t last);
   /// Marks the result as invalid, so that the caller falls back to exact evaluation. The routine continues with an
   /// arbitrary value, but its loops end and it computes no more cached results.
   int64_t giveUp() {
@@ -102,7 +102,7 @@ private:
   const PackedLayout &layout;
   const PackedCode *code = nullptr;
   std::vector<int64_t> registerFile;
-  std::vector<CachedResult> results;
+  std::vector<CachedResult> resultCache;
   std::vector<ArrayBuffer> buffers;
 };
 

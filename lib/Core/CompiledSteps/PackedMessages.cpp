@@ -14,32 +14,32 @@ void MessageReader::appendKey(SmallVectorImpl<char> &bytes) {
   auto append = [&](size_t, uint64_t, int64_t number) {
     bytes.append(reinterpret_cast<const char *>(&number), reinterpret_cast<const char *>(&number + 1));
   };
-  if (!parts.empty()) {
+  if (!partTypes.empty()) {
     bytes.push_back('#');
-    if (forEachUsed(append))
+    if (forEachUsedScalar(append))
       return;
   }
   bytes.truncate(start);
-  for (PackedCode::CompiledTerm value : row)
+  for (PackedCode::CompiledTerm value : messageTerms)
     machine.appendKey(value, bytes);
 }
 
 std::vector<DataValue> MessageReader::values() {
   std::vector<DataValue> message;
-  if (!parts.empty()) {
-    for (auto [value, type] : zip_first(row, typesOfRow(parts, /*inColumns=*/true)))
-      message.push_back({value.term->sort(), type.innermost().leastValue()});
+  if (!partTypes.empty()) {
+    for (auto [value, type] : zip_first(messageTerms, typesOfMessageValues(partTypes, /*inColumns=*/true)))
+      message.push_back({value.term->sort(), type.innermostElement().valueNearestZero()});
     auto store = [&](size_t value, uint64_t position, int64_t number) {
       std::vector<Rational> &elements = message[value].elements.edit();
       elements.resize(std::min<uint64_t>(position + 2, std::max<uint64_t>(message[value].sort.length, 1)),
                       Rational(elements.back()));
       elements[position] = Integer(number);
     };
-    if (forEachUsed(store))
+    if (forEachUsedScalar(store))
       return message;
     message.clear();
   }
-  for (PackedCode::CompiledTerm value : row) {
+  for (PackedCode::CompiledTerm value : messageTerms) {
     const Sort &sort = value.term->sort();
     std::optional<int64_t> number = sort.kind == SortKind::Array ? std::nullopt : machine.evaluateFast(value);
     message.push_back(number ? DataValue{sort, {Integer(*number)}} : machine.evaluateExactly(value.term));
@@ -49,15 +49,15 @@ std::vector<DataValue> MessageReader::values() {
 
 /// Visits all scalars of the message except the unused elements of long lists, each array in ascending order. Returns
 /// false if the machine cannot compute a scalar in 64 bits.
-bool MessageReader::forEachUsed(Visit visit) {
+bool MessageReader::forEachUsedScalar(ScalarVisitor visit) {
   size_t next = 0;
-  for (const DataType *part = parts.begin(); next < row.size(); ++part)
-    if (ir::holdsLongSequence(*part)) {
-      if (!forEachUsed(*part, std::exchange(next, next + part->columns().size()), 0, visit))
+  for (const DataType *part = partTypes.begin(); next < messageTerms.size(); ++part)
+    if (ir::containsLongSequence(*part)) {
+      if (!forEachUsedScalar(*part, std::exchange(next, next + part->columns().size()), 0, visit))
         return false;
     } else {
       for (size_t end = next + part->scalarCount(); next < end; ++next)
-        if (!read(next, 0, visit))
+        if (!readScalar(next, 0, visit))
           return false;
     }
   return true;
@@ -65,28 +65,28 @@ bool MessageReader::forEachUsed(Visit visit) {
 
 /// Visits the used scalars of one value of `type`. Its members are at `position` in the message's arrays from index
 /// `column` on.
-bool MessageReader::forEachUsed(DataType type, size_t column, uint64_t position, Visit visit) {
+bool MessageReader::forEachUsedScalar(DataType type, size_t column, uint64_t position, ScalarVisitor visit) {
   if (type.isScalar())
-    return read(column, position, visit).has_value();
+    return readScalar(column, position, visit).has_value();
   int64_t used = type.partCount();
   if (type.isSequence()) {
-    std::optional<int64_t> length = read(column++, position, visit);
+    std::optional<int64_t> length = readScalar(column++, position, visit);
     if (!length)
       return false;
     used = std::min<int64_t>(*length, type.size());
     type = type.part(1);
   }
   for (uint32_t part = 0; part < used; ++part)
-    if (!(type.hasFields() ? forEachUsed(type.part(part), column + type.columnOf(part), position, visit)
-                           : forEachUsed(type.part(part), column, position * type.partCount() + part, visit)))
+    if (!(type.hasFields() ? forEachUsedScalar(type.part(part), column + type.firstColumnOfField(part), position, visit)
+                           : forEachUsedScalar(type.part(part), column, position * type.partCount() + part, visit)))
       return false;
   return true;
 }
 
-std::optional<int64_t> MessageReader::read(size_t value, uint64_t position, Visit visit) {
-  std::optional<int64_t> number = row[value].term->sort().kind == SortKind::Array
-                                      ? machine.evaluateFast(row[value], static_cast<int64_t>(position))
-                                      : machine.evaluateFast(row[value]);
+std::optional<int64_t> MessageReader::readScalar(size_t value, uint64_t position, ScalarVisitor visit) {
+  std::optional<int64_t> number = messageTerms[value].term->sort().kind == SortKind::Array
+                                      ? machine.evaluateFast(messageTerms[value], static_cast<int64_t>(position))
+                                      : machine.evaluateFast(messageTerms[value]);
   if (number)
     visit(value, position, *number);
   return number;

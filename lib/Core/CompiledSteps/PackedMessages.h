@@ -15,7 +15,7 @@ namespace tenon {
 class MessageReader {
 public:
   MessageReader(const PackedStep &step, PackedMachine &loaded)
-      : row(step.message), parts(step.partsInColumns), machine(loaded) {}
+      : messageTerms(step.message), partTypes(step.columnMessageTypes), machine(loaded) {}
 
   /// Appends a key that is equal only for equal messages.
   void appendKey(llvm::SmallVectorImpl<char> &bytes);
@@ -23,14 +23,14 @@ public:
   std::vector<DataValue> values();
 
 private:
-  using Visit = llvm::function_ref<void(size_t value, uint64_t position, int64_t number)>;
+  using ScalarVisitor = llvm::function_ref<void(size_t value, uint64_t position, int64_t number)>;
 
-  bool forEachUsed(Visit visit);
-  bool forEachUsed(DataType type, size_t column, uint64_t position, Visit visit);
-  std::optional<int64_t> read(size_t value, uint64_t position, Visit visit);
+  bool forEachUsedScalar(ScalarVisitor visit);
+  bool forEachUsedScalar(DataType type, size_t column, uint64_t position, ScalarVisitor visit);
+  std::optional<int64_t> readScalar(size_t value, uint64_t position, ScalarVisitor visit);
 
-  llvm::ArrayRef<PackedCode::CompiledTerm> row;
-  llvm::ArrayRef<DataType> parts;
+  llvm::ArrayRef<PackedCode::CompiledTerm> messageTerms;
+  llvm::ArrayRef<DataType> partTypes;
   PackedMachine &machine;
 };
 

@@ -14,9 +14,9 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns true if the two steps conflict, and their locations allow both to be enabled at once.
-static bool mayCollide(const StaticStep &a, const StaticStep &b) {
-  for (const StaticStep::Part &one : a.parts)
-    for (const StaticStep::Part &other : b.parts)
+static bool mayConflictWhileCoenabled(const StaticStep &a, const StaticStep &b) {
+  for (const StaticStep::StepParticipant &one : a.participants)
+    for (const StaticStep::StepParticipant &other : b.participants)
       if (one.component == other.component && one.from != other.from)
         return false;
   return a.access.conflictsWith(b.access);
@@ -29,28 +29,28 @@ static bool mayCollide(const StaticStep &a, const StaticStep &b) {
 namespace {
 
 /// The reflexive transitive closure of some moves between the locations of one component.
-class LocationPaths {
+class LocationReachability {
 public:
-  explicit LocationPaths(size_t count) : targets(count, BitVector(count)) {
-    for (auto [location, set] : enumerate(targets))
+  explicit LocationReachability(size_t count) : reachableFrom(count, BitVector(count)) {
+    for (auto [location, set] : enumerate(reachableFrom))
       set.set(location);
   }
-  bool closesCycle(const StaticStep::Part &move) const { return targets[move.to][move.from]; }
-  void add(const StaticStep::Part &move) {
-    if (!targets[move.from][move.to])
-      for (BitVector &set : targets)
+  bool closesCycle(const StaticStep::StepParticipant &move) const { return reachableFrom[move.to][move.from]; }
+  void addMove(const StaticStep::StepParticipant &move) {
+    if (!reachableFrom[move.from][move.to])
+      for (BitVector &set : reachableFrom)
         if (set[move.from])
-          set |= targets[move.to];
+          set |= reachableFrom[move.to];
   }
 
 private:
-  std::vector<BitVector> targets;
+  std::vector<BitVector> reachableFrom;
 };
 
 } // namespace
 
-/// Breaks the cycles in the control graph of one component at a time. A step that is on no remaining cycle of one of its
-/// components cannot repeat forever, so it is ignored for the later components.
+/// Breaks the cycles in the control graph of one component at a time. A step that is on no remaining cycle of one of
+/// its components cannot repeat forever, so it is ignored for the later components.
 BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions) {
   ArrayRef<StaticStep> steps = reductions.steps;
   BitVector advances(steps.size(), true), mayRecur(steps.size());
@@ -59,36 +59,37 @@ BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &
   auto count = static_cast<uint32_t>(system.components.size());
   std::vector<size_t> conflicts(steps.size());
   for (auto [number, step] : enumerate(steps)) {
-    mayRecur[number] = !step.fails;
-    if (step.parts.front().component == count)
+    mayRecur[number] = !step.leadsToError;
+    if (step.participants.front().component == count)
       advances[number] = mayRecur[number] = false;
     for (size_t other = 0; other < number; ++other)
-      if (step.parts.front().component != steps[other].parts.front().component && mayCollide(step, steps[other])) {
+      if (step.participants.front().component != steps[other].participants.front().component &&
+          mayConflictWhileCoenabled(step, steps[other])) {
         ++conflicts[number];
         ++conflicts[other];
       }
   }
   for (uint32_t component = 0; component < count; ++component) {
-    std::vector<std::pair<unsigned, StaticStep::Part>> moves;
+    std::vector<std::pair<unsigned, StaticStep::StepParticipant>> moves;
     for (unsigned number : mayRecur.set_bits())
-      for (const StaticStep::Part &part : steps[number].parts)
+      for (const StaticStep::StepParticipant &part : steps[number].participants)
         if (part.component == component)
           moves.emplace_back(number, part);
     auto mayCut = [&](unsigned number) {
       const StaticStep &step = steps[number];
-      uint32_t leader = step.parts.front().component;
-      return !reductions.isEager[number] &&
+      uint32_t leader = step.participants.front().component;
+      return !reductions.eagerSteps[number] &&
              component == (system.components[leader].isBuffer ? step.reader.value_or(leader) : leader);
     };
     stable_sort(moves, [&](const auto &a, const auto &b) {
       return std::pair(mayCut(a.first), conflicts[a.first]) < std::pair(mayCut(b.first), conflicts[b.first]);
     });
-    LocationPaths paths(system.components[component].locations.size());
+    LocationReachability paths(system.components[component].locations.size());
     for (auto [number, move] : moves)
       if (mayCut(number) && paths.closesCycle(move))
         advances[number] = mayRecur[number] = false;
       else
-        paths.add(move);
+        paths.addMove(move);
     for (auto [number, move] : moves)
       if (!paths.closesCycle(move))
         mayRecur.reset(number);
@@ -101,47 +102,47 @@ BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &
 //===----------------------------------------------------------------------===//
 
 StepDependencies::StepDependencies(const StepTable &table, const StepReductions &reductions)
-    : steps(reductions.steps.size()), stepsByStation(table.stations.size()), code(table.layout, {}) {
+    : steps(reductions.steps.size()), stepsByLocation(table.locationRules.size()), code(table.layout, {}) {
   DenseMap<Term, uint32_t> numbers;
   std::vector<BitVector> reads;
   auto factOf = [&](Term term, const StaticStep &source) {
     SystemStep test;
     test.guard = term;
-    auto [entry, isNew] = numbers.try_emplace(term, conditions.size());
+    auto [entry, isNew] = numbers.try_emplace(term, guardConjuncts.size());
     if (isNew) {
-      Condition &condition = conditions.emplace_back(Condition{code.add(term), {}});
-      condition.bits.resize(table.layout.words());
+      GuardConjunct &condition = guardConjuncts.emplace_back(GuardConjunct{code.compileTerm(term), {}});
+      condition.readBits.resize(table.layout.words());
       reads.emplace_back(source.access.reads.size());
       for (VariableId id : variablesOf(term))
-        for (const BitField &field : table.layout.cellsOf(id))
-          condition.bits[field.word] |= field.mask;
+        for (const BitField &field : table.layout.fieldsOf(id))
+          condition.readBits[field.word] |= field.mask;
     }
-    reads[entry->second] |= reductions.slots->accessOf(test, source.bounds).reads;
-    return static_cast<uint32_t>(stepsByStation.size() + entry->second);
+    reads[entry->second] |= reductions.slots->accessOf(test, source.variableBounds).reads;
+    return static_cast<uint32_t>(stepsByLocation.size() + entry->second);
   };
   for (auto [number, source, step] : enumerate(reductions.steps, steps)) {
     step.rule = table.ruleOf(source);
-    step.advances = (*reductions.advances)[number] && countValues(source.step.inputs) != 0;
-    for (auto [component, from, to] : source.parts) {
-      step.requiredFacts.push_back(table.stationNumber(component, from));
-      if (from != to && !source.fails)
-        step.enabledFacts.push_back(table.stationNumber(component, to));
+    step.isAdvancing = (*reductions.advancingSteps)[number] && countValues(source.step.inputs) != 0;
+    for (auto [component, from, to] : source.participants) {
+      step.requiredFacts.push_back(table.locationIndexOf(component, from));
+      if (from != to && !source.leadsToError)
+        step.enabledFacts.push_back(table.locationIndexOf(component, to));
     }
-    stepsByStation[step.requiredFacts.front()].push_back(number);
+    stepsByLocation[step.requiredFacts.front()].push_back(number);
     Term guard = source.step.guard;
     for (Term part : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard))
       if (mentionsInputs(part))
-        step.advances = false;
+        step.isAdvancing = false;
       else if (!isConstant(part))
         step.requiredFacts.push_back(factOf(part, source));
   }
   for (auto [number, source, step] : enumerate(reductions.steps, steps)) {
     for (auto [condition, slots] : enumerate(reads))
       if (source.access.writes.anyCommon(slots))
-        step.enabledFacts.push_back(stepsByStation.size() + condition);
+        step.enabledFacts.push_back(stepsByLocation.size() + condition);
     // Treat the steps of one rule as conflicting, because they are always generated together.
     for (uint32_t other = 0; other < number; ++other)
-      if (step.rule == steps[other].rule || mayCollide(source, reductions.steps[other])) {
+      if (step.rule == steps[other].rule || mayConflictWhileCoenabled(source, reductions.steps[other])) {
         step.conflicts.push_back(other);
         steps[other].conflicts.push_back(number);
       }
@@ -153,103 +154,105 @@ StepDependencies::StepDependencies(const StepTable &table, const StepReductions 
 //===----------------------------------------------------------------------===//
 
 PersistentSteps::PersistentSteps(const StepTable &steps, const StepDependencies &shared)
-    : table(steps), facts(shared), machine(steps.layout), conditions(shared.conditions.size()),
-      seedOfStep(shared.steps.size()), reachable(shared.stepsByStation.size() + shared.conditions.size()),
-      possible(shared.steps.size()) {}
+    : table(steps), dependencies(shared), machine(steps.layout), conjunctHolds(shared.guardConjuncts.size()),
+      groupBitOfStep(shared.steps.size()),
+      factReachableWithout(shared.stepsByLocation.size() + shared.guardConjuncts.size()),
+      stepReachableWithout(shared.steps.size()) {}
 
 /// Finds the enabled steps of a state, and initializes `factReachableWithout` with the facts that hold in the state.
-void PersistentSteps::findEnabled(const uint64_t *state) {
-  size_t words = table.layout.words(), stations = facts.stepsByStation.size();
-  machine.load(facts.code, state, nullptr);
-  for (size_t i = 0; i < conditions.size(); ++i) {
-    uint64_t changed = last.empty();
-    for (size_t w = 0; w < last.size(); ++w)
-      changed |= (last[w] ^ state[w]) & facts.conditions[i].bits[w];
+void PersistentSteps::findEnabledSteps(const uint64_t *state) {
+  size_t words = table.layout.words(), locationCount = dependencies.stepsByLocation.size();
+  machine.load(dependencies.code, state, nullptr);
+  for (size_t i = 0; i < conjunctHolds.size(); ++i) {
+    uint64_t changed = previousState.empty();
+    for (size_t w = 0; w < previousState.size(); ++w)
+      changed |= (previousState[w] ^ state[w]) & dependencies.guardConjuncts[i].readBits[w];
     if (changed != 0)
-      conditions[i] = machine.holds(facts.conditions[i].root);
-    reachable[stations + i] = conditions[i] ? All : 0;
+      conjunctHolds[i] = machine.holds(dependencies.guardConjuncts[i].compiledTerm);
+    factReachableWithout[locationCount + i] = conjunctHolds[i] ? AllGroups : 0;
   }
-  last.assign(state, state + words);
-  std::fill_n(reachable.begin(), stations, 0);
-  for (uint32_t component = 0; component < table.layout.locations.size(); ++component)
-    reachable[table.stationOf(component, state)] = All;
-  for (uint32_t step : enabled)
-    seedOfStep[step] = 0;
-  enabled.clear();
+  previousState.assign(state, state + words);
+  std::fill_n(factReachableWithout.begin(), locationCount, 0);
+  for (uint32_t component = 0; component < table.layout.locationFields.size(); ++component)
+    factReachableWithout[table.locationIndexIn(component, state)] = AllGroups;
+  for (uint32_t step : enabledSteps)
+    groupBitOfStep[step] = 0;
+  enabledSteps.clear();
   for (uint32_t component : table.leadingComponents)
-    for (uint32_t step : facts.stepsByStation[table.stationOf(component, state)])
-      if (all_of(facts.steps[step].requiredFacts, [&](uint32_t fact) { return reachable[fact] != 0; }))
-        enabled.push_back(step);
+    for (uint32_t step : dependencies.stepsByLocation[table.locationIndexIn(component, state)])
+      if (all_of(dependencies.steps[step].requiredFacts,
+                 [&](uint32_t fact) { return factReachableWithout[fact] != 0; }))
+        enabledSteps.push_back(step);
 }
 
 /// Partitions the enabled steps into the connected components of their conflicts. The 64th group takes all that remain.
 /// Returns true if there are several groups, and one of them has a step that satisfies the cycle proviso.
-bool PersistentSteps::findSeeds() {
-  seeds.clear();
-  for (uint32_t step : enabled)
-    seedOfStep[step] = All;
-  for (uint32_t first : enabled) {
-    if (seedOfStep[first] != All)
+bool PersistentSteps::findConflictGroups() {
+  conflictGroups.clear();
+  for (uint32_t step : enabledSteps)
+    groupBitOfStep[step] = AllGroups;
+  for (uint32_t first : enabledSteps) {
+    if (groupBitOfStep[first] != AllGroups)
       continue;
-    if (seeds.size() < 64)
-      seeds.emplace_back();
-    Seeds bit = seedOfStep[first] = Seeds(1) << (seeds.size() - 1);
-    for (pending.assign(1, first); !pending.empty();) {
-      const StepDependencies::Step &step = facts.steps[pending.back()];
-      pending.pop_back();
-      ++seeds.back().size;
-      seeds.back().advances |= step.advances;
+    if (conflictGroups.size() < 64)
+      conflictGroups.emplace_back();
+    GroupMask bit = groupBitOfStep[first] = GroupMask(1) << (conflictGroups.size() - 1);
+    for (worklist.assign(1, first); !worklist.empty();) {
+      const StepDependencies::Step &step = dependencies.steps[worklist.back()];
+      worklist.pop_back();
+      ++conflictGroups.back().stepCount;
+      conflictGroups.back().hasAdvancingStep |= step.isAdvancing;
       for (uint32_t other : step.conflicts)
-        if (seedOfStep[other] == All) {
-          seedOfStep[other] = bit;
-          pending.push_back(other);
+        if (groupBitOfStep[other] == AllGroups) {
+          groupBitOfStep[other] = bit;
+          worklist.push_back(other);
         }
     }
   }
-  return seeds.size() > 1 && any_of(seeds, std::mem_fn(&Seed::advances));
+  return conflictGroups.size() > 1 && any_of(conflictGroups, std::mem_fn(&ConflictGroup::hasAdvancingStep));
 }
 
-void PersistentSteps::findPossible() {
-  std::fill(possible.begin(), possible.end(), 0);
-  for (Seeds added = All; added != 0;) {
+void PersistentSteps::findStepsReachableOutside() {
+  std::fill(stepReachableWithout.begin(), stepReachableWithout.end(), 0);
+  for (GroupMask added = AllGroups; added != 0;) {
     added = 0;
-    for (size_t i = 0; i < possible.size(); ++i) {
-      const StepDependencies::Step &step = facts.steps[i];
-      Seeds more = ~seedOfStep[i] & ~possible[i];
+    for (size_t i = 0; i < stepReachableWithout.size(); ++i) {
+      const StepDependencies::Step &step = dependencies.steps[i];
+      GroupMask more = ~groupBitOfStep[i] & ~stepReachableWithout[i];
       for (uint32_t fact : step.requiredFacts)
-        more &= reachable[fact];
+        more &= factReachableWithout[fact];
       if (more == 0)
         continue;
-      possible[i] |= more;
+      stepReachableWithout[i] |= more;
       for (uint32_t fact : step.enabledFacts) {
-        added |= more & ~reachable[fact];
-        reachable[fact] |= more;
+        added |= more & ~factReachableWithout[fact];
+        factReachableWithout[fact] |= more;
       }
     }
   }
 }
 
-PersistentSteps::Seeds PersistentSteps::smallestClosure() {
-  Seeds used = maskTrailingOnes<Seeds>(seeds.size());
-  for (uint32_t step : enabled) {
-    Seeds &required = seeds[countr_zero(seedOfStep[step])].required;
-    required |= seedOfStep[step];
-    for (uint32_t other : facts.steps[step].conflicts)
-      if (Seeds blockers = ~possible[other] & used; (blockers & required) == 0)
-        required |= blockers == 0 ? All : blockers & -blockers;
+PersistentSteps::GroupMask PersistentSteps::smallestPersistentUnion() {
+  GroupMask used = maskTrailingOnes<GroupMask>(conflictGroups.size());
+  for (uint32_t step : enabledSteps) {
+    GroupMask &required = conflictGroups[countr_zero(groupBitOfStep[step])].requiredGroups;
+    required |= groupBitOfStep[step];
+    for (uint32_t other : dependencies.steps[step].conflicts)
+      if (GroupMask blockers = ~stepReachableWithout[other] & used; (blockers & required) == 0)
+        required |= blockers == 0 ? AllGroups : blockers & -blockers;
   }
-  Seeds best = 0;
-  size_t least = enabled.size();
-  for (size_t first = 0; first < seeds.size() && least > 1; ++first) {
-    if (!seeds[first].advances)
+  GroupMask best = 0;
+  size_t least = enabledSteps.size();
+  for (size_t first = 0; first < conflictGroups.size() && least > 1; ++first) {
+    if (!conflictGroups[first].hasAdvancingStep)
       continue;
-    Seeds closure = Seeds(1) << first, done = 0;
+    GroupMask closure = GroupMask(1) << first, done = 0;
     size_t size = 0;
-    while (closure != done && closure != All && size < least) {
+    while (closure != done && closure != AllGroups && size < least) {
       int next = countr_zero(closure & ~done);
-      done |= Seeds(1) << next;
-      closure |= seeds[next].required;
-      size += seeds[next].size;
+      done |= GroupMask(1) << next;
+      closure |= conflictGroups[next].requiredGroups;
+      size += conflictGroups[next].stepCount;
     }
     if (closure == done && size < least) {
       best = closure;
@@ -259,17 +262,18 @@ PersistentSteps::Seeds PersistentSteps::smallestClosure() {
   return best;
 }
 
-/// Checks the result for an assertion: the chosen groups have a step that satisfies the cycle proviso, and no run without
-/// their steps reaches a conflicting step. It computes its own fixpoint, independent of findStepsReachableOutside().
-bool PersistentSteps::isPersistent(Seeds chosen, const uint64_t *state) const {
-  BitVector mayHold(reachable.size()), mayBeTaken(facts.steps.size());
-  for (uint32_t component = 0; component < table.layout.locations.size(); ++component)
-    mayHold.set(table.stationOf(component, state));
-  for (auto [number, holds] : enumerate(conditions))
-    mayHold[facts.stepsByStation.size() + number] = holds != 0;
-  auto isChosen = [&](uint32_t step) { return (seedOfStep[step] & chosen) != 0; };
+/// Checks the result for an assertion: the chosen groups have a step that satisfies the cycle proviso, and no run
+/// without their steps reaches a conflicting step. It computes its own fixpoint, independent of
+/// findStepsReachableOutside().
+bool PersistentSteps::isPersistent(GroupMask chosen, const uint64_t *state) const {
+  BitVector mayHold(factReachableWithout.size()), mayBeTaken(dependencies.steps.size());
+  for (uint32_t component = 0; component < table.layout.locationFields.size(); ++component)
+    mayHold.set(table.locationIndexIn(component, state));
+  for (auto [number, holds] : enumerate(conjunctHolds))
+    mayHold[dependencies.stepsByLocation.size() + number] = holds != 0;
+  auto isChosen = [&](uint32_t step) { return (groupBitOfStep[step] & chosen) != 0; };
   for (bool hasGrown = true; std::exchange(hasGrown, false);)
-    for (auto [number, step] : enumerate(facts.steps)) {
+    for (auto [number, step] : enumerate(dependencies.steps)) {
       if (mayBeTaken[number] || isChosen(number) ||
           !all_of(step.requiredFacts, [&](uint32_t fact) { return mayHold.test(fact); }))
         continue;
@@ -280,22 +284,23 @@ bool PersistentSteps::isPersistent(Seeds chosen, const uint64_t *state) const {
         mayHold.set(fact);
       hasGrown = true;
     }
-  return any_of(enabled, [&](uint32_t step) { return isChosen(step) && facts.steps[step].advances; });
+  return any_of(enabledSteps, [&](uint32_t step) { return isChosen(step) && dependencies.steps[step].isAdvancing; });
 }
 
-ArrayRef<uint32_t> PersistentSteps::choose(const uint64_t *state) {
-  rules.clear();
-  findEnabled(state);
+ArrayRef<uint32_t> PersistentSteps::choosePersistentSet(const uint64_t *state) {
+  chosenRules.clear();
+  findEnabledSteps(state);
 
-  if (!findSeeds())
+  if (!findConflictGroups())
     return {};
-  findPossible();
-  Seeds chosen = smallestClosure();
+  findStepsReachableOutside();
+  GroupMask chosen = smallestPersistentUnion();
   assert((chosen == 0 || !hasExpensiveChecks() || isPersistent(chosen, state)) && "no postponed step affects the set");
-  for (uint32_t step : enabled)
-    if ((seedOfStep[step] & chosen) != 0 && (rules.empty() || rules.back() != facts.steps[step].rule))
-      rules.push_back(facts.steps[step].rule);
-  return rules;
+  for (uint32_t step : enabledSteps)
+    if ((groupBitOfStep[step] & chosen) != 0 &&
+        (chosenRules.empty() || chosenRules.back() != dependencies.steps[step].rule))
+      chosenRules.push_back(dependencies.steps[step].rule);
+  return chosenRules;
 }
 
 } // namespace tenon

@@ -2,6 +2,8 @@
 
 #include "PlaceMatching.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -19,7 +21,7 @@ static uint64_t mixedColor(uint64_t a, uint64_t b) {
 }
 
 /// Returns a hash of a program's control graph and the kinds of its actions, ignoring names and terms.
-static uint64_t colorOfShape(const Program &program) {
+static uint64_t hashOfControlGraph(const Program &program) {
   uint64_t color = 0;
   for (const ProgramTransition &transition : program.transitions)
     for (uint64_t part :
@@ -34,12 +36,12 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   for (size_t component = 0; component < count; ++component) {
     const Program &program = programAt(system, component);
     baseColors.components.push_back(mixedColor(program.locations.size(), component == system.components.size()));
-    firstLocation.push_back(baseColors.locations.size());
+    firstNodeOfComponent.push_back(baseColors.locations.size());
     baseColors.locations.push_back(0);
     for (const ProgramLocation &location : program.locations)
       baseColors.locations.push_back(1 + location.end + 2 * location.idle + 4 * location.accepting);
   }
-  firstLocation.push_back(baseColors.locations.size());
+  firstNodeOfComponent.push_back(baseColors.locations.size());
   for (const ProgramVariable &variable : system.variables)
     baseColors.components[variable.component] =
         mixedColor(baseColors.components[variable.component], variable.sort.length);
@@ -54,20 +56,20 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   std::vector<const Program *> texts(count);
   for (std::vector<uint32_t> &members : make_second_range(byText))
     if (uint32_t first = members.front(); members.size() == 1)
-      byShape[mixedColor(baseColors.components[first], colorOfShape(system.components[first]))].push_back(first);
+      byShape[mixedColor(baseColors.components[first], hashOfControlGraph(system.components[first]))].push_back(first);
     else
-      for (uint32_t member : classes.emplace_back(std::move(members)))
+      for (uint32_t member : copyClasses.emplace_back(std::move(members)))
         texts[member] = &system.components[member];
-  sameSourceClassCount = classes.size();
+  sameSourceClassCount = copyClasses.size();
   for (std::vector<uint32_t> &members : make_second_range(byShape))
     if (members.size() > 1)
-      for (uint32_t member : classes.emplace_back(std::move(members)))
-        texts[member] = &system.components[classes.back().front()];
+      for (uint32_t member : copyClasses.emplace_back(std::move(members)))
+        texts[member] = &system.components[copyClasses.back().front()];
 
   // Color each step of a replicated component by its statements, which are numbered in order of first occurrence.
   DenseMap<const char *, uint64_t> statements;
   for (const StaticStep &step : steps) {
-    uint64_t &color = baseColors.steps.emplace_back(step.fails);
+    uint64_t &color = baseColors.steps.emplace_back(step.leadsToError);
     for (auto [component, position] : step.step.movers)
       if (texts[component] && position < texts[component]->transitions.size()) {
         const char *text = texts[component]->transitions[position].range.Start.getPointer();
@@ -76,36 +78,36 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   }
 }
 
-PlaceMatching PlaceMatching::withLinks(ArrayRef<DataLink> given) const {
-  constexpr unsigned Rounds = 3; // More refinement would only save a few failed attempts.
+PlaceMatching PlaceMatching::withLinks(ArrayRef<StepValueLink> given) const {
   PlaceMatching result = *this;
-  std::map<KindAndValue, uint32_t> positions;
-  for (const DataLink &link : given)
+  std::map<InferredTypeAndValue, uint32_t> positions;
+  for (const StepValueLink &link : given)
     positions.insert({{link.first, 0}, {link.second, 0}});
   for (auto &[number, position] : positions) {
-    position = result.numbers.size();
-    result.numbers.push_back(number);
+    position = result.linkedValues.size();
+    result.linkedValues.push_back(number);
   }
-  for (const DataLink &link : given)
+  for (const StepValueLink &link : given)
     result.links.push_back({link.step, link.role, positions[link.first], positions[link.second]});
-  result.baseColors.numbers.resize(positions.size());
-  for (unsigned round = 0; round < Rounds; ++round)
+  result.baseColors.linkedValues.resize(positions.size());
+  for (unsigned iteration = 0; iteration < tuning::LinkColoringIterations; ++iteration)
     result.baseColors = result.refinedColors(result.baseColors);
-  for (std::vector<uint32_t> &rest : std::exchange(result.classes, {}))
+  for (std::vector<uint32_t> &rest : std::exchange(result.copyClasses, {}))
     while (!rest.empty()) {
       uint64_t color = result.baseColors.components[rest.front()];
       auto isAlike = [&](uint32_t member) { return result.baseColors.components[member] == color; };
       std::vector<uint32_t> members;
       copy_if(rest, std::back_inserter(members), isAlike);
       std::erase_if(rest, isAlike);
-      auto larger = find_if(result.classes, [&](ArrayRef<uint32_t> other) { return other.size() > members.size(); });
+      auto larger =
+          find_if(result.copyClasses, [&](ArrayRef<uint32_t> other) { return other.size() > members.size(); });
       if (members.size() > 1)
-        result.classes.insert(larger, std::move(members));
+        result.copyClasses.insert(larger, std::move(members));
     }
   return result;
 }
 
-PlaceMatching::Colors PlaceMatching::colorsFor(ArrayRef<uint32_t> threads) const {
+PlaceMatching::Colors PlaceMatching::colorsWithThreadsMarked(ArrayRef<uint32_t> threads) const {
   Colors colors = baseColors;
   for (auto [number, thread] : enumerate(threads))
     colors.components[thread] = mixedColor(colors.components[thread], number);
@@ -115,32 +117,33 @@ PlaceMatching::Colors PlaceMatching::colorsFor(ArrayRef<uint32_t> threads) const
 /// Performs one iteration of color refinement. The colors of neighbors are summed, so their order does not matter.
 PlaceMatching::Colors PlaceMatching::refinedColors(const Colors &colors) {
   Colors next = colors;
-  work += links.size() + 2 * steps.size() + colors.locations.size();
+  visitedEdgeCount += links.size() + 2 * steps.size() + colors.locations.size();
   for (const Link &link : links) {
     uint64_t color = mixedColor(mixedColor(colors.steps[link.step], link.role),
-                                mixedColor(colors.numbers[link.first], colors.numbers[link.second]));
+                                mixedColor(colors.linkedValues[link.first], colors.linkedValues[link.second]));
     next.steps[link.step] += color;
-    next.numbers[link.first] += mixedColor(color, 0);
-    next.numbers[link.second] += mixedColor(color, 1);
+    next.linkedValues[link.first] += mixedColor(color, 0);
+    next.linkedValues[link.second] += mixedColor(color, 1);
   }
   for (auto [step, color] : zip(steps, next.steps)) {
-    for (auto [component, from, to] : step.parts)
+    for (auto [component, from, to] : step.participants)
       color += mixedColor(mixedColor(colors.components[component], colors.locations[nodeOf(component, from)]),
                           colors.locations[nodeOf(component, to)]);
-    for (auto [component, from, to] : step.parts) {
+    for (auto [component, from, to] : step.participants) {
       next.locations[nodeOf(component, from)] += mixedColor(color, 0);
       next.locations[nodeOf(component, to)] += mixedColor(color, 1);
     }
   }
   for (auto [component, color] : enumerate(next.components))
-    for (size_t node = firstLocation[component]; node < firstLocation[component + 1]; ++node)
+    for (size_t node = firstNodeOfComponent[component]; node < firstNodeOfComponent[component + 1]; ++node)
       color += mixedColor(next.locations[node], 2);
   return next;
 }
 
 /// Returns for each color its positions in both lists, or nullopt if some color occurs more often in one.
-static std::optional<decltype(PlaceMatch::steps)> groupedByColor(ArrayRef<uint64_t> from, ArrayRef<uint64_t> to) {
-  decltype(PlaceMatch::steps) groups;
+static std::optional<decltype(PlaceMatch::matchedStepLists)> groupedByColor(ArrayRef<uint64_t> from,
+                                                                            ArrayRef<uint64_t> to) {
+  decltype(PlaceMatch::matchedStepLists) groups;
   SmallDenseMap<uint64_t, size_t, 16> numbers;
   auto groupOf = [&](uint64_t color) -> auto & {
     size_t number = numbers.try_emplace(color, groups.size()).first->second;
@@ -169,9 +172,9 @@ static std::optional<std::vector<uint32_t>> matchedByColor(ArrayRef<uint64_t> fr
 /// Refines both colorings until the number of steps in which they differ is stable. Returns false if their multisets of
 /// step colors differ.
 bool PlaceMatching::refineUntilStable(Colors &before, Colors &after) {
-  constexpr unsigned QuietRounds = 2, MaxRounds = 64; // Each iteration spreads colors by one step.
   size_t known = 0;
-  for (unsigned round = 0, quiet = 0; round < MaxRounds && quiet < QuietRounds; ++round) {
+  for (unsigned iteration = 0, quiet = 0;
+       iteration < tuning::MaxColoringIterations && quiet < tuning::StableColoringIterations; ++iteration) {
     before = refinedColors(before);
     after = refinedColors(after);
     size_t differing = 0;
@@ -189,7 +192,7 @@ bool PlaceMatching::refineUntilStable(Colors &before, Colors &after) {
 
 /// Gives a unique color to each node that has the same color in both colorings, which maps it to itself. Returns true
 /// if this has split a color class.
-static bool pinUnmoved(std::vector<uint64_t> &before, std::vector<uint64_t> &after) {
+static bool individualizeFixedNodes(std::vector<uint64_t> &before, std::vector<uint64_t> &after) {
   SmallDenseMap<uint64_t, size_t, 16> counts;
   bool hasSplit = false;
   for (size_t node = 0; node < before.size(); ++node)
@@ -201,34 +204,34 @@ static bool pinUnmoved(std::vector<uint64_t> &before, std::vector<uint64_t> &aft
   return hasSplit;
 }
 
-std::optional<PlaceMatch> PlaceMatching::extend(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images) {
-  Colors before = colorsFor(threads), after = colorsFor(images);
+std::optional<PlaceMatch> PlaceMatching::extendPermutation(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images) {
+  Colors before = colorsWithThreadsMarked(threads), after = colorsWithThreadsMarked(images);
   if (!refineUntilStable(before, after) ||
-      (pinUnmoved(before.components, after.components) && !refineUntilStable(before, after)) ||
-      (pinUnmoved(before.numbers, after.numbers) && !refineUntilStable(before, after)))
+      (individualizeFixedNodes(before.components, after.components) && !refineUntilStable(before, after)) ||
+      (individualizeFixedNodes(before.linkedValues, after.linkedValues) && !refineUntilStable(before, after)))
     return std::nullopt;
-  return matchOf(before, after);
+  return matchByColors(before, after);
 }
 
-std::optional<PlaceMatch> PlaceMatching::matchOf(const Colors &before, const Colors &after) const {
-  std::optional<std::vector<uint32_t>> renamed = matchedByColor(before.numbers, after.numbers);
+std::optional<PlaceMatch> PlaceMatching::matchByColors(const Colors &before, const Colors &after) const {
+  std::optional<std::vector<uint32_t>> renamed = matchedByColor(before.linkedValues, after.linkedValues);
   std::optional<std::vector<uint32_t>> components = matchedByColor(before.components, after.components);
   auto groups = components && renamed ? groupedByColor(before.steps, after.steps) : std::nullopt;
   if (!groups)
     return std::nullopt;
   PlaceMatch match{{}, std::move(*groups)};
-  for (auto [number, image] : zip(numbers, *renamed))
-    match.numbers.emplace_back(number, numbers[image]);
+  for (auto [number, image] : zip(linkedValues, *renamed))
+    match.valueImages.emplace_back(number, linkedValues[image]);
   auto locationsOf = [&](const Colors &colors, size_t component) { // Only the monitor's locations include ERROR.
     return ArrayRef(colors.locations)
-        .take_front(firstLocation[component + 1])
-        .drop_front(firstLocation[component] + (component < system.components.size()));
+        .take_front(firstNodeOfComponent[component + 1])
+        .drop_front(firstNodeOfComponent[component] + (component < system.components.size()));
   };
   for (auto [component, target] : enumerate(*components)) {
     auto locations = matchedByColor(locationsOf(before, component), locationsOf(after, target));
     if (!locations)
       return std::nullopt;
-    match.images.push_back({target, is_sorted(*locations) ? std::vector<uint32_t>() : std::move(*locations)});
+    match.componentImages.push_back({target, is_sorted(*locations) ? std::vector<uint32_t>() : std::move(*locations)});
   }
   return match;
 }

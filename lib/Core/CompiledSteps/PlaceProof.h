@@ -18,23 +18,24 @@ public:
   /// Adds exemptions to the symmetry, so that it does not rename the value of a variable where the variable is dead.
   void exemptDeadVariables(StepSymmetry &symmetry) const;
   /// Returns the lines of StepSymmetry::description that say what data moves with the threads.
-  std::string describeData(const StepSymmetry &symmetry) const;
+  std::string describeMovedData(const StepSymmetry &symmetry) const;
   /// Returns the location that a symmetry maps `location` to. The result belongs to the image of `component`.
-  Location imageOf(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
+  Location imageOf(llvm::ArrayRef<StepSymmetry::SlotImage> images, uint32_t component, Location location) const;
   /// Returns the variable that a slot belongs to. The slot must not be a location.
-  VariableId variableOf(unsigned slot) const { return owners[slot]; }
+  VariableId variableOf(unsigned slot) const { return variableOfSlot[slot]; }
 
-  const std::vector<SmallDomain> domains;
+  const std::vector<SmallDomain> slotDomains;
 
 private:
-  bool preservesEndStates(llvm::ArrayRef<StepSymmetry::Image> images) const;
-  bool preservesVariables(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
+  bool preservesEndStates(llvm::ArrayRef<StepSymmetry::SlotImage> images) const;
+  bool preservesLiveVariables(llvm::ArrayRef<StepSymmetry::SlotImage> images, uint32_t component,
+                              Location location) const;
 
   const ProgramSystem &system;
   const StepPlan &plan;
   const StepSlots &slots;
-  RestRule rest;
-  std::vector<VariableId> owners;
+  RestRule validEndRule;
+  std::vector<VariableId> variableOfSlot;
 };
 
 } // namespace tenon

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static StepAccess accessOfOthers(uint32_t component, const StepSlots &slots, ArrayRef<StaticStep> steps) {
+static StepAccess accessOfOtherComponents(uint32_t component, const StepSlots &slots, ArrayRef<StaticStep> steps) {
   StepAccess others{BitVector(slots.size()), BitVector(slots.size())};
   for (const StaticStep &step : steps)
     if (!step.access.reads[component]) {
@@ -20,16 +20,16 @@ static StepAccess accessOfOthers(uint32_t component, const StepSlots &slots, Arr
 
 /// Returns a condition on the caller's counters under which no step of the call conflicts with the accesses in
 /// `others`.
-static Term privateWhen(const ProgramSystem &system, StepSlots &slots, ArrayRef<StaticStep> call,
-                        const StepAccess &others) {
+static Term conflictFreeCondition(const ProgramSystem &system, StepSlots &slots, ArrayRef<StaticStep> call,
+                                  const StepAccess &others) {
   TermContext &terms = *system.terms;
   if (none_of(call, [&](const StaticStep &step) { return step.access.conflictsWith(others); }))
     return terms.boolean(true);
   SmallVector<Term, 4> cases;
-  const StaticStep::Part &caller = call.front().parts.front();
+  const StaticStep::StepParticipant &caller = call.front().participants.front();
   const ProgramTransition &transition = transitionAt(system, call.front().step.movers.front());
   SmallVector<Term, 4> arguments =
-      transition.memories.empty() ? to_vector<4>(transition.action.sent) : transition.action.terms();
+      transition.sharedVariableOwners.empty() ? to_vector<4>(transition.action.sentValues) : transition.action.terms();
   for (const StaticStep::Bounds &bounds : slots.boundsAt(caller.component, caller.from)) {
     auto isArgument = [&](Term sent) { return is_contained(variablesOf(sent), bounds.variable); };
     if (none_of(arguments, isArgument))
@@ -45,7 +45,7 @@ static Term privateWhen(const ProgramSystem &system, StepSlots &slots, ArrayRef<
         if (special.guard != terms.boolean(false))
           for (auto [variable, term] : step.step.updates)
             special.updates.push_back({variable, given(term)});
-        return slots.accessOf(special, step.bounds).conflictsWith(others);
+        return slots.accessOf(special, step.variableBounds).conflictsWith(others);
       };
       if (none_of(call, conflicts))
         cases.push_back(terms.equal(terms.variable(bounds.variable, number->sort()), number));
@@ -57,12 +57,12 @@ static Term privateWhen(const ProgramSystem &system, StepSlots &slots, ArrayRef<
 PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, ArrayRef<StaticStep> steps) {
   auto isPlainCall = [&](const StaticStep &step) {
     const ProgramTransition &transition = transitionAt(system, step.step.movers.front());
-    auto onlyServes = [&](const StaticStep::Part &part) {
+    auto isPassivePartner = [&](const StaticStep::StepParticipant &part) {
       const Program &program = programAt(system, part.component);
       return program.isShared || (part.component == step.reader && program.locations.size() == 1);
     };
-    return (transition.isAccess() || (step.reader && transition.action.isOperation())) &&
-           all_of(drop_begin(step.parts), onlyServes);
+    return (transition.isSilentSharedAccess() || (step.reader && transition.action.isOperation())) &&
+           all_of(drop_begin(step.participants), isPassivePartner);
   };
   BitVector links(slots.size());
   for (auto [id, variable] : enumerate(system.variables))
@@ -78,24 +78,24 @@ PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, Arr
     if (!all_of(call, isPlainCall))
       continue;
     if (std::exchange(caller, leader.first) != leader.first)
-      others = accessOfOthers(leader.first, slots, steps);
+      others = accessOfOtherComponents(leader.first, slots, steps);
     others.reads.reset(links);
     others.writes.reset(links);
-    PrivateCall found{privateWhen(system, slots, call, others), system.terms->boolean(false), {}};
-    if (found.condition == system.terms->boolean(false))
+    PrivateCall found{conflictFreeCondition(system, slots, call, others), system.terms->boolean(false), {}};
+    if (found.privateCondition == system.terms->boolean(false))
       continue;
     for (const StaticStep &step : call) {
-      found.enabled = system.terms->orOf({found.enabled, step.step.guard});
+      found.enabledCondition = system.terms->orOf({found.enabledCondition, step.step.guard});
       for (const SystemStep::Update &update : step.step.updates)
         if (system.variables[update.variable].component != leader.first)
-          found.changed.push_back(update.variable);
+          found.changedVariables.push_back(update.variable);
     }
-    // Starting or joining a thread is free of conflicts only once it is enabled: another thread cannot disable the step,
-    // but can enable it.
+    // Starting or joining a thread is free of conflicts only once it is enabled: another thread cannot disable the
+    // step, but can enable it.
     if (any_of(call, [&](const StaticStep &step) { return step.access.reads.anyCommon(links); })) {
-      if (mentionsInputs(found.enabled))
+      if (mentionsInputs(found.enabledCondition))
         continue;
-      found.condition = system.terms->andOf({found.condition, found.enabled});
+      found.privateCondition = system.terms->andOf({found.privateCondition, found.enabledCondition});
     }
     calls.try_emplace(leader, std::move(found));
   }

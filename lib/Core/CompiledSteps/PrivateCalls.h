@@ -10,9 +10,10 @@ namespace tenon {
 /// An access to shared variables, or a call of a component with a single location, that under some condition conflicts
 /// with no step of any other component. An example is `a[i] = 0` where no other thread uses that element.
 struct PrivateCall {
-  Term condition; ///< The condition under which the call has no conflicts. It mentions only the caller's loop counters.
-  Term enabled;
-  llvm::SmallVector<VariableId, 2> changed; ///< The variables outside the caller that the call changes.
+  Term privateCondition; ///< The condition under which the call has no conflicts. It mentions only the caller's loop
+                         ///< counters.
+  Term enabledCondition;
+  llvm::SmallVector<VariableId, 2> changedVariables; ///< The variables outside the caller that the call changes.
 };
 
 /// Maps a caller and the index of its transition to the call.

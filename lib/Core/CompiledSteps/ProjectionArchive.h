@@ -14,20 +14,21 @@ namespace tenon {
 class ProjectionArchive {
 public:
   struct Entry {
-    uint32_t link = 0, depth = 0;
-    uint32_t visits = 0;
+    uint32_t pathNode = 0, depth = 0;
+    uint32_t visitCount = 0;
     bool wasWalkStart = false; ///< True if a walk has started from the state that this entry currently holds.
   };
 
-  explicit ProjectionArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), projection(words), states(words) {
+  explicit ProjectionArchive(llvm::ArrayRef<uint64_t> bits)
+      : wordsPerState(bits.size()), projection(wordsPerState), states(wordsPerState) {
     projection.add(bits);
   }
 
   size_t size() const { return entries.size(); }
   Entry &entry(size_t number) { return entries[number]; }
-  llvm::ArrayRef<uint64_t> state(size_t number) const { return {&states[number * words], words}; }
+  llvm::ArrayRef<uint64_t> state(size_t number) const { return {&states[number * wordsPerState], wordsPerState}; }
   size_t bytes() const {
-    return states.size() * sizeof(uint64_t) + size() * sizeof(Entry) + links.size() * sizeof(Link);
+    return states.size() * sizeof(uint64_t) + size() * sizeof(Entry) + pathNodes.size() * sizeof(PathNode);
   }
 
   /// Returns a hash of the projection of a state.
@@ -42,7 +43,7 @@ public:
 
   /// Records a visit to a state at this depth, and returns true if its key is new. If the key is new or the state is
   /// shallower than the stored one, stores the state, and calls `link` for the path to it.
-  bool visit(uint64_t key, const uint64_t *vector, uint32_t depth, llvm::function_ref<uint32_t()> link) {
+  bool recordState(uint64_t key, const uint64_t *vector, uint32_t depth, llvm::function_ref<uint32_t()> link) {
     if (2 * size() > slots.size())
       grow();
     Slot &slot = slotOf(key);
@@ -50,36 +51,36 @@ public:
     if (isNew) {
       slot = {key, static_cast<uint32_t>(size())};
       entries.emplace_back();
-      states.resize(states.size() + words);
+      states.resize(states.size() + wordsPerState);
     }
     Entry &kept = entries[slot.entry];
-    ++kept.visits;
+    ++kept.visitCount;
     if (isNew || depth < kept.depth) {
       kept = {link(), depth};
-      std::copy_n(vector, words, &states[slot.entry * words]);
+      std::copy_n(vector, wordsPerState, &states[slot.entry * wordsPerState]);
     }
     return isNew;
   }
 
   /// Appends the successor with this fingerprint to the path that ends at node `link`, and returns the new node. Node 0
   /// is the empty path.
-  uint32_t extend(uint32_t link, uint64_t successor) {
-    links.push_back({link, successor});
-    return static_cast<uint32_t>(links.size() - 1);
+  uint32_t extendPath(uint32_t link, uint64_t successor) {
+    pathNodes.push_back({link, successor});
+    return static_cast<uint32_t>(pathNodes.size() - 1);
   }
 
   /// Returns the fingerprints of the successors along a path, from its end to its start.
   std::vector<uint64_t> reversedPath(uint32_t link) const {
-    std::vector<uint64_t> way;
-    for (; link != 0; link = links[link].parent)
-      way.push_back(links[link].successor);
-    return way;
+    std::vector<uint64_t> fingerprints;
+    for (; link != 0; link = pathNodes[link].parent)
+      fingerprints.push_back(pathNodes[link].successorFingerprint);
+    return fingerprints;
   }
 
 private:
-  struct Link {
+  struct PathNode {
     uint32_t parent = 0;
-    uint64_t successor = 0;
+    uint64_t successorFingerprint = 0;
   };
 
   /// A hash table slot. `entry` is 0 if the slot is empty, since entry 0 has no key.
@@ -99,11 +100,11 @@ private:
         slotOf(old.key) = old;
   }
 
-  size_t words;
+  size_t wordsPerState;
   BitSelection<0> projection;
   std::vector<uint64_t> states;
   std::vector<Entry> entries{Entry()};
-  std::vector<Link> links{Link()};
+  std::vector<PathNode> pathNodes{PathNode()};
   std::vector<Slot> slots{Slot()};
 };
 

@@ -32,7 +32,7 @@ static bool canBeNarrowed(const ProgramVariable &variable) {
 
 /// Returns the widening thresholds for a variable: the bounds beyond which its field needs one more bit, as its range
 /// grows from the initial values.
-static std::vector<int64_t> thresholdsOfBits(ValueInterval initial, SmallDomain type) {
+static std::vector<int64_t> bitWidthThresholds(ValueInterval initial, SmallDomain type) {
   std::vector<int64_t> thresholds;
   for (int64_t size = 2; std::cmp_less(size / 2, type.size()); size *= 2)
     append_values(thresholds, std::clamp(initial.high, type.low, type.high) - size + 1,
@@ -41,13 +41,13 @@ static std::vector<int64_t> thresholdsOfBits(ValueInterval initial, SmallDomain 
   return thresholds;
 }
 
-static std::vector<IntervalEdge> edgesOfSteps(const ProgramSystem &system, ArrayRef<StaticStep> steps) {
+static std::vector<IntervalEdge> intervalEdgesOfSteps(const ProgramSystem &system, ArrayRef<StaticStep> steps) {
   std::vector<IntervalEdge> edges;
   for (const StaticStep &step : steps) {
-    if (step.fails || step.step.updates.empty())
+    if (step.leadsToError || step.step.updates.empty())
       continue;
-    IntervalEdge &edge = edges.emplace_back(IntervalEdge::of(step.step, 0));
-    for (auto [id, values] : step.bounds)
+    IntervalEdge &edge = edges.emplace_back(IntervalEdge::fromStep(step.step, 0));
+    for (auto [id, values] : step.variableBounds)
       edge.assumedBounds.emplace_back(system.terms->variable(id, system.variables[id].sort),
                                       ValueInterval{values.low, values.high}.bounds());
   }
@@ -56,26 +56,26 @@ static std::vector<IntervalEdge> edgesOfSteps(const ProgramSystem &system, Array
 
 /// Closes the ranges under the symmetries, because a search also stores images of reachable states. A renamed slot
 /// keeps the lower bound of its type, since the renaming tables are indexed from there.
-static void addImagesOfValues(MutableArrayRef<SmallDomain> reached, ArrayRef<SmallDomain> types,
-                              ArrayRef<StepSymmetry> symmetries) {
+static void closeRangesUnderSymmetries(MutableArrayRef<SmallDomain> reached, ArrayRef<SmallDomain> types,
+                                       ArrayRef<StepSymmetry> symmetries) {
   for (const StepSymmetry &symmetry : symmetries)
-    for (const StepSymmetry::SortedSet &set : symmetry.sets)
-      for (unsigned slot : set.items)
+    for (const StepSymmetry::SortedSet &set : symmetry.setsToSort)
+      for (unsigned slot : set.memberSlots)
         reached[slot] = types[slot];
   for (const StepSymmetry &symmetry : symmetries)
     for (auto [slot, image] : enumerate(symmetry.images)) {
-      if (!image.values.empty())
+      if (!image.imageOfValue.empty())
         reached[slot].low = types[slot].low;
-      for (const StepSymmetry::Exemption &exemption : image.exemptions)
-        reached[exemption.slot].low = types[exemption.slot].low;
+      for (const StepSymmetry::RenamingExemption &exemption : image.exemptions)
+        reached[exemption.conditionSlot].low = types[exemption.conditionSlot].low;
     }
   for (bool hasGrown = true; std::exchange(hasGrown, false);)
     for (const StepSymmetry &symmetry : symmetries)
       for (auto [slot, image] : enumerate(symmetry.images)) {
         SmallDomain values = reached[slot];
-        for (uint32_t renamed : ArrayRef(image.values).take_front(values.size()))
+        for (uint32_t renamed : ArrayRef(image.imageOfValue).take_front(values.size()))
           values.high = std::max(values.high, values.low + renamed);
-        hasGrown |= extendDomain(reached[image.slot], values);
+        hasGrown |= extendDomain(reached[image.targetSlot], values);
       }
 }
 
@@ -88,9 +88,9 @@ std::vector<SmallDomain> findReachedValues(const ProgramSystem &system, const St
   for (VariableId id : narrowed) {
     ElementIntervals initial(evaluate(system.variables[id].initial, [](VariableId) { return DataValue(); }));
     SmallDomain type = types[slots.slotOf(id)];
-    fixpoint.track({id, initial, {type.low, type.high}, thresholdsOfBits(initial.hull(), type)});
+    fixpoint.track({id, initial, {type.low, type.high}, bitWidthThresholds(initial.hull(), type)});
   }
-  fixpoint.run(edgesOfSteps(system, reductions.steps));
+  fixpoint.run(intervalEdgesOfSteps(system, reductions.steps));
 
   std::vector<SmallDomain> reached = types;
   for (VariableId id : narrowed) {
@@ -100,7 +100,7 @@ std::vector<SmallDomain> findReachedValues(const ProgramSystem &system, const St
       reached[slots.slotOf(id) + i] = {values.low, values.high};
     }
   }
-  addImagesOfValues(reached, types, reductions.symmetries);
+  closeRangesUnderSymmetries(reached, types, reductions.symmetries);
   return reached;
 }
 

@@ -29,14 +29,15 @@ public:
   /// Replaces a state by its representative. Appends the numbers of the applied symmetries to `log`, unless that is
   /// null. `scratch` must have room for three states. `Words` is the length of a state, or 0 if it is known only at run
   /// time.
-  template <unsigned Words> void choose(uint64_t *state, uint64_t *scratch, std::vector<uint32_t> *log) const {
+  template <unsigned Words> void canonicalize(uint64_t *state, uint64_t *scratch, std::vector<uint32_t> *log) const {
     for (const UnstartedThread &thread : unstartedThreads)
-      if ((state[thread.word] & thread.mask) == thread.bits)
+      if ((state[thread.word] & thread.mask) == thread.initialLocationBits)
         return;
-    for (size_t last = 0; last < moves.size(); ++last)
+    for (size_t last = 0; last < compiledSymmetries.size(); ++last)
       for (size_t at = last + 1; at-- > 0;) {
-        const Move &move = moves[at];
-        unsigned times = move.order == 2 ? exchange<Words>(move, state, scratch) : rotate<Words>(move, state, scratch);
+        const CompiledSymmetry &move = compiledSymmetries[at];
+        unsigned times = move.cycleLength == 2 ? swapIfSmaller<Words>(move, state, scratch)
+                                               : rotateToMinimum<Words>(move, state, scratch);
         if (times == 0)
           break;
         if (log)
@@ -46,16 +47,17 @@ public:
 
   /// Computes the image of a state under the symmetry with this number.
   void apply(size_t symmetry, const uint64_t *state, uint64_t *image) const {
-    shift<0>(moves[symmetry], state, image);
-    rename(moves[symmetry], state, image);
+    moveUnrenamedFields<0>(compiledSymmetries[symmetry], state, image);
+    renameFieldsAndSort(compiledSymmetries[symmetry], state, image);
   }
 
-  /// For assertions: returns true if replaying the symmetries that canonicalize() logs maps the state to its representative.
+  /// For assertions: returns true if replaying the symmetries that canonicalize() logs maps the state to its
+  /// representative.
   template <unsigned Words> LLVM_ATTRIBUTE_NOINLINE bool staysInOrbit(const uint64_t *state) const {
     size_t length = words<Words>();
     llvm::SmallVector<uint64_t> chosen(state, state + length), image(chosen), scratch(3 * length);
     std::vector<uint32_t> log;
-    choose<Words>(chosen.data(), scratch.data(), &log);
+    canonicalize<Words>(chosen.data(), scratch.data(), &log);
     for (uint32_t symmetry : log) {
       apply(symmetry, image.data(), scratch.data());
       std::copy_n(scratch.begin(), length, image.begin());
@@ -64,54 +66,56 @@ public:
   }
 
   /// Returns the work of canonicalize() for a state that is already a representative.
-  Work work() const { return chooseCost; }
+  Work minCanonicalizationWork() const { return canonicalizationWork; }
 
 private:
   /// Fields that move from one word to another by the same bit rotation.
-  struct Shift {
-    uint32_t from, to;
+  struct FieldMove {
+    uint32_t sourceWord, targetWord;
     int rotation;
     uint64_t mask;
   };
   struct RenamedField {
     BitField from, to;
-    const uint32_t *values;
+    const uint32_t *imageOfValue;
     llvm::SmallVector<std::pair<BitField, const llvm::BitVector *>, 1> exemptions;
   };
   struct SortedSet {
     void sort(uint64_t *state) const;
 
     BitField length;
-    size_t width;
+    size_t fieldsPerMember;
     std::vector<BitField> items = {};
   };
-  struct Move {
+  struct CompiledSymmetry {
     std::vector<uint64_t> unmovedBits;
-    std::vector<Shift> shifts;
-    std::vector<RenamedField> renamed;
-    unsigned order;
-    std::vector<SortedSet> sets = {};
+    std::vector<FieldMove> fieldMoves;
+    std::vector<RenamedField> renamedFields;
+    unsigned cycleLength;
+    std::vector<SortedSet> setsToSort = {};
   };
 
   template <unsigned Words> size_t words() const { return Words ? Words : unrenamedBits.size(); }
 
   /// Computes the image of a state under a symmetry, leaving out the fields whose values are renamed.
-  template <unsigned Words> void shift(const Move &move, const uint64_t *state, uint64_t *image) const {
+  template <unsigned Words>
+  void moveUnrenamedFields(const CompiledSymmetry &move, const uint64_t *state, uint64_t *image) const {
     for (size_t w = 0; w < words<Words>(); ++w)
       image[w] = state[w] & move.unmovedBits[w];
-    for (const Shift &one : move.shifts)
-      image[Words == 1 ? 0 : one.to] |= std::rotl(state[Words == 1 ? 0 : one.from] & one.mask, one.rotation);
+    for (const FieldMove &one : move.fieldMoves)
+      image[Words == 1 ? 0 : one.targetWord] |=
+          std::rotl(state[Words == 1 ? 0 : one.sourceWord] & one.mask, one.rotation);
   }
 
-  static void rename(const Move &move, const uint64_t *state, uint64_t *image) {
+  static void renameFieldsAndSort(const CompiledSymmetry &move, const uint64_t *state, uint64_t *image) {
     auto valueOf = [&](const BitField &field) { return (state[field.word] & field.mask) >> field.shift; };
-    for (const RenamedField &one : move.renamed) {
-      uint64_t value = valueOf(one.from), renamed = one.values[value];
+    for (const RenamedField &one : move.renamedFields) {
+      uint64_t value = valueOf(one.from), renamed = one.imageOfValue[value];
       for (const auto &[field, values] : one.exemptions)
         renamed = (*values)[valueOf(field)] ? value : renamed;
       image[one.to.word] |= renamed << one.to.shift;
     }
-    for (const SortedSet &set : move.sets)
+    for (const SortedSet &set : move.setsToSort)
       set.sort(image);
   }
 
@@ -124,32 +128,35 @@ private:
   }
 
   /// Applies a swap if that makes the state smaller. Like rotateToMinimum(), returns how often it applied the symmetry.
-  template <unsigned Words> unsigned exchange(const Move &move, uint64_t *state, uint64_t *image) const {
-    shift<Words>(move, state, image);
+  template <unsigned Words>
+  unsigned swapIfSmaller(const CompiledSymmetry &move, uint64_t *state, uint64_t *image) const {
+    moveUnrenamedFields<Words>(move, state, image);
     std::strong_ordering order = compare<Words>(image, state, true);
     if (std::is_gt(order))
       return 0;
-    rename(move, state, image);
+    renameFieldsAndSort(move, state, image);
     if (std::is_eq(order) && !std::is_lt(compare<Words>(image, state, false)))
       return 0;
     std::copy_n(image, words<Words>(), state);
     return 1;
   }
-  template <unsigned Words> unsigned rotate(const Move &move, uint64_t *state, uint64_t *scratch) const {
+  template <unsigned Words>
+  unsigned rotateToMinimum(const CompiledSymmetry &move, uint64_t *state, uint64_t *scratch) const {
     uint64_t *last = scratch, *image = last + words<Words>(), *least = image + words<Words>();
     auto turn = [&](bool renames) {
-      shift<Words>(move, last, image);
+      moveUnrenamedFields<Words>(move, last, image);
       if (renames)
-        rename(move, last, image);
+        renameFieldsAndSort(move, last, image);
       std::swap(last, image);
     };
-    // The first pass ignores the fields whose values are renamed. A second pass is needed only if two rotations then tie.
+    // The first pass ignores the fields whose values are renamed. A second pass is needed only if two rotations then
+    // tie.
     for (bool renames = false;; renames = true) {
       std::copy_n(state, words<Words>(), last);
       std::copy_n(state, words<Words>(), least);
       unsigned best = 0;
       bool isTie = false;
-      for (unsigned times = 1; times < move.order; ++times) {
+      for (unsigned times = 1; times < move.cycleLength; ++times) {
         turn(renames);
         std::strong_ordering order = compare<Words>(last, least, true);
         isTie |= std::is_eq(order);
@@ -159,7 +166,7 @@ private:
           isTie = false;
         }
       }
-      if (renames || (move.renamed.empty() && move.sets.empty())) {
+      if (renames || (move.renamedFields.empty() && move.setsToSort.empty())) {
         std::copy_n(least, words<Words>(), state);
         return best;
       }
@@ -176,13 +183,13 @@ private:
   /// Recognizes in a state that a spawned thread has not started yet. No symmetry may be applied to such a state.
   struct UnstartedThread {
     uint32_t word;
-    uint64_t mask, bits;
+    uint64_t mask, initialLocationBits;
   };
 
   std::vector<UnstartedThread> unstartedThreads;
-  std::vector<Move> moves;
+  std::vector<CompiledSymmetry> compiledSymmetries;
   std::vector<uint64_t> unrenamedBits; ///< The bits whose values no symmetry renames.
-  Work chooseCost = 0;
+  Work canonicalizationWork = 0;
 };
 
 } // namespace tenon

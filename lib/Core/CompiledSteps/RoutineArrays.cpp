@@ -2,6 +2,8 @@
 
 #include "RoutineBuilder.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -9,19 +11,19 @@ namespace tenon {
 /// Returns true if an array term is shared and large, so that separate routines compute its elements and assign it.
 bool RoutineBuilder::needsArrayRoutine(Term array) {
   const PackedCode::TermInfo &usage = code.infoOf(array);
-  return usage.isShared && usage.weight > MaxInlineWeight;
+  return usage.isShared && usage.instructionEstimate > tuning::MaxInlinedTermInstructions;
 }
 
 RoutineBuilder::Position RoutineBuilder::positionOf(Term index) {
   std::optional<int64_t> constant = constantOf(index);
-  return {constant, constant ? 0 : valueOf(index)};
+  return {constant, constant ? 0 : emitValue(index)};
 }
 
 RoutineBuilder::Register RoutineBuilder::registerOf(Position position) {
-  return position.constant ? load(*position.constant, newRegister()) : position.number;
+  return position.constant ? emitConstant(*position.constant, newRegister()) : position.indexRegister;
 }
 
-RoutineBuilder::Position RoutineBuilder::shifted(Position position, Term shift) {
+RoutineBuilder::Position RoutineBuilder::emitShiftedPosition(Position position, Term shift) {
   std::optional<int64_t> known = constantOf(shift);
   if (known == 0)
     return position;
@@ -29,71 +31,74 @@ RoutineBuilder::Position RoutineBuilder::shifted(Position position, Term shift) 
   if (known)
     out.write({.code = Opcode::Scale, .to = sum, .a = registerOf(position), .x = 1, .y = *known});
   else
-    out.write({.code = Opcode::ScaleAndAdd, .to = sum, .a = registerOf(position), .b = valueOf(shift), .x = 1});
+    out.write({.code = Opcode::ScaleAndAdd, .to = sum, .a = registerOf(position), .b = emitValue(shift), .x = 1});
   return {std::nullopt, sum};
 }
 
-RoutineBuilder::Edges RoutineBuilder::requireCopied(const CopyParts &copy, Position position) {
+RoutineBuilder::Edges RoutineBuilder::emitInCopyRangeTest(const CopyParts &copy, Position position) {
   Register offset = newRegister();
-  out.write({.code = Opcode::ScaleAndAdd, .to = offset, .a = valueOf(copy.at), .b = registerOf(position), .x = -1});
-  Edges outside = out.test({.code = Opcode::IfLessThan, .a = offset}, false);
-  CodeWriter::append(outside, out.test({.code = Opcode::IfLess, .a = offset, .b = valueOf(copy.count)}, true));
+  out.write({.code = Opcode::ScaleAndAdd, .to = offset, .a = emitValue(copy.at), .b = registerOf(position), .x = -1});
+  Edges outside = out.writeTest({.code = Opcode::IfLessConstant, .a = offset}, false);
+  CodeWriter::appendEdges(outside,
+                          out.writeTest({.code = Opcode::IfLess, .a = offset, .b = emitValue(copy.count)}, true));
   return outside;
 }
 
 /// Emits code that loads an array element into `to`, or 0 if the position is outside the array.
-void RoutineBuilder::selectInto(Term array, Position position, Register to) {
+void RoutineBuilder::emitCheckedElement(Term array, Position position, Register to) {
   auto length = static_cast<int64_t>(array->sort().length);
   Edges outside;
   if (position.constant && (*position.constant < 0 || *position.constant >= length)) {
     outside = out.detachEdges();
   } else if (!position.constant && !is_contained({TermOp::Variable, TermOp::Index, TermOp::Result}, array->op())) {
-    outside = out.test({.code = Opcode::IfLessThan, .a = position.number}, false);
-    CodeWriter::append(outside, out.test({.code = Opcode::IfLessThan, .a = position.number, .x = length}, true));
+    outside = out.writeTest({.code = Opcode::IfLessConstant, .a = position.indexRegister}, false);
+    CodeWriter::appendEdges(
+        outside, out.writeTest({.code = Opcode::IfLessConstant, .a = position.indexRegister, .x = length}, true));
   }
   emitBranches(std::move(outside), [&](bool isInside) {
     if (isInside)
-      elementInto(array, position, to);
+      emitElement(array, position, to);
     else
-      load(0, to);
+      emitConstant(0, to);
   });
 }
 
-void RoutineBuilder::elementInto(Term array, Position position, Register to) {
+void RoutineBuilder::emitElement(Term array, Position position, Register to) {
   if (!needsArrayRoutine(array))
-    return computeElement(array, position, to);
+    return emitInlinedElement(array, position, to);
   uint32_t routine = code.routineOf(array);
   out.write(
-      {.code = Opcode::Call, .to = to, .a = registerOf(position), .b = routine, .x = code.infoOf(array).argument});
+      {.code = Opcode::Call, .to = to, .a = registerOf(position), .b = routine, .x = code.infoOf(array).valueRegister});
 }
 
-void RoutineBuilder::readElement(Term variable, Position position, Register to) {
+void RoutineBuilder::emitVariableElement(Term variable, Position position, Register to) {
   VariableId id = variable->variable();
   auto length = static_cast<int64_t>(variable->sort().length);
   if (id >= FirstInput)
-    out.write({.code = Opcode::InputElement, .to = to, .a = registerOf(position), .b = inputOf(variable), .x = length});
+    out.write(
+        {.code = Opcode::InputElement, .to = to, .a = registerOf(position), .b = inputOffsetOf(variable), .x = length});
   else if (layout.isStoredAsList(id))
-    out.write({.code = Opcode::ListedFlag, .to = to, .a = registerOf(position), .b = id, .x = length});
+    out.write({.code = Opcode::ReadSparseSetElement, .to = to, .a = registerOf(position), .b = id, .x = length});
   else if (position.constant)
-    read(layout.cellsOf(id)[*position.constant], to);
+    emitFieldRead(layout.fieldsOf(id)[*position.constant], to);
   else
-    out.write({.code = Opcode::Element,
+    out.write({.code = Opcode::ReadElement,
                .to = to,
-               .a = position.number,
-               .b = static_cast<uint32_t>(layout.rows.offset(id)),
+               .a = position.indexRegister,
+               .b = static_cast<uint32_t>(layout.rowLayout.offset(id)),
                .x = length});
 }
 
-void RoutineBuilder::computeElement(Term array, Position position, Register to) {
+void RoutineBuilder::emitInlinedElement(Term array, Position position, Register to) {
   if (code.infoOf(array).needsExactEval)
     return out.write({.code = Opcode::GiveUp, .to = to});
   ArrayRef<Term> parts = array->operands();
   switch (array->op()) {
   case TermOp::Variable:
-    return readElement(array, position, to);
+    return emitVariableElement(array, position, to);
   case TermOp::Index:
   case TermOp::Result: {
-    Register buffer = carriedValueOf(array);
+    Register buffer = loopCarriedRegisterOf(array);
     return out.write({.code = Opcode::BufferElement,
                       .to = to,
                       .a = registerOf(position),
@@ -102,47 +107,47 @@ void RoutineBuilder::computeElement(Term array, Position position, Register to) 
   }
   case TermOp::Copy: {
     CopyParts copy(array);
-    return emitBranches(requireCopied(copy, position), [&](bool isCopied) {
+    return emitBranches(emitInCopyRangeTest(copy, position), [&](bool isCopied) {
       if (isCopied)
-        selectInto(copy.source, shifted(position, copy.shift), to);
+        emitCheckedElement(copy.source, emitShiftedPosition(position, copy.shift), to);
       else
-        elementInto(copy.array, position, to);
+        emitElement(copy.array, position, to);
     });
   }
   case TermOp::Fill:
-    return valueInto(parts[0], to);
+    return emitValueInto(parts[0], to);
   case TermOp::Tabulate:
-    return withIndices(parts[0], [&] {
+    return emitInIndexScope(parts[0], [&] {
       setIndex(parts[0], registerOf(position));
-      valueInto(parts[1], to);
+      emitValueInto(parts[1], to);
     });
   case TermOp::IfThenElse:
-    return emitBranches(require(parts[0], true), [&](bool holds) { elementInto(parts[holds ? 1 : 2], position, to); });
+    return emitBranches(emitTest(parts[0], true), [&](bool holds) { emitElement(parts[holds ? 1 : 2], position, to); });
   default:
     assert(array->op() == TermOp::Store);
-    return emitBranches(requireSamePosition(position, positionOf(parts[1])), [&](bool isStored) {
-      return isStored ? valueInto(parts[2], to) : elementInto(parts[0], position, to);
+    return emitBranches(emitSamePositionTest(position, positionOf(parts[1])), [&](bool isStored) {
+      return isStored ? emitValueInto(parts[2], to) : emitElement(parts[0], position, to);
     });
   }
 }
 
-RoutineBuilder::Edges RoutineBuilder::requireSamePosition(Position one, Position other) {
+RoutineBuilder::Edges RoutineBuilder::emitSamePositionTest(Position one, Position other) {
   if (one.constant && other.constant)
     return one.constant == other.constant ? Edges() : out.detachEdges();
   if (one.constant)
     std::swap(one, other);
   if (other.constant)
-    return out.test({.code = Opcode::IfEqualTo, .a = one.number, .x = *other.constant}, true);
-  return out.test({.code = Opcode::IfEqual, .a = one.number, .b = other.number}, true);
+    return out.writeTest({.code = Opcode::IfEqualConstant, .a = one.indexRegister, .x = *other.constant}, true);
+  return out.writeTest({.code = Opcode::IfEqual, .a = one.indexRegister, .b = other.indexRegister}, true);
 }
 
-RoutineBuilder::Edges RoutineBuilder::requireSameElements(Term left, Term right) {
+RoutineBuilder::Edges RoutineBuilder::emitArrayEqualityTest(Term left, Term right) {
   Edges differing;
-  forEachPosition(left, 0, [&](Position position) {
+  emitLoopOverArray(left, 0, [&](Position position) {
     Register one = newRegister(), other = newRegister();
-    elementInto(left, position, one);
-    elementInto(right, position, other);
-    differing = out.test({.code = Opcode::IfEqual, .a = one, .b = other}, true);
+    emitElement(left, position, one);
+    emitElement(right, position, other);
+    differing = out.writeTest({.code = Opcode::IfEqual, .a = one, .b = other}, true);
   });
   return differing;
 }

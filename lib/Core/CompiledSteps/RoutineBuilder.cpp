@@ -2,6 +2,8 @@
 
 #include "RoutineBuilder.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -16,12 +18,12 @@ uint32_t RoutineBuilder::buildValue(Term term) {
   PackedCode::TermInfo &usage = code.infoOf(term);
   Register result = newRegister();
   if (term->sort().kind == SortKind::Array) {
-    usage.argument = newRegister();
-    computeElement(term, {std::nullopt, usage.argument}, result);
+    usage.valueRegister = newRegister();
+    emitInlinedElement(term, {std::nullopt, usage.valueRegister}, result);
   } else {
-    compute(term, result);
+    emitOperator(term, result);
   }
-  return finish(result, usage.clocks);
+  return finish(result, usage.dependencyClocks);
 }
 
 uint32_t RoutineBuilder::buildAssignment(Target target, Term value) {
@@ -31,15 +33,15 @@ uint32_t RoutineBuilder::buildAssignment(Target target, Term value) {
 
 uint32_t RoutineBuilder::buildCommands(ArrayRef<Term> common, Term excluded, ArrayRef<PackedCode::Command> commands) {
   buildsCommands = true;
-  Edges allDisabled = requireAll(common, true);
+  Edges allDisabled = emitAllTests(common, true);
   if (excluded) {
-    Edges usual = require(excluded, true);
+    Edges notExcluded = emitTest(excluded, true);
     out.write({.code = Opcode::GiveUp});
-    CodeWriter::append(allDisabled, swapEdges(std::move(usual)));
+    CodeWriter::appendEdges(allDisabled, swapPendingEdges(std::move(notExcluded)));
   }
   for (const PackedCode::Command &command : commands) {
-    Edges disabled = requireAll(command.conditions, true);
-    out.write({.code = Opcode::BeginOutcome, .x = static_cast<int64_t>(command.head)});
+    Edges disabled = emitAllTests(command.conditions, true);
+    out.write({.code = Opcode::BeginOutcome, .x = static_cast<int64_t>(command.headWord)});
     for (uint32_t word = 0; word < command.bitsToClear.size(); ++word)
       if (command.bitsToClear[word] != 0)
         out.write({.code = Opcode::WriteBits,
@@ -82,37 +84,37 @@ const BitField *RoutineBuilder::fieldOf(Term term) {
   if (variable->op() != TermOp::Variable || variable->variable() >= FirstInput ||
       layout.isStoredAsList(variable->variable()) || code.infoOf(term).needsExactEval)
     return nullptr;
-  ArrayRef<BitField> cells = layout.cellsOf(variable->variable());
+  ArrayRef<BitField> cells = layout.fieldsOf(variable->variable());
   int64_t position = selects ? constantOf(term->operand(1)).value_or(-1) : 0;
   return position >= 0 && position < std::ssize(cells) ? &cells[position] : nullptr;
 }
 
-uint32_t RoutineBuilder::inputOf(Term variable) const {
+uint32_t RoutineBuilder::inputOffsetOf(Term variable) const {
   VariableId number = variable->variable() - FirstInput;
   return code.hasInputLayout ? code.inputOffsets[number] : number;
 }
 
 /// Returns true if the term should get its own routine with a cached result, instead of being inlined.
 bool RoutineBuilder::needsOwnRoutine(Term term) {
-  constexpr unsigned WeightOfDemand = 3;
   const PackedCode::TermInfo &usage = code.infoOf(term);
-  if (usage.isInvariant || &scopeOf(term) != &scopes.back())
-    return usage.weight > WeightOfDemand;
-  return usage.weight > MaxInlineWeight && (usage.isShared || usage.routine != PackedCode::None);
+  if (usage.isLoopInvariant || &scopeOf(term) != &scopes.back())
+    return usage.instructionEstimate > tuning::MaxInlinedInvariantSize;
+  return usage.instructionEstimate > tuning::MaxInlinedTermInstructions &&
+         (usage.isShared || usage.routine != PackedCode::NotCompiled);
 }
 
-RoutineBuilder::Register RoutineBuilder::load(int64_t constant, Register to) {
+RoutineBuilder::Register RoutineBuilder::emitConstant(int64_t constant, Register to) {
   out.write({.code = Opcode::Constant, .to = to, .x = constant});
   return to;
 }
 
-RoutineBuilder::Register RoutineBuilder::copy(Register from, Register to) {
+RoutineBuilder::Register RoutineBuilder::emitCopy(Register from, Register to) {
   out.write({.code = Opcode::Scale, .to = to, .a = from, .x = 1});
   return to;
 }
 
-void RoutineBuilder::read(const BitField &field, Register to) {
-  out.write({.code = Opcode::Cell,
+void RoutineBuilder::emitFieldRead(const BitField &field, Register to) {
+  out.write({.code = Opcode::ReadField,
              .bits = static_cast<uint8_t>(field.shift),
              .to = to,
              .b = field.word,
@@ -120,32 +122,33 @@ void RoutineBuilder::read(const BitField &field, Register to) {
              .y = field.domain.low});
 }
 
-RoutineBuilder::Register RoutineBuilder::valueOf(Term term) {
+RoutineBuilder::Register RoutineBuilder::emitValue(Term term) {
   if (term->op() == TermOp::Index)
-    return code.infoOf(term).argument;
+    return code.infoOf(term).valueRegister;
   if (term->op() == TermOp::BitsToInt)
-    return valueOf(term->operand(0));
+    return emitValue(term->operand(0));
   Register result = registerOf(term);
   Edges knowing;
-  out.divertKnowing(isComputed(result), knowing);
+  out.detachEdgesWithFact(computedFact(result), knowing);
   if (out.isReachable() && needsOwnRoutine(term))
-    out.write({.code = Opcode::Demand, .to = result, .b = code.routineOf(term), .x = code.infoOf(term).clocks});
+    out.write(
+        {.code = Opcode::CallCached, .to = result, .b = code.routineOf(term), .x = code.infoOf(term).dependencyClocks});
   else if (out.isReachable())
-    compute(term, result);
-  out.addFact(isComputed(result));
+    emitOperator(term, result);
+  out.addFact(computedFact(result));
   out.attachEdges(std::move(knowing));
   return result;
 }
 
-void RoutineBuilder::valueInto(Term term, Register to) {
+void RoutineBuilder::emitValueInto(Term term, Register to) {
   if (term->operands().empty() || (!code.infoOf(term).isShared && !needsOwnRoutine(term)))
-    compute(term, to);
+    emitOperator(term, to);
   else
-    copy(valueOf(term), to);
+    emitCopy(emitValue(term), to);
 }
 
 /// Splits a term into another term and a constant factor, which may be 1.
-std::pair<Term, int64_t> RoutineBuilder::factorsOf(Term term) {
+std::pair<Term, int64_t> RoutineBuilder::splitConstantFactor(Term term) {
   if (term->op() == TermOp::Negate)
     return {term->operand(0), -1};
   for (unsigned side = 0; side < 2 && term->op() == TermOp::Multiply; ++side)
@@ -154,7 +157,7 @@ std::pair<Term, int64_t> RoutineBuilder::factorsOf(Term term) {
   return {term, 1};
 }
 
-void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
+void RoutineBuilder::emitSum(ArrayRef<Term> summands, Register to) {
   SmallVector<std::pair<Register, int64_t>, 2> parts;
   std::optional<int64_t> offset;
   for (Term summand : summands) {
@@ -163,8 +166,8 @@ void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
       continue;
     }
     auto [term, factor] =
-        needsOwnRoutine(summand) && summands.size() > 1 ? std::pair(summand, int64_t(1)) : factorsOf(summand);
-    parts.emplace_back(valueOf(term), factor);
+        needsOwnRoutine(summand) && summands.size() > 1 ? std::pair(summand, int64_t(1)) : splitConstantFactor(summand);
+    parts.emplace_back(emitValue(term), factor);
     if (factor == 1) // Move this summand to the front, where a factor of 1 needs no instruction.
       std::swap(parts.front(), parts.back());
   }
@@ -184,46 +187,46 @@ void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
 
 /// Emits the code for the term's outermost operator, with the result in `to`. Nothing else may use that register
 /// meanwhile.
-void RoutineBuilder::compute(Term term, Register to) {
+void RoutineBuilder::emitOperator(Term term, Register to) {
   if (code.infoOf(term).needsExactEval)
     return out.write({.code = Opcode::GiveUp, .to = to});
   if (const BitField *field = fieldOf(term))
-    return read(*field, to);
+    return emitFieldRead(*field, to);
   ArrayRef<Term> parts = term->operands();
   switch (term->op()) {
   case TermOp::Constant:
-    load(*constantOf(term), to);
+    emitConstant(*constantOf(term), to);
     return;
   case TermOp::Index:
   case TermOp::Result:
-    copy(carriedValueOf(term), to);
+    emitCopy(loopCarriedRegisterOf(term), to);
     return;
   case TermOp::Loop:
     return computeLoop(term);
   case TermOp::Variable:
-    return out.write({.code = Opcode::Input, .to = to, .b = inputOf(term)});
+    return out.write({.code = Opcode::Input, .to = to, .b = inputOffsetOf(term)});
   case TermOp::IfThenElse:
-    return emitBranches(require(parts[0], true), [&](bool holds) { valueInto(parts[holds ? 1 : 2], to); });
+    return emitBranches(emitTest(parts[0], true), [&](bool holds) { emitValueInto(parts[holds ? 1 : 2], to); });
   case TermOp::Select:
-    return selectInto(parts[0], positionOf(parts[1]), to);
+    return emitCheckedElement(parts[0], positionOf(parts[1]), to);
   default:
     break;
   }
   if (isBinder(term->op()))
     return computeBinder(term, to);
   if (term->sort().kind == SortKind::Bool)
-    return emitBranches(requireOperator(term, true), [&](bool holds) { load(holds, to); });
+    return emitBranches(emitOperatorTest(term, true), [&](bool holds) { emitConstant(holds, to); });
   auto width = static_cast<uint8_t>(term->sort().kind == SortKind::Bits ? term->sort().width : 0);
-  if (width == 0 && (term->op() == TermOp::Add || factorsOf(term).first != term))
-    return computeSum(term->op() == TermOp::Add ? parts : ArrayRef(term), to);
-  Register left = valueOf(parts[0]);
+  if (width == 0 && (term->op() == TermOp::Add || splitConstantFactor(term).first != term))
+    return emitSum(term->op() == TermOp::Add ? parts : ArrayRef(term), to);
+  Register left = emitValue(parts[0]);
   for (Term right : parts.drop_front(parts.size() > 1))
-    out.write({.code = Opcode::Operate,
+    out.write({.code = Opcode::ApplyOperator,
                .op = term->op(),
                .bits = width,
                .to = to,
                .a = std::exchange(left, to),
-               .b = valueOf(right)});
+               .b = emitValue(right)});
 }
 
 } // namespace tenon

@@ -33,11 +33,11 @@ RunReconstructor::RunReconstructor(StepTable &steps, const StepReducers &shared)
   if (!reducers.representatives || needsExpansion(table.system))
     return;
   for (const StepSymmetry &symmetry : table.plan.reductions->symmetries)
-    if (permutations.emplace_back(permutationOfSteps(symmetry)).empty())
+    if (stepPermutations.emplace_back(permutationOfSteps(symmetry)).empty())
       return;
   for (const StaticStep &step : table.plan.reductions->steps) {
-    realSteps.push_back(&table.compiledOf(step));
-    numbers[realSteps.back()] = realSteps.size() - 1;
+    realSteps.push_back(&table.compiledStepOf(step));
+    indexOfStep[realSteps.back()] = realSteps.size() - 1;
   }
 }
 
@@ -64,8 +64,8 @@ std::vector<RunReconstructor::State> RunReconstructor::successorsOf(const Packed
   runner.listChoices(step, state.data(), chosen);
   State after(state.size());
   for (uint64_t row = 0; row < chosen.count; ++row)
-    for (uint64_t sending = 0; sending < step.inputCount; ++sending) {
-      const int64_t *inputs = runner.inputsOf(step, sending, chosen.row(step, row));
+    for (uint64_t sending = 0; sending < step.inputCombinationCount; ++sending) {
+      const int64_t *inputs = runner.buildInputValues(step, sending, chosen.row(step, row));
       if (auto result = runner.takeStep(step, inputs, state.data(), after.data());
           result != StepRunner::Result::Disabled)
         successors.push_back(result == StepRunner::Result::Taken ? after : State());
@@ -93,31 +93,31 @@ std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRun
 
 const PackedStep *RunReconstructor::stepBetween(const State &from, const State &to) {
   for (uint32_t component : table.leadingComponents)
-    for (uint32_t rule : table.stations[table.stationOf(component, from.data())].rules)
+    for (uint32_t rule : table.locationRules[table.locationIndexIn(component, from.data())].rules)
       for (const PackedStep &step : runner.stepsOf(rule, from.data()))
         if (is_contained(successorsOf(step, from), to))
           return &step;
   llvm_unreachable("each step has a counterpart under a symmetry");
 }
 
-void RunReconstructor::append(const StepRunner::StepSequence &taken, ArrayRef<uint32_t> symmetries, const State &from,
-                              const State *to, StepRunner::StepSequence &run) {
-  if (applied.empty()) {
+void RunReconstructor::appendRealSteps(const StepRunner::StepSequence &taken, ArrayRef<uint32_t> symmetries,
+                                       const State &from, const State *to, StepRunner::StepSequence &run) {
+  if (appliedSymmetries.empty()) {
     for (const PackedStep *step : taken)
-      run.push_back(realSteps.empty() || step == &table.start() ? step : realSteps[numbers.at(step)]);
+      run.push_back(realSteps.empty() || step == &table.stepToInitialStates() ? step : realSteps[indexOfStep.at(step)]);
   } else {
-    State before = undoSymmetries(from, applied);
+    State before = undoSymmetries(from, appliedSymmetries);
     for (const State &state : statesAlong(taken, from, undoSymmetries(to ? *to : State(), symmetries))) {
-      State after = undoSymmetries(state, applied);
+      State after = undoSymmetries(state, appliedSymmetries);
       run.push_back(stepBetween(before, after));
       before = std::move(after);
     }
   }
   if (realSteps.empty())
-    return append_range(applied, symmetries);
+    return append_range(appliedSymmetries, symmetries);
   for (uint32_t symmetry : symmetries) {
     std::vector<const PackedStep *> before = realSteps;
-    for (auto [step, image] : zip(before, permutations[symmetry]))
+    for (auto [step, image] : zip(before, stepPermutations[symmetry]))
       realSteps[image] = step;
   }
 }

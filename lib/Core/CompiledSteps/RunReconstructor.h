@@ -17,8 +17,8 @@ public:
 
   /// Appends to `run` the system's real steps for one transition of the search. That transition took the steps `taken`
   /// from the representative `from`, then applied `symmetries`, and reached `to`, or ERROR if `to` is null.
-  void append(const StepRunner::StepSequence &taken, llvm::ArrayRef<uint32_t> symmetries, const State &from,
-              const State *to, StepRunner::StepSequence &run);
+  void appendRealSteps(const StepRunner::StepSequence &taken, llvm::ArrayRef<uint32_t> symmetries, const State &from,
+                       const State *to, StepRunner::StepSequence &run);
 
 private:
   State undoSymmetries(State state, llvm::ArrayRef<uint32_t> symmetries) const;
@@ -30,10 +30,11 @@ private:
   StepTable &table;
   const StepReducers &reducers;
   StepRunner runner;
-  std::vector<std::vector<uint32_t>> permutations; ///< For each symmetry, its permutation of the steps.
-  llvm::DenseMap<const PackedStep *, uint32_t> numbers;
-  std::vector<const PackedStep *> realSteps; ///< For each step of the current representative, the corresponding step of the real state.
-  std::vector<uint32_t> applied; ///< All symmetries applied so far. Used only if `realSteps` is empty.
+  std::vector<std::vector<uint32_t>> stepPermutations; ///< For each symmetry, its permutation of the steps.
+  llvm::DenseMap<const PackedStep *, uint32_t> indexOfStep;
+  std::vector<const PackedStep *>
+      realSteps; ///< For each step of the current representative, the corresponding step of the real state.
+  std::vector<uint32_t> appliedSymmetries; ///< All symmetries applied so far. Used only if `realSteps` is empty.
 };
 
 } // namespace tenon

@@ -3,15 +3,13 @@
 #include "ShortLoops.h"
 
 #include "tenon/Core/Program/Expansion.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
 Term ShortLoopUnroller::unrolledBinders(Term binder) {
-  constexpr uint64_t FewInstances = 32;
-  constexpr int64_t FewFlags = 6;
-  constexpr int64_t FewItems = 2;
   auto isFiltered = [](Term part) {
     if (part->op() == TermOp::Copy || part->op() == TermOp::Loop)
       return true;
@@ -22,13 +20,15 @@ Term ShortLoopUnroller::unrolledBinders(Term binder) {
       return !range.least || !range.most || *range.most - *range.least >= count;
     };
     BinderParts parts(part);
-    return (parts.filter->hasVariables() && hasMoreThan(FewFlags)) ||
-           ((parts.low->hasVariables() || parts.high->hasVariables()) && hasMoreThan(FewItems));
+    return (parts.filter->hasVariables() && hasMoreThan(tuning::MaxUnrolledSetLoopLength)) ||
+           ((parts.low->hasVariables() || parts.high->hasVariables()) &&
+            hasMoreThan(tuning::MaxUnrolledListLoopLength));
   };
   if (isFiltered(binder) || any_of(subtermsOf(binder), isFiltered) ||
-      expandBinders(binder, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}))
+      expandBinders(binder, system.variables, *system.terms, Budget(),
+                    {.maxInstances = tuning::MaxUnrolledBinderInstances}))
     return nullptr;
-  return ranges.simplified(binder);
+  return rangeSimplifier.simplified(binder);
 }
 
 /// Unrolls the short binders of a term bottom-up. Independent binders are unrolled separately, so only nested ones that
@@ -36,23 +36,22 @@ Term ShortLoopUnroller::unrolledBinders(Term binder) {
 Term ShortLoopUnroller::unrolled(Term term) {
   if (!term->hasBinders())
     return term;
-  if (Term known = results.lookup(term))
+  if (Term known = unrolledTermCache.lookup(term))
     return known;
   SmallVector<Term, 6> operands;
   for (Term operand : term->operands())
     operands.push_back(unrolled(operand));
   Term result = system.terms->make(term->op(), operands, term->sort());
   // Also unroll a tiny innermost loop that depends on an enclosing one.
-  constexpr int64_t FewRounds = 5;
   auto isTiny = [](const IndexRange &range) {
-    return range.least && range.most && *range.most - *range.least < FewRounds;
+    return range.least && range.most && *range.most - *range.least < tuning::MaxUnrolledInnerLoopLength;
   };
   auto mayGo = [&] {
     return result->freeIndices().empty() ||
            (isTiny(result->operand(0)->range()) && none_of(term->operands(), std::mem_fn(&TermNode::hasBinders)));
   };
   Term plain = isBinder(result->op()) && mayGo() ? unrolledBinders(result) : nullptr;
-  return results[term] = plain ? plain : result;
+  return unrolledTermCache[term] = plain ? plain : result;
 }
 
 void ShortLoopUnroller::unroll(SystemStep &step) {

@@ -21,8 +21,8 @@ private:
   Term unrolledBinders(Term binder);
 
   const ProgramSystem &system;
-  RangeSimplifier ranges{system.variables, *system.terms};
-  llvm::DenseMap<Term, Term> results;
+  RangeSimplifier rangeSimplifier{system.variables, *system.terms};
+  llvm::DenseMap<Term, Term> unrolledTermCache;
 };
 
 } // namespace tenon

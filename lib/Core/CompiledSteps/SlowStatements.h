@@ -4,6 +4,7 @@
 #define TENON_LIB_CORE_COMPILEDSTEPS_SLOWSTATEMENTS_H
 
 #include "tenon/Support/Activity.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseMap.h"
 
@@ -13,27 +14,24 @@ namespace tenon {
 /// work, progress messages (Activity.h) name its line.
 class SlowStatements {
 public:
-  static constexpr Work LeastWork = 20'000;
-
-  void add(llvm::SMLoc statement, Work work) { byStatement[statement.getPointer()] += work; }
-  bool contains(llvm::SMLoc statement) const { return byStatement.contains(statement.getPointer()); }
+  void addStatementWork(llvm::SMLoc statement, Work work) { workByStatement[statement.getPointer()] += work; }
+  bool contains(llvm::SMLoc statement) const { return workByStatement.contains(statement.getPointer()); }
 
   /// Counts work done by any step, and now and then updates the line that progress messages name.
-  void count(Work work) {
-    constexpr Work Interval = 100 * WorkPerMillisecond;
-    if ((total += work) < nextCheck)
+  void addTotalWork(Work work) {
+    if ((totalWork += work) < workAtNextCheck)
       return;
-    nextCheck = total + Interval;
+    workAtNextCheck = totalWork + tuning::SlowStatementCheckInterval;
     llvm::SMLoc culprit;
-    for (auto [statement, own] : byStatement)
-      if (2 * own > total)
+    for (auto [statement, own] : workByStatement)
+      if (2 * own > totalWork)
         culprit = llvm::SMLoc::getFromPointer(statement);
     Activity::setSourceLine(culprit);
   }
 
 private:
-  llvm::DenseMap<const char *, Work> byStatement;
-  Work total = 0, nextCheck = 0;
+  llvm::DenseMap<const char *, Work> workByStatement;
+  Work totalWork = 0, workAtNextCheck = 0;
 };
 
 } // namespace tenon

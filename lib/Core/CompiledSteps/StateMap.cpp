@@ -2,6 +2,8 @@
 
 #include "StateMap.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -9,39 +11,41 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector<StaticStep> steps) {
+static std::vector<StaticStep> withSpawnStepsDisabled(const ProgramSystem &system, std::vector<StaticStep> steps) {
   for (StaticStep &step : steps)
-    if (const Program &leader = programAt(system, step.parts.front().component);
-        leader.isSpawned && step.parts.front().from == leader.initial) {
+    if (const Program &leader = programAt(system, step.participants.front().component);
+        leader.isSpawned && step.participants.front().from == leader.initial) {
       step.step.guard = system.terms->boolean(false);
       step.step.updates.clear();
-      step.parts.truncate(1);
-      step.roles.clear();
+      step.participants.truncate(1);
+      step.participantRoles.clear();
       for (BitVector *slots : {&step.access.reads, &step.access.writes})
-        slots->reset().set(step.parts.front().component);
+        slots->reset().set(step.participants.front().component);
     }
   return steps;
 }
 
 SymmetryContext::SymmetryContext(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions)
-    : system(source), plan(given), slots(*reductions.slots), steps(withEmptyStarts(source, reductions.steps)),
-      data(source, given, reductions), places(source, given, slots), variablesByComponent(source.components.size()) {
-  for (auto [number, variable] : enumerate(data.variables))
-    variablesByComponent[system.variables[variable.first].component].push_back(number);
+    : system(source), plan(given), slots(*reductions.slots), steps(withSpawnStepsDisabled(source, reductions.steps)),
+      declaredData(source, given, reductions), placeProof(source, given, slots),
+      variablesByComponent(source.components.size()) {
+  for (auto [number, variable] : enumerate(declaredData.variables))
+    variablesByComponent[system.variables[variable.firstVariable].component].push_back(number);
 }
 
-std::optional<StateMap> SymmetryContext::mapFor(std::vector<StepSymmetry::Image> images) const {
+std::optional<StateMap> SymmetryContext::stateMapFor(std::vector<StepSymmetry::SlotImage> images) const {
   StateMap map{std::move(images)};
-  map.targets.resize(data.variables.size());
-  map.sites.resize(data.variables.size());
-  for (auto [own, image] : zip_first(variablesByComponent, map.places)) {
-    if (image.slot >= variablesByComponent.size() || own.size() != variablesByComponent[image.slot].size())
+  map.targetOfVariable.resize(declaredData.variables.size());
+  map.permutationsOfVariable.resize(declaredData.variables.size());
+  for (auto [own, image] : zip_first(variablesByComponent, map.componentImages)) {
+    if (image.targetSlot >= variablesByComponent.size() || own.size() != variablesByComponent[image.targetSlot].size())
       return std::nullopt;
-    for (auto [number, target] : zip(own, variablesByComponent[image.slot])) {
-      const DeclaredSlots &a = data.variables[number], &b = data.variables[target];
-      if (a.type != b.type || !data.slots[a.begin].fixedValue != !data.slots[b.begin].fixedValue)
+    for (auto [number, target] : zip(own, variablesByComponent[image.targetSlot])) {
+      const DeclaredSlots &a = declaredData.variables[number], &b = declaredData.variables[target];
+      if (a.type != b.type ||
+          !declaredData.slots[a.beginSlot].fixedValue != !declaredData.slots[b.beginSlot].fixedValue)
         return std::nullopt;
-      map.targets[number] = target;
+      map.targetOfVariable[number] = target;
     }
   }
   return map;
@@ -49,15 +53,15 @@ std::optional<StateMap> SymmetryContext::mapFor(std::vector<StepSymmetry::Image>
 
 /// Fills in the value table of a slot's image from a renaming. Returns false if the slot has too many values, or lacks
 /// one that the renaming mentions.
-static bool renameSlot(StepSymmetry::Image &image, const DeclaredData::Slot &slot, const ValueRenaming &values) {
+static bool renameSlot(StepSymmetry::SlotImage &image, const DeclaredData::Slot &slot, const ValueRenaming &values) {
   SmallDomain domain = slot.domain;
-  if (domain.size() > SymmetryContext::MaxRenamedValues)
+  if (domain.size() > tuning::MaxSymmetryRenamedValues)
     return false;
-  append_range(image.values, seq<uint32_t>(domain.size()));
+  append_range(image.imageOfValue, seq<uint32_t>(domain.size()));
   for (auto [from, to] : values) {
     if (!domain.contains(DynamicAPInt(from)) || !domain.contains(DynamicAPInt(to)))
       return false;
-    image.values[from - domain.low] = to - domain.low;
+    image.imageOfValue[from - domain.low] = to - domain.low;
   }
   image.exemptions = slot.unusedWhen;
   return true;
@@ -65,17 +69,17 @@ static bool renameSlot(StepSymmetry::Image &image, const DeclaredData::Slot &slo
 
 /// Applies one SlotPermutation to a symmetry under construction. `sources` tracks for each slot the original slot whose
 /// value has moved there. Returns false if a renaming is impossible.
-static bool applyChange(const SiteChange &change, const DeclaredData &data, StepSymmetry &symmetry,
-                        std::vector<unsigned> &sources) {
+static bool applySlotPermutation(const SlotPermutation &change, const DeclaredData &data, StepSymmetry &symmetry,
+                                 std::vector<unsigned> &sources) {
   SmallVector<unsigned, 16> before;
   for (unsigned from : make_first_range(change.movedSlots))
     before.push_back(sources[from]);
   for (auto [to, source] : zip(make_second_range(change.movedSlots), before))
     sources[to] = source;
-  for (auto [number, slot] : enumerate(change.renamed)) {
-    if (data.slots[slot].isSpare) // The slot is unused in all states that the proof covers.
+  for (auto [number, slot] : enumerate(change.renamedSlots)) {
+    if (data.slots[slot].isAlwaysUnused) // The slot is unused in all states that the proof covers.
       continue;
-    if (!renameSlot(symmetry.images[slot], data.slots[slot], change.values))
+    if (!renameSlot(symmetry.images[slot], data.slots[slot], change.valueRenaming))
       return false;
     if (!change.exemptions.empty())
       symmetry.images[slot].exemptions.push_back(change.exemptions[number]);
@@ -83,38 +87,38 @@ static bool applyChange(const SiteChange &change, const DeclaredData &data, Step
   return true;
 }
 
-std::optional<StepSymmetry> SymmetryContext::imagesUnder(const StateMap &map, ArrayRef<uint32_t> guess) const {
+std::optional<StepSymmetry> SymmetryContext::symmetryForGuess(const StateMap &map, ArrayRef<uint32_t> guess) const {
   StepSymmetry symmetry;
-  symmetry.images = map.places;
+  symmetry.images = map.componentImages;
   symmetry.images.resize(slots.size());
   std::vector<unsigned> sources;
   append_range(sources, seq(slots.size()));
-  for (auto [variable, target, sites] : zip(data.variables, map.targets, map.sites)) {
+  for (auto [variable, target, sites] : zip(declaredData.variables, map.targetOfVariable, map.permutationsOfVariable)) {
     bool isChanged = false;
     for (const auto &[unknown, change] : sites) {
       if (guess[unknown] == 0)
         continue;
       isChanged = true;
-      if (!applyChange(change, data, symmetry, sources))
+      if (!applySlotPermutation(change, declaredData, symmetry, sources))
         return std::nullopt;
     }
     if (isChanged)
-      append_range(symmetry.sets, data.variables[target].sets);
-    for (unsigned slot : seq(variable.begin, variable.end)) {
-      unsigned there = slot - variable.begin + data.variables[target].begin;
-      symmetry.images[sources[slot]].slot = there;
-      const DeclaredData::Slot &from = data.slots[slot], &to = data.slots[there];
+      append_range(symmetry.setsToSort, declaredData.variables[target].sortedSets);
+    for (unsigned slot : seq(variable.beginSlot, variable.endSlot)) {
+      unsigned there = slot - variable.beginSlot + declaredData.variables[target].beginSlot;
+      symmetry.images[sources[slot]].targetSlot = there;
+      const DeclaredData::Slot &from = declaredData.slots[slot], &to = declaredData.slots[there];
       if (from.fixedValue != to.fixedValue &&
           !renameSlot(symmetry.images[slot], from,
                       {{*from.fixedValue, *to.fixedValue}, {*to.fixedValue, *from.fixedValue}}))
         return std::nullopt;
     }
   }
-  places.exemptDeadVariables(symmetry);
-  return places.preservesLocations(symmetry) ? std::optional(std::move(symmetry)) : std::nullopt;
+  placeProof.exemptDeadVariables(symmetry);
+  return placeProof.preservesLocations(symmetry) ? std::optional(std::move(symmetry)) : std::nullopt;
 }
 
-std::string SymmetryContext::namesOf(ArrayRef<uint32_t> cycle) const {
+std::string SymmetryContext::describeThreadNames(ArrayRef<uint32_t> cycle) const {
   return join(map_range(cycle, [&](uint32_t thread) { return system.components[thread].name; }),
               cycle.size() == 2 ? " and " : ", ");
 }
@@ -123,7 +127,7 @@ IntEqClasses orbitsUnder(const ProgramSystem &system, ArrayRef<StepSymmetry> sym
   IntEqClasses orbits(system.components.size());
   for (const StepSymmetry &symmetry : symmetries)
     for (unsigned component : seq(system.components.size()))
-      orbits.join(component, symmetry.images[component].slot);
+      orbits.join(component, symmetry.images[component].targetSlot);
   orbits.compress();
   return orbits;
 }

@@ -18,16 +18,17 @@
 
 namespace tenon {
 
-/// A candidate symmetry. It permutes the thread identities within each variable, re-sorts the variable's sets, and moves
-/// the result to another variable.
+/// A candidate symmetry. It permutes the thread identities within each variable, re-sorts the variable's sets, and
+/// moves the result to another variable.
 struct StateMap {
-  struct Site {
-    size_t unknown; ///< The index of the Boolean guess variable that enables the permutation.
-    SiteChange change;
+  struct GuardedPermutation {
+    size_t guessVariable; ///< The index of the Boolean guess variable that enables the permutation.
+    SlotPermutation permutation;
   };
-  std::vector<StepSymmetry::Image> places; ///< The image of each component and its locations, with the monitor last.
-  std::vector<size_t> targets = {}; ///< The declared variable that each declared variable is moved to.
-  std::vector<std::vector<Site>> sites = {};
+  std::vector<StepSymmetry::SlotImage>
+      componentImages;                       ///< The image of each component and its locations, with the monitor last.
+  std::vector<size_t> targetOfVariable = {}; ///< The declared variable that each declared variable is moved to.
+  std::vector<std::vector<GuardedPermutation>> permutationsOfVariable = {};
 };
 
 /// The data about a system that all guesses at its symmetries share.
@@ -35,25 +36,24 @@ struct SymmetryContext {
   /// The arguments must outlive this object.
   SymmetryContext(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions);
 
-  /// Returns a map that moves each variable with its component and permutes no values yet. Returns nullopt if a component
-  /// and its image have different variables.
-  std::optional<StateMap> mapFor(std::vector<StepSymmetry::Image> images) const;
+  /// Returns a map that moves each variable with its component and permutes no values yet. Returns nullopt if a
+  /// component and its image have different variables.
+  std::optional<StateMap> stateMapFor(std::vector<StepSymmetry::SlotImage> images) const;
   /// Returns the symmetry that the map gives if only the permutations whose guess variables are true in `guess` apply.
   /// Returns nullopt if it fails PlaceProof::preservesLocations().
-  std::optional<StepSymmetry> imagesUnder(const StateMap &map, llvm::ArrayRef<uint32_t> guess) const;
+  std::optional<StepSymmetry> symmetryForGuess(const StateMap &map, llvm::ArrayRef<uint32_t> guess) const;
   /// Returns the names of the threads in a cycle of the permutation, as in "A and B" or "A, B, C".
-  std::string namesOf(llvm::ArrayRef<uint32_t> cycle) const;
-
-  static constexpr uint64_t MaxRenamedValues = 1024;
+  std::string describeThreadNames(llvm::ArrayRef<uint32_t> cycle) const;
 
   const ProgramSystem &system;
   const StepPlan &plan;
   const StepSlots &slots;
-  /// The steps, with the first step of each spawned thread disabled. Threads are started one after the other, so they are
-  /// alike only once all have started. The search applies no symmetry before that, so the proofs can ignore these steps.
+  /// The steps, with the first step of each spawned thread disabled. Threads are started one after the other, so they
+  /// are alike only once all have started. The search applies no symmetry before that, so the proofs can ignore these
+  /// steps.
   const std::vector<StaticStep> steps;
-  const DeclaredData data;
-  const PlaceProof places;
+  const DeclaredData declaredData;
+  const PlaceProof placeProof;
   /// The declared variables of each component.
   std::vector<std::vector<size_t>> variablesByComponent;
 };
@@ -65,8 +65,8 @@ std::vector<StepSymmetry> symmetriesByConstants(const SymmetryContext &subject, 
 /// The components that are instances of one definition.
 using ThreadFamily = std::vector<uint32_t>;
 
-/// Returns the symmetries that are guessed from the types of variables, and proved. Appends to `failures` the reason for
-/// each pair of threads that could not be proved interchangeable.
+/// Returns the symmetries that are guessed from the types of variables, and proved. Appends to `failures` the reason
+/// for each pair of threads that could not be proved interchangeable.
 std::vector<StepSymmetry> symmetriesByTypes(const SymmetryContext &subject, llvm::ArrayRef<ThreadFamily> families,
                                             std::vector<Asymmetry> &failures, const Budget &budget);
 

@@ -6,6 +6,8 @@
 #include "ProjectionArchive.h"
 #include "StepSampler.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <array>
@@ -16,9 +18,10 @@ namespace tenon {
 
 /// Returns the fields that faults depend on. For a deadlock these are the locations. Otherwise they are the monitor's
 /// location and the variables that it reads or, if it reads none, those that the steps to ERROR read.
-static std::vector<BitField> fieldsOfFaults(const ProgramSystem &system, const PackedLayout &layout, bool isDeadlock) {
+static std::vector<BitField> faultRelevantFields(const ProgramSystem &system, const PackedLayout &layout,
+                                                 bool isDeadlock) {
   if (isDeadlock)
-    return layout.locations;
+    return layout.locationFields;
   BitVector read(system.variables.size());
   auto addReads = [&](const ProgramTransition &transition) {
     for (VariableId id : transition.action.variablesRead())
@@ -27,7 +30,7 @@ static std::vector<BitField> fieldsOfFaults(const ProgramSystem &system, const P
   std::vector<BitField> fields;
   if (system.monitor) {
     for_each(system.monitor->program.transitions, addReads);
-    fields.push_back(layout.locations.back());
+    fields.push_back(layout.locationFields.back());
   }
   if (read.none())
     for (const Program &component : system.components)
@@ -35,7 +38,7 @@ static std::vector<BitField> fieldsOfFaults(const ProgramSystem &system, const P
         if (transition.to == ErrorLocation)
           addReads(transition);
   for (VariableId id : read.set_bits())
-    append_range(fields, layout.cellsOf(id));
+    append_range(fields, layout.fieldsOf(id));
   return fields;
 }
 
@@ -43,69 +46,71 @@ class SteeredWalks::WalkState {
 public:
   WalkState(const ProgramSystem &system, bool isDeadlock, uint64_t seed)
       : steps(system, planSteps(system, {}), /*stopsAtViolation=*/true), layout(system), wantsDeadlock(isDeadlock),
-        randomState(splitMix64(seed)),
-        focus(fieldsOfFaults(system, layout, isDeadlock)), surveys{Survey{drawView(focus, 0)},
-                                                                   Survey{drawView({}, FewestBits)}} {}
+        randomState(splitMix64(seed)), faultFields(faultRelevantFields(system, layout, isDeadlock)),
+        projectionSearches{ProjectionSearch{makeRandomProjection(faultFields, 0)},
+                           ProjectionSearch{makeRandomProjection({}, tuning::MinWalkProjectionBits)}} {}
 
-  Work advance(WalkCounts &counts);
+  Work takeOneWalk(WalkCounts &counts);
 
   CompiledSteps steps;
-  std::optional<StatePath> fault;
-  bool isTooWide = false;
+  std::optional<StatePath> pathToFault;
+  bool exceedsLimits = false;
 
 private:
-  static constexpr unsigned FewestBits = 8;
-
   /// The archive and the progress of the walks for one projection.
-  struct Survey {
+  struct ProjectionSearch {
     ProjectionArchive archive;
-    size_t tried = 0; ///< The next archive entry to start a walk from, when the entries are taken in order.
-    uint64_t walks = 0, lastNewEntryWalk = 0; ///< The number of walks, and the index of the last walk that added an entry.
+    size_t nextStartEntry = 0; ///< The next archive entry to start a walk from, when the entries are taken in order.
+    uint64_t walkCount = 0,
+             lastNewEntryWalk = 0; ///< The number of walks, and the index of the last walk that added an entry.
 
-    bool isOver() const {
-      constexpr size_t MaxBytes = size_t(12) << 20, LeastWalks = 256;
-      return archive.bytes() > MaxBytes || walks - lastNewEntryWalk > LeastWalks + archive.size() / 4;
+    bool isFullOrStalled() const {
+      return archive.bytes() > tuning::MaxWalkArchiveBytes ||
+             walkCount - lastNewEntryWalk > tuning::MinFruitlessWalksPerProjection + archive.size() / 4;
     }
   };
 
-  uint64_t draw() { return splitMix64(randomState += 0x9E3779B97F4A7C15); }
-  size_t below(size_t bound) { return (draw() >> 32) * bound >> 32; }
-  ProjectionArchive drawView(ArrayRef<BitField> given, unsigned moreBits);
-  size_t chooseStart(Survey &survey);
+  uint64_t randomWord() { return splitMix64(randomState += 0x9E3779B97F4A7C15); }
+  size_t randomBelow(size_t bound) { return (randomWord() >> 32) * bound >> 32; }
+  ProjectionArchive makeRandomProjection(ArrayRef<BitField> given, unsigned moreBits);
+  size_t chooseStartEntry(ProjectionSearch &search);
   uint64_t fingerprintOf(size_t successor);
-  uint32_t linkHere(ProjectionArchive &archive);
+  uint32_t archiveCurrentPath(ProjectionArchive &archive);
   void recordFault(const ProjectionArchive &archive, uint32_t last);
-  bool step(ProjectionArchive &archive, bool isNew);
+  bool takeStep(ProjectionArchive &archive, bool isNew);
 
   PackedLayout layout;
   bool wantsDeadlock;
   uint64_t randomState;
-  std::vector<BitField> focus;
-  std::array<Survey, 2> surveys; ///< Two searches that alternate at random. The first one's projection includes `faultFields`.
+  std::vector<BitField> faultFields;
+  std::array<ProjectionSearch, 2>
+      projectionSearches; ///< Two searches that alternate at random. The first one's projection includes `faultFields`.
   std::unique_ptr<NextState::Generator> generator = steps.generator();
   SuccessorBuffer successors{static_cast<unsigned>(layout.words())};
 
-  std::vector<uint64_t> here;
-  uint32_t link = 0, depth = 0;
+  std::vector<uint64_t> currentState;
+  uint32_t lastArchivedNode = 0, depth = 0;
   /// The fingerprints of the steps since `lastArchivedNode`. They are archived only if they lead to an archive entry.
-  std::vector<uint64_t> unlinked;
-  std::vector<uint32_t> moving, novel; ///< The successors that differ from `currentState`, and those whose projection is new.
-  std::vector<std::pair<uint32_t, uint64_t>> changing; ///< The successors whose projection differs from that of `currentState`, with their keys.
+  std::vector<uint64_t> unarchivedSteps;
+  std::vector<uint32_t> nonLoopSuccessors,
+      novelSuccessors; ///< The successors that differ from `currentState`, and those whose projection is new.
+  std::vector<std::pair<uint32_t, uint64_t>>
+      successorsWithOtherKey; ///< The successors whose projection differs from that of `currentState`, with their keys.
 };
 
 /// Returns an empty archive for a new projection: the `given` fields, plus about `moreBits` bits of random variables
 /// and locations. A large array contributes only one element.
-ProjectionArchive SteeredWalks::WalkState::drawView(ArrayRef<BitField> given, unsigned moreBits) {
+ProjectionArchive SteeredWalks::WalkState::makeRandomProjection(ArrayRef<BitField> given, unsigned moreBits) {
   std::vector<uint64_t> projection(layout.words());
   projection[layout.startedBit.word] = layout.startedBit.mask;
   for (const BitField &field : given)
     projection[field.word] |= field.mask;
   size_t variables = layout.variables.size();
   for (unsigned tries = 0, added = 0; tries < 2 * moreBits && added < moreBits; ++tries) {
-    size_t drawn = below(variables + layout.locations.size());
-    ArrayRef<BitField> fields = drawn < variables ? layout.cellsOf(drawn) : layout.locations[drawn - variables];
+    size_t drawn = randomBelow(variables + layout.locationFields.size());
+    ArrayRef<BitField> fields = drawn < variables ? layout.fieldsOf(drawn) : layout.locationFields[drawn - variables];
     if (!fields.empty() && fields.size() * llvm::popcount(fields.front().mask) > moreBits)
-      fields = fields.slice(below(fields.size()), 1);
+      fields = fields.slice(randomBelow(fields.size()), 1);
     for (const BitField &field : fields) {
       added += llvm::popcount(field.mask & ~projection[field.word]);
       projection[field.word] |= field.mask;
@@ -116,15 +121,15 @@ ProjectionArchive SteeredWalks::WalkState::drawView(ArrayRef<BitField> given, un
 
 /// Picks the archive entry at which a walk starts. Half of the walks take the entries in order, and the other half take
 /// the least visited of a few random entries.
-size_t SteeredWalks::WalkState::chooseStart(Survey &survey) {
-  constexpr unsigned Rivals = 3;
-  ProjectionArchive &archive = survey.archive;
-  if (survey.tried < archive.size() && below(2) == 0)
-    return survey.tried++;
-  size_t best = below(archive.size());
-  for (unsigned i = 0; i < Rivals; ++i)
-    if (size_t rival = below(archive.size()); archive.entry(rival).visits < archive.entry(best).visits)
-      best = rival;
+size_t SteeredWalks::WalkState::chooseStartEntry(ProjectionSearch &search) {
+  ProjectionArchive &archive = search.archive;
+  if (search.nextStartEntry < archive.size() && randomBelow(2) == 0)
+    return search.nextStartEntry++;
+  size_t best = randomBelow(archive.size());
+  for (unsigned i = 0; i < tuning::ExtraWalkStartCandidates; ++i)
+    if (size_t candidate = randomBelow(archive.size());
+        archive.entry(candidate).visitCount < archive.entry(best).visitCount)
+      best = candidate;
   return best;
 }
 
@@ -133,23 +138,23 @@ uint64_t SteeredWalks::WalkState::fingerprintOf(size_t successor) {
   if (successors.isError(successor))
     return 0;
   uint64_t hash = 0;
-  for (uint64_t word : ArrayRef(successors.vector(successor), here.size()))
+  for (uint64_t word : ArrayRef(successors.vector(successor), currentState.size()))
     hash = splitMix64(hash ^ word);
   return hash | 1;
 }
 
-uint32_t SteeredWalks::WalkState::linkHere(ProjectionArchive &archive) {
-  for (uint64_t successor : unlinked)
-    link = archive.extend(link, successor);
-  unlinked.clear();
-  return link;
+uint32_t SteeredWalks::WalkState::archiveCurrentPath(ProjectionArchive &archive) {
+  for (uint64_t successor : unarchivedSteps)
+    lastArchivedNode = archive.extendPath(lastArchivedNode, successor);
+  unarchivedSteps.clear();
+  return lastArchivedNode;
 }
 
 void SteeredWalks::WalkState::recordFault(const ProjectionArchive &archive, uint32_t last) {
-  StatePath &path = fault.emplace();
+  StatePath &path = pathToFault.emplace();
   path.states.append(std::vector<uint64_t>(layout.words()));
-  std::vector<uint64_t> way = archive.reversedPath(last);
-  for (uint64_t fingerprint : reverse(way)) {
+  std::vector<uint64_t> fingerprints = archive.reversedPath(last);
+  for (uint64_t fingerprint : reverse(fingerprints)) {
     successors.clear();
     generator->expand(path.states.back().data(), successors);
     size_t taken = 0;
@@ -165,82 +170,84 @@ void SteeredWalks::WalkState::recordFault(const ProjectionArchive &archive, uint
 /// Records successors of the current state in the archive, and moves to one, preferably with a new projection. Returns
 /// false if the walk ends. If the state `isNew`, all successors are generated, since they are likely to be new too.
 /// Otherwise only a few random ones are generated.
-bool SteeredWalks::WalkState::step(ProjectionArchive &archive, bool isNew) {
+bool SteeredWalks::WalkState::takeStep(ProjectionArchive &archive, bool isNew) {
   successors.clear();
   if (isNew)
-    generator->expand(here.data(), successors);
+    generator->expand(currentState.data(), successors);
   else
-    static_cast<StepSampler &>(*generator).sample(here.data(), draw(), successors);
-  isTooWide = successors.size() > MaxSuccessors || steps.isIncomplete();
-  if (isTooWide)
+    static_cast<StepSampler &>(*generator).sample(currentState.data(), randomWord(), successors);
+  exceedsLimits = successors.size() > MaxSuccessors || steps.isIncomplete();
+  if (exceedsLimits)
     return false;
-  if (wantsDeadlock && successors.size() == 0 && !steps.mayRest(here.data())) {
-    recordFault(archive, linkHere(archive));
+  if (wantsDeadlock && successors.size() == 0 && !steps.mayRest(currentState.data())) {
+    recordFault(archive, archiveCurrentPath(archive));
     return false;
   }
-  moving.clear();
-  changing.clear();
-  novel.clear();
-  uint64_t ownKey = archive.keyOf(here.data());
+  nonLoopSuccessors.clear();
+  successorsWithOtherKey.clear();
+  novelSuccessors.clear();
+  uint64_t ownKey = archive.keyOf(currentState.data());
   for (uint32_t i = 0; i < successors.size(); ++i) {
     if (successors.isError(i) && !wantsDeadlock) {
-      recordFault(archive, archive.extend(linkHere(archive), fingerprintOf(i)));
+      recordFault(archive, archive.extendPath(archiveCurrentPath(archive), fingerprintOf(i)));
       return false;
     }
-    ArrayRef<uint64_t> there(successors.vector(i), here.size());
-    if (successors.isError(i) || there.equals(here) ||
-        (!moving.empty() && there.equals({successors.vector(moving.back()), here.size()})))
+    ArrayRef<uint64_t> there(successors.vector(i), currentState.size());
+    if (successors.isError(i) || there.equals(currentState) ||
+        (!nonLoopSuccessors.empty() &&
+         there.equals({successors.vector(nonLoopSuccessors.back()), currentState.size()})))
       continue;
-    moving.push_back(i);
+    nonLoopSuccessors.push_back(i);
     if (uint64_t key = archive.keyOf(there.data()); key != ownKey) {
       archive.prefetchSlot(key);
-      changing.emplace_back(i, key);
+      successorsWithOtherKey.emplace_back(i, key);
     }
   }
-  for (auto [i, key] : changing)
-    if (archive.visit(key, successors.vector(i), depth + 1,
-                      [&, i = i] { return archive.extend(linkHere(archive), fingerprintOf(i)); }))
-      novel.push_back(i);
-  if (moving.empty())
+  for (auto [i, key] : successorsWithOtherKey)
+    if (archive.recordState(key, successors.vector(i), depth + 1,
+                            [&, i = i] { return archive.extendPath(archiveCurrentPath(archive), fingerprintOf(i)); }))
+      novelSuccessors.push_back(i);
+  if (nonLoopSuccessors.empty())
     return false;
-  const std::vector<uint32_t> &best = novel.empty() ? moving : novel;
-  uint32_t taken = best[below(best.size())];
-  unlinked.push_back(fingerprintOf(taken));
-  std::copy_n(successors.vector(taken), here.size(), here.begin());
+  const std::vector<uint32_t> &best = novelSuccessors.empty() ? nonLoopSuccessors : novelSuccessors;
+  uint32_t taken = best[randomBelow(best.size())];
+  unarchivedSteps.push_back(fingerprintOf(taken));
+  std::copy_n(successors.vector(taken), currentState.size(), currentState.begin());
   ++depth;
   return true;
 }
 
-Work SteeredWalks::WalkState::advance(WalkCounts &counts) {
-  constexpr size_t ShortestPatience = 2, Doublings = 8;
-  bool isFocused = below(3) != 0;
-  Survey &survey = surveys[isFocused ? 0 : 1];
-  if (survey.isOver())
-    survey = {drawView(isFocused ? ArrayRef(focus) : ArrayRef<BitField>(), FewestBits << below(4))};
-  ProjectionArchive &archive = survey.archive;
-  size_t start = chooseStart(survey);
+Work SteeredWalks::WalkState::takeOneWalk(WalkCounts &counts) {
+  bool isFocused = randomBelow(3) != 0;
+  ProjectionSearch &search = projectionSearches[isFocused ? 0 : 1];
+  if (search.isFullOrStalled())
+    search = {makeRandomProjection(isFocused ? ArrayRef(faultFields) : ArrayRef<BitField>(),
+                                   tuning::MinWalkProjectionBits << randomBelow(4))};
+  ProjectionArchive &archive = search.archive;
+  size_t start = chooseStartEntry(search);
   bool isNew = !std::exchange(archive.entry(start).wasWalkStart, true);
-  here.assign(archive.state(start).begin(), archive.state(start).end());
-  link = archive.entry(start).link;
+  currentState.assign(archive.state(start).begin(), archive.state(start).end());
+  lastArchivedNode = archive.entry(start).pathNode;
   depth = archive.entry(start).depth;
-  unlinked.clear();
-  ++archive.entry(start).visits;
-  ++survey.walks;
+  unarchivedSteps.clear();
+  ++archive.entry(start).visitCount;
+  ++search.walkCount;
   ++counts.walks;
   // A walk ends after this many steps without a new projection. The limit is a random power of two, and each doubling
   // halves its probability, so each limit gets the same total work.
-  size_t patience = ShortestPatience << llvm::countr_zero(1 + below(size_t(1) << Doublings));
+  size_t patience = tuning::MinFruitlessWalkSteps
+                    << llvm::countr_zero(1 + randomBelow(size_t(1) << tuning::MaxFruitlessWalkDoublings));
   Work work = 200;
-  bool goesOn = true;
-  for (size_t idle = 0; goesOn && idle < patience && work < WorkPerMillisecond; ++idle) {
-    goesOn = step(archive, isNew);
+  bool continues = true;
+  for (size_t idle = 0; continues && idle < patience && work < WorkPerMillisecond; ++idle) {
+    continues = takeStep(archive, isNew);
     ++counts.steps;
-    work += (isNew ? 2 : 1) * steps.workOfState() + (10 + here.size()) * successors.size() + 30 * moving.size() +
-            200 * novel.size() + std::exchange(successors.reductionWork, 0);
-    isNew = !novel.empty();
+    work += (isNew ? 2 : 1) * steps.workOfState() + (10 + currentState.size()) * successors.size() +
+            30 * nonLoopSuccessors.size() + 200 * novelSuccessors.size() + std::exchange(successors.reductionWork, 0);
+    isNew = !novelSuccessors.empty();
     if (isNew) {
       idle = 0;
-      survey.lastNewEntryWalk = survey.walks;
+      search.lastNewEntryWalk = search.walkCount;
     }
   }
   counts.depth = std::max<uint64_t>(counts.depth, depth);
@@ -251,16 +258,16 @@ SteeredWalks::SteeredWalks(const ProgramSystem &system, bool wantsDeadlock, uint
     : walkState(std::make_unique<WalkState>(system, wantsDeadlock, seed)) {}
 SteeredWalks::~SteeredWalks() = default;
 
-Work SteeredWalks::advance(WalkCounts &counts) {
-  return walkState->advance(counts);
+Work SteeredWalks::takeOneWalk(WalkCounts &counts) {
+  return walkState->takeOneWalk(counts);
 }
 
 bool SteeredWalks::isFinished() const {
-  return walkState->fault || walkState->isTooWide;
+  return walkState->pathToFault || walkState->exceedsLimits;
 }
 
-const std::optional<StatePath> &SteeredWalks::fault() const {
-  return walkState->fault;
+const std::optional<StatePath> &SteeredWalks::pathToFault() const {
+  return walkState->pathToFault;
 }
 
 const CompiledSteps &SteeredWalks::steps() const {

@@ -9,6 +9,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -21,7 +22,7 @@ using namespace llvm;
 namespace tenon {
 
 StepSlots::StepSlots(const ProgramSystem &source)
-    : system(source), rows(source.variables), locationCount(initialPlace(source).size()),
+    : system(source), rowLayout(source.variables), locationCount(initialPlace(source).size()),
       narrowedVariables(source.variables) {
   for (const Program &program : system.components)
     boundsByLocation.emplace_back(program.locations.size());
@@ -38,7 +39,7 @@ StepSlots::StepSlots(const ProgramSystem &source)
 static bool isConstantOrCounter(const Program &program, Term variable) {
   bool isSet = false, isCounted = false;
   for (const ProgramTransition &transition : program.transitions)
-    for (const ProgramAction::Store &store : transition.action.general().stores) {
+    for (const ProgramAction::Store &store : transition.action.secondHalfOrWhole().stores) {
       if (store.variable != variable->variable())
         continue;
       if (needsInterpreter(store.value))
@@ -57,13 +58,12 @@ static bool isConstantOrCounter(const Program &program, Term variable) {
 /// Computes the bounds of a constant or counter at each location. It searches the pairs of a location and a value,
 /// and follows each transition unless the value makes its guard false.
 void StepSlots::findBounds(VariableId id) {
-  constexpr uint64_t MaxValues = 256;
   TermContext &terms = *system.terms;
   const ProgramVariable &variable = system.variables[id];
   const Program &program = system.components[variable.component];
   std::optional<SmallDomain> domain = smallDomainOf(variable);
   Term self = terms.variable(id, variable.sort);
-  if (variable.sort.kind != SortKind::Int || !domain || domain->size() > MaxValues ||
+  if (variable.sort.kind != SortKind::Int || !domain || domain->size() > tuning::MaxBoundedCounterValues ||
       program.initial == ErrorLocation || !isConstantOrCounter(program, self))
     return;
   for (const ProgramTransition *use : usesOfMemory(system, variable.component))
@@ -97,8 +97,8 @@ void StepSlots::findBounds(VariableId id) {
         entry->second = is_contained(variablesOf(term), id);
       return entry->second ? terms.substitute(term, [&](VariableId v) { return v == id ? value : nullptr; }) : term;
     };
-    for (const ProgramTransition &transition : program.from(location)) {
-      const ProgramAction &action = transition.action.general();
+    for (const ProgramTransition &transition : program.transitionsFrom(location)) {
+      const ProgramAction &action = transition.action.secondHalfOrWhole();
       auto store = find_if(action.stores, [&](const ProgramAction::Store &s) { return s.variable == id; });
       if (!action.guard || valueOf(action.guard) != terms.boolean(false))
         reach(transition.to, store == action.stores.end() ? value : valueOf(store->value));
@@ -116,7 +116,7 @@ ArrayRef<StaticStep::Bounds> StepSlots::boundsAt(uint32_t component, Location lo
                                              : ArrayRef<StaticStep::Bounds>();
 }
 
-void StepSlots::applyBounds(ArrayRef<StaticStep::Bounds> bounds, bool isOn) {
+void StepSlots::setVariableBounds(ArrayRef<StaticStep::Bounds> bounds, bool isOn) {
   for (auto [id, values] : bounds) {
     narrowedVariables[id].low = isOn ? Rational(DynamicAPInt(values.low)) : system.variables[id].low;
     narrowedVariables[id].high = isOn ? Rational(DynamicAPInt(values.high)) : system.variables[id].high;
@@ -134,45 +134,46 @@ public:
   AccessFinder(const StepSlots &numbers, ArrayRef<ProgramVariable> variables, TermContext &terms)
       : access{BitVector(numbers.size()), BitVector(numbers.size())}, slots(numbers), intervals(variables, terms) {}
 
-  size_t termsVisited() const { return visited.size() + written.size(); }
+  size_t termsVisited() const { return visitedReads.size() + visitedAssignments.size(); }
 
-  void read(Term term) { read(term, elementsOf(term, nullptr)); }
+  void recordReads(Term term) { recordReads(term, elementsAtIndex(term, nullptr)); }
 
-  void write(VariableId variable, Term value) {
+  void recordAssignment(VariableId variable, Term value) {
     bool isArray = value->sort().kind == SortKind::Array;
-    if ((value->op() == TermOp::Variable && value->variable() == variable) || !written.insert({value, variable}).second)
+    if ((value->op() == TermOp::Variable && value->variable() == variable) ||
+        !visitedAssignments.insert({value, variable}).second)
       return;
     if (isArray && value->op() == TermOp::IfThenElse) {
-      read(value->operand(0));
-      write(variable, value->operand(1));
-      write(variable, value->operand(2));
+      recordReads(value->operand(0));
+      recordAssignment(variable, value->operand(1));
+      recordAssignment(variable, value->operand(2));
     } else if (value->op() == TermOp::Copy) {
       CopyParts parts(value);
-      write(variable, parts.array);
-      readCopied(parts);
-      mark(access.writes, variable, positionsOf(parts, value, {Rational(), Rational()}));
+      recordAssignment(variable, parts.array);
+      recordCopyReads(parts);
+      markSlots(access.writes, variable, copiedRangeOf(parts, value, {Rational(), Rational()}));
     } else if (value->op() == TermOp::Store) {
-      write(variable, value->operand(0));
-      read(value->operand(1));
-      read(value->operand(2));
-      mark(access.writes, variable, elementsOf(value, value->operand(1)));
+      recordAssignment(variable, value->operand(0));
+      recordReads(value->operand(1));
+      recordReads(value->operand(2));
+      markSlots(access.writes, variable, elementsAtIndex(value, value->operand(1)));
     } else {
-      read(value);
-      mark(access.writes, variable, elementsOf(value, nullptr));
+      recordReads(value);
+      markSlots(access.writes, variable, elementsAtIndex(value, nullptr));
     }
   }
 
   StepAccess access;
 
 private:
-  using Elements = std::pair<unsigned, unsigned>; ///< A half-open range of element positions.
+  using ElementRange = std::pair<unsigned, unsigned>; ///< A half-open range of element positions.
 
   /// Returns the elements that an index can select, or all if it is null. A scalar has one element.
-  Elements elementsOf(Term value, Term index) const {
+  ElementRange elementsAtIndex(Term value, Term index) const {
     return elementsWithin(value, index ? intervals.bounds(index) : TermBounds());
   }
 
-  static Elements elementsWithin(Term value, const TermBounds &bounds) {
+  static ElementRange elementsWithin(Term value, const TermBounds &bounds) {
     auto length = static_cast<int64_t>(std::max<uint64_t>(value->sort().length, 1));
     auto inside = [&](const DynamicAPInt &number) {
       return number < 0 ? 0 : number > length ? length : static_cast<int64_t>(number);
@@ -182,7 +183,7 @@ private:
   }
 
   /// Returns the positions that a Copy can write, offset by `shift`.
-  Elements positionsOf(const CopyParts &copy, Term array, const TermBounds &shift) const {
+  ElementRange copiedRangeOf(const CopyParts &copy, Term array, const TermBounds &shift) const {
     TermBounds at = intervals.bounds(copy.at), count = intervals.bounds(copy.count), all;
     if (at.low && shift.low)
       all.low = *at.low + *shift.low;
@@ -191,50 +192,49 @@ private:
     return elementsWithin(array, all);
   }
 
-  void readCopied(const CopyParts &copy) {
+  void recordCopyReads(const CopyParts &copy) {
     for (Term number : {copy.at, copy.count, copy.shift})
-      read(number);
-    read(copy.source, positionsOf(copy, copy.source, intervals.bounds(copy.shift)));
+      recordReads(number);
+    recordReads(copy.source, copiedRangeOf(copy, copy.source, intervals.bounds(copy.shift)));
   }
 
-  void mark(BitVector &set, VariableId variable, Elements elements) const {
+  void markSlots(BitVector &set, VariableId variable, ElementRange elements) const {
     if (variable < FirstInput)
       set.set(slots.slotOf(variable) + elements.first, slots.slotOf(variable) + elements.second);
   }
 
-  void read(Term term, Elements elements) {
+  void recordReads(Term term, ElementRange elements) {
     if (term->op() == TermOp::Variable)
-      return mark(access.reads, term->variable(), elements);
-    if (isConstant(term) || !visited.insert({term, elements}).second)
+      return markSlots(access.reads, term->variable(), elements);
+    if (isConstant(term) || !visitedReads.insert({term, elements}).second)
       return;
     if (term->op() == TermOp::Copy) {
-      read(CopyParts(term).array, elements);
-      return readCopied(CopyParts(term));
+      recordReads(CopyParts(term).array, elements);
+      return recordCopyReads(CopyParts(term));
     }
     for (Term operand : term->operands())
       if (operand->sort().kind != SortKind::Array || term->op() == TermOp::Equal || term->op() == TermOp::Loop)
-        read(operand);
+        recordReads(operand);
       else
-        read(operand, term->op() == TermOp::Select ? elementsOf(operand, term->operand(1)) : elements);
+        recordReads(operand, term->op() == TermOp::Select ? elementsAtIndex(operand, term->operand(1)) : elements);
   }
 
   const StepSlots &slots;
   mutable RangeSimplifier intervals;
-  SmallDenseSet<std::pair<Term, Elements>, 32> visited;
-  SmallDenseSet<std::pair<Term, VariableId>, 8> written;
+  SmallDenseSet<std::pair<Term, ElementRange>, 32> visitedReads;
+  SmallDenseSet<std::pair<Term, VariableId>, 8> visitedAssignments;
 };
 
 } // namespace
 
 StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Bounds> bounds) {
-  applyBounds(bounds, true);
+  setVariableBounds(bounds, true);
   AccessFinder finder(*this, narrowedVariables, *system.terms);
-  finder.read(step.guard);
+  finder.recordReads(step.guard);
   for (const SystemStep::Update &update : step.updates)
-    finder.write(update.variable, update.value);
-  applyBounds(bounds, false);
-  constexpr Work WorkOfStep = 3000, WorkOfTerm = 400; // Including the work of building the step.
-  work += WorkOfStep + WorkOfTerm * finder.termsVisited();
+    finder.recordAssignment(update.variable, update.value);
+  setVariableBounds(bounds, false);
+  work += tuning::WorkOfStepAccessAnalysis + tuning::WorkOfTermAccessAnalysis * finder.termsVisited();
   return std::move(finder.access);
 }
 
@@ -244,12 +244,12 @@ StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Boun
 
 /// Appends the steps of a rule for each combination of locations in `choices`. The first entry of `choices` is for the
 /// component that initiates the rule.
-void StepSlots::addSteps(const SystemRules &rules, const SystemRule &rule, ArrayRef<Choice> choices,
+void StepSlots::addSteps(const SystemRules &rules, const SystemRule &rule, ArrayRef<PartnerLocations> choices,
                          std::vector<StaticStep> &list) {
   Place place = initialPlace(system);
   for (uint64_t combination = 0;; ++combination) {
     uint64_t rest = combination;
-    for (const Choice &choice : choices) {
+    for (const PartnerLocations &choice : choices) {
       place[choice.component] = choice.locations[rest % choice.locations.size()];
       rest /= choice.locations.size();
     }
@@ -257,27 +257,28 @@ void StepSlots::addSteps(const SystemRules &rules, const SystemRule &rule, Array
       return;
     std::vector<SystemStep> steps = rules.stepsOf(rule, place);
     for (auto [variant, step] : enumerate(steps)) {
-      auto parts = to_vector<4>(map_range(choices, std::mem_fn(&Choice::component)));
+      auto parts = to_vector<4>(map_range(choices, std::mem_fn(&PartnerLocations::component)));
       for (uint32_t memory : memoriesOf(system, step.movers))
         parts.insert(find(parts, system.components.size()), memory);
       SmallVector<StaticStep::Bounds, 2> bounds;
       for (uint32_t part : parts)
         append_range(bounds, boundsAt(part, place[part]));
       if (!bounds.empty() && !isConstant(step.guard)) {
-        applyBounds(bounds, true);
+        setVariableBounds(bounds, true);
         step.guard = simplifiedByRanges(step.guard, narrowedVariables, *system.terms);
-        applyBounds(bounds, false);
+        setVariableBounds(bounds, false);
       }
       if (step.guard == system.terms->boolean(false))
         continue;
       StaticStep &added = list.emplace_back(StaticStep{std::move(step), {}, rule.reader, bounds, {}});
-      added.variant = variant;
+      added.indexInRule = variant;
       added.access = accessOf(added.step, bounds);
-      added.fails = is_contained(ArrayRef(added.step.target).take_front(system.components.size()), ErrorLocation);
+      added.leadsToError =
+          is_contained(ArrayRef(added.step.target).take_front(system.components.size()), ErrorLocation);
       for (uint32_t part : parts) {
-        added.parts.push_back({part, place[part], added.step.target[part]});
+        added.participants.push_back({part, place[part], added.step.target[part]});
         added.access.reads.set(part);
-        added.access.writes[part] = !added.fails && place[part] != added.step.target[part];
+        added.access.writes[part] = !added.leadsToError && place[part] != added.step.target[part];
       }
     }
   }
@@ -288,7 +289,7 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most, const B
   std::vector<StaticStep> list;
   if (is_contained(ArrayRef<Location>(initialPlace(system)).take_front(count), ErrorLocation))
     return list;
-  Choice monitor{count, {}};
+  PartnerLocations monitor{count, {}};
   if (!hasStepInvariant(system)) // No search continues after a violated step invariant.
     monitor.locations.push_back(ErrorLocation);
   for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
@@ -298,13 +299,13 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most, const B
   WorkMeter meter(budget);
   uint64_t tried = 0;
   for (const SystemRule &rule : rules.all()) {
-    SmallVector<Choice, 3> choices{{rule.component, {rule.transition->from}}};
+    SmallVector<PartnerLocations, 3> choices{{rule.component, {rule.transition->from}}};
     for (const SystemRule::Partner *partner : rule.partners)
-      choices.push_back({partner->component, SmallVector<Location, 2>(partner->isReady.set_bits())});
+      choices.push_back({partner->component, SmallVector<Location, 2>(partner->readyLocations.set_bits())});
     if (rule.dependsOnMonitor && rule.component != count)
       choices.push_back(monitor);
     uint64_t combinations = 1;
-    for (const Choice &choice : choices)
+    for (const PartnerLocations &choice : choices)
       combinations = SaturatingMultiply<uint64_t>(combinations, choice.locations.size());
     if ((tried = SaturatingAdd(tried, combinations)) > most)
       return std::nullopt;

@@ -2,6 +2,8 @@
 
 #include "StepCases.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -11,14 +13,14 @@ namespace tenon {
 
 std::optional<SmallDomain> StepCases::domainOf(unsigned slot) const {
   if (slot >= slots.size())
-    return smallDomainOf(step.step.inputs[slot - slots.size()].type());
-  for (const StaticStep::Bounds &known : step.bounds)
+    return smallDomainOf(step.step.inputs[slot - slots.size()].asVariable());
+  for (const StaticStep::Bounds &known : step.variableBounds)
     if (slots.slotOf(known.variable) == slot)
       return known.values;
   return domains[slot];
 }
 
-uint64_t StepCases::variablesIn(Term term) {
+uint64_t StepCases::variableMaskOf(Term term) {
   if (!term->hasVariables())
     return 0;
   if (term->op() == TermOp::Variable)
@@ -27,18 +29,19 @@ uint64_t StepCases::variablesIn(Term term) {
     return found->second;
   uint64_t bits = 0;
   for (Term operand : term->operands())
-    bits |= variablesIn(operand);
+    bits |= variableMaskOf(operand);
   return variableMasks[term] = bits;
 }
 
-StepCases::Value StepCases::of(Term term, int64_t element) {
-  ++work;
+StepCases::ValueOrSplit StepCases::evaluateCached(Term term, int64_t element) {
+  ++visitedTermCount;
   if (term->operands().empty())
-    return compute(term, element);
-  Values &known = path.empty() || (variablesIn(term) & splitVariables) == 0 ? globalCache : caseCache;
+    return evaluateUncached(term, element);
+  ValueCache &known =
+      assumedSlotValues.empty() || (variableMaskOf(term) & splitVariableMask) == 0 ? caseIndependentCache : caseCache;
   if (auto found = known.find({term, element}); found != known.end())
     return found->second;
-  Value value = compute(term, element);
+  ValueOrSplit value = evaluateUncached(term, element);
   return known[{term, element}] = value;
 }
 
@@ -47,7 +50,7 @@ static std::optional<int64_t> smallNumberOf(const Rational &value) {
   return SmallDomain{-Greatest, Greatest - 1}.contains(value) ? std::optional(int64_t(value.numerator)) : std::nullopt;
 }
 
-StepCases::Value StepCases::compute(Term term, int64_t element) {
+StepCases::ValueOrSplit StepCases::evaluateUncached(Term term, int64_t element) {
   if (term->sort().kind == SortKind::Real)
     return {};
   ArrayRef<Term> parts = term->operands();
@@ -57,43 +60,46 @@ StepCases::Value StepCases::compute(Term term, int64_t element) {
   case TermOp::Variable: {
     VariableId id = term->variable();
     unsigned slot = id < FirstInput ? slots.slotOf(id) + element : slots.size() + id - FirstInput;
-    if (const Case *known = find_if(path, [&](Case one) { return one.first == slot; }); known != path.end())
+    if (const SlotValue *known = find_if(assumedSlotValues, [&](SlotValue one) { return one.first == slot; });
+        known != assumedSlotValues.end())
       return {known->second};
     std::optional<SmallDomain> domain = domainOf(slot);
-    if (!domain || domain->size() > MaxCases)
+    if (!domain || domain->size() > tuning::MaxSlotValuesToSplit)
       return {};
-    return domain->size() == 1 ? Value{domain->low} : Value{std::nullopt, slot};
+    return domain->size() == 1 ? ValueOrSplit{domain->low} : ValueOrSplit{std::nullopt, slot};
   }
   case TermOp::Fill:
-    return of(parts[0]);
+    return evaluateCached(parts[0]);
   case TermOp::IfThenElse: {
-    Value condition = of(parts[0]);
-    return condition.number ? of(parts[*condition.number != 0 ? 1 : 2], element) : condition;
+    ValueOrSplit condition = evaluateCached(parts[0]);
+    return condition.number ? evaluateCached(parts[*condition.number != 0 ? 1 : 2], element) : condition;
   }
   case TermOp::Store: {
-    Value index = of(parts[1]);
-    return !index.number ? index : index.number == element ? of(parts[2]) : of(parts[0], element);
+    ValueOrSplit index = evaluateCached(parts[1]);
+    return !index.number             ? index
+           : index.number == element ? evaluateCached(parts[2])
+                                     : evaluateCached(parts[0], element);
   }
   case TermOp::Select: {
-    Value index = of(parts[1]);
+    ValueOrSplit index = evaluateCached(parts[1]);
     return !index.number                                       ? index
-           : uint64_t(*index.number) < parts[0]->sort().length ? of(parts[0], *index.number)
-                                                               : Value{0};
+           : uint64_t(*index.number) < parts[0]->sort().length ? evaluateCached(parts[0], *index.number)
+                                                               : ValueOrSplit{0};
   }
   default:
-    return parts.empty() || parts.front()->sort().kind == SortKind::Array ? Value() : apply(term);
+    return parts.empty() || parts.front()->sort().kind == SortKind::Array ? ValueOrSplit() : evaluateOperator(term);
   }
 }
 
 /// Evaluates an operator whose operands are scalars. If an operand is unknown and matters, returns the slot to split
 /// on.
-StepCases::Value StepCases::apply(Term term) {
+StepCases::ValueOrSplit StepCases::evaluateOperator(Term term) {
   TermOp op = term->op();
   bool isJunction = op == TermOp::And || op == TermOp::Or;
   SmallVector<Rational, 2> numbers;
-  std::optional<Value> open;
+  std::optional<ValueOrSplit> open;
   for (Term operand : term->operands()) {
-    Value value = of(operand);
+    ValueOrSplit value = evaluateCached(operand);
     if (isJunction && value.number == int64_t(op == TermOp::Or))
       return value;
     if (value.number)
@@ -102,46 +108,45 @@ StepCases::Value StepCases::apply(Term term) {
       open = value;
   }
   if (open || isJunction)
-    return open.value_or(Value{op == TermOp::And});
+    return open.value_or(ValueOrSplit{op == TermOp::And});
   if (op == TermOp::Equal || op == TermOp::Not)
     return {numbers.front().numerator == (op == TermOp::Not ? DynamicAPInt(0) : numbers.back().numerator)};
   SmallVector<const Rational *, 2> operands(make_pointer_range(numbers));
-  return isComputable(op, term->sort(), operands) ? Value{smallNumberOf(applyScalar(op, term->sort(), operands))}
-                                                  : Value();
+  return isComputable(op, term->sort(), operands) ? ValueOrSplit{smallNumberOf(applyScalar(op, term->sort(), operands))}
+                                                  : ValueOrSplit();
 }
 
-void StepCases::split(unsigned slot, function_ref<void()> visit) {
-  constexpr uint64_t MaxWork = 1'000'000;
+void StepCases::forEachValueOfSlot(unsigned slot, function_ref<void()> visit) {
   SmallDomain domain = *domainOf(slot);
-  for (int64_t value = domain.low; value <= domain.high && work < MaxWork; ++value) {
-    path.emplace_back(slot, value);
+  for (int64_t value = domain.low; value <= domain.high && visitedTermCount < tuning::MaxCaseSplitTermVisits; ++value) {
+    assumedSlotValues.emplace_back(slot, value);
     caseCache.clear();
     visit();
-    path.pop_back();
+    assumedSlotValues.pop_back();
   }
   caseCache.clear();
 }
 
 void StepCases::forEachCase(Term term, ArrayRef<Condition> conditions, Visitor visit) {
-  SaveAndRestore variables(splitVariables, variablesIn(term));
-  if (any_of(conditions, [&](Condition one) { return of(one.first).number == int64_t(!one.second); }))
+  SaveAndRestore variables(splitVariableMask, variableMaskOf(term));
+  if (any_of(conditions, [&](Condition one) { return evaluateCached(one.first).number == int64_t(!one.second); }))
     return;
-  Value value = of(term);
+  ValueOrSplit value = evaluateCached(term);
   if (value.number)
-    visit(*value.number, path);
+    visit(*value.number, assumedSlotValues);
   else if (value.splitSlot)
-    split(*value.splitSlot, [&] { forEachCase(term, conditions, visit); });
+    forEachValueOfSlot(*value.splitSlot, [&] { forEachCase(term, conditions, visit); });
 }
 
 SmallVector<int64_t, 4> StepCases::valuesOf(Term term) {
-  Value value = of(term);
+  ValueOrSplit value = evaluateCached(term);
   if (!value.splitSlot)
     return value.number ? SmallVector<int64_t, 4>{*value.number} : SmallVector<int64_t, 4>();
-  SaveAndRestore variables(splitVariables, variablesIn(term));
+  SaveAndRestore variables(splitVariableMask, variableMaskOf(term));
   SmallVector<int64_t, 4> values;
   bool isComplete = true;
-  split(*value.splitSlot, [&] {
-    std::optional<int64_t> number = isComplete ? of(term).number : std::nullopt;
+  forEachValueOfSlot(*value.splitSlot, [&] {
+    std::optional<int64_t> number = isComplete ? evaluateCached(term).number : std::nullopt;
     isComplete = number.has_value();
     if (number && !is_contained(values, *number))
       values.push_back(*number);

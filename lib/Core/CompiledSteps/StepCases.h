@@ -12,11 +12,10 @@ namespace tenon {
 /// symmetries, so hard cases are skipped.
 class StepCases {
 public:
-  static constexpr uint64_t MaxCases = 64;
-  using Case = std::pair<unsigned, int64_t>;
+  using SlotValue = std::pair<unsigned, int64_t>;
   /// A Boolean term, and the value that it must have.
   using Condition = std::pair<Term, bool>;
-  using Visitor = llvm::function_ref<void(int64_t value, llvm::ArrayRef<Case> cases)>;
+  using Visitor = llvm::function_ref<void(int64_t value, llvm::ArrayRef<SlotValue> cases)>;
 
   /// The arguments must outlive this object. `all` has the domain of each slot of the system.
   StepCases(const StepSlots &numbers, llvm::ArrayRef<SmallDomain> all, const StaticStep &given)
@@ -29,31 +28,33 @@ public:
   /// Returns nothing for any other term.
   llvm::SmallVector<int64_t, 4> valuesOf(Term term);
 
-  uint64_t work = 0;
+  uint64_t visitedTermCount = 0;
 
 private:
-  /// The result of evaluating a term: a number, or a slot whose value is needed first, or neither if the term is too hard.
-  struct Value {
+  /// The result of evaluating a term: a number, or a slot whose value is needed first, or neither if the term is too
+  /// hard.
+  struct ValueOrSplit {
     std::optional<int64_t> number = {};
     std::optional<unsigned> splitSlot = {};
   };
-  using Values = llvm::SmallDenseMap<std::pair<Term, int64_t>, Value, 16>;
+  using ValueCache = llvm::SmallDenseMap<std::pair<Term, int64_t>, ValueOrSplit, 16>;
 
   std::optional<SmallDomain> domainOf(unsigned slot) const;
-  uint64_t variablesIn(Term term);
-  Value of(Term term, int64_t element = 0);
-  Value compute(Term term, int64_t element);
-  Value apply(Term term);
-  void split(unsigned slot, llvm::function_ref<void()> visit);
+  uint64_t variableMaskOf(Term term);
+  ValueOrSplit evaluateCached(Term term, int64_t element = 0);
+  ValueOrSplit evaluateUncached(Term term, int64_t element);
+  ValueOrSplit evaluateOperator(Term term);
+  void forEachValueOfSlot(unsigned slot, llvm::function_ref<void()> visit);
 
   const StepSlots &slots;
   llvm::ArrayRef<SmallDomain> domains;
   const StaticStep &step;
-  llvm::SmallVector<Case, 4> path;
+  llvm::SmallVector<SlotValue, 4> assumedSlotValues;
   /// The variables whose slots may be in `assumedSlotValues`, as a mask with the bit `id % 64` for each.
-  uint64_t splitVariables = 0;
+  uint64_t splitVariableMask = 0;
   llvm::SmallDenseMap<Term, uint64_t, 16> variableMasks;
-  Values globalCache, caseCache; ///< The cached values of terms that do not depend on `assumedSlotValues`, and of terms that do.
+  ValueCache caseIndependentCache,
+      caseCache; ///< The cached values of terms that do not depend on `assumedSlotValues`, and of terms that do.
 };
 
 } // namespace tenon

@@ -11,6 +11,8 @@
 #include "BitSelection.h"
 #include "StepRunner.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/bit.h"
 
 namespace tenon {
@@ -25,83 +27,83 @@ public:
 
   /// Looks up the outcomes for a state, and returns true if they are cached.
   LLVM_ATTRIBUTE_ALWAYS_INLINE bool find(const uint64_t *state, StepOutcomes &outcomes) {
-    ++lookUps;
-    uint64_t head = headOf(state);
-    outcomes = {results.data() + (head >> 2 * CountBits), static_cast<uint32_t>(head & MaxCount),
-                static_cast<uint32_t>(head >> CountBits & MaxCount)};
+    ++lookUpCount;
+    uint64_t head = lookUpDescriptor(state);
+    outcomes = {outcomeWords.data() + (head >> 2 * BitsPerOutcomeCount), static_cast<uint32_t>(head & MaxOutcomeCount),
+                static_cast<uint32_t>(head >> BitsPerOutcomeCount & MaxOutcomeCount)};
     return head != 0;
   }
 
   /// Caches the outcomes for a state, which must not be cached yet.
   void add(const uint64_t *state, llvm::ArrayRef<uint64_t> footprint, StepOutcomes outcomes) {
     size_t length = outcomes.count * (words() + 1);
-    if (outcomes.count > MaxCount || outcomes.actions > MaxCount || (results.size() + length) >> (64 - 2 * CountBits))
+    if (outcomes.count > MaxOutcomeCount || outcomes.actionCount > MaxOutcomeCount ||
+        (outcomeWords.size() + length) >> (64 - 2 * BitsPerOutcomeCount))
       return;
     if (keyBits.add(footprint))
       clear();
     // A collision costs a branch misprediction, so a small table is kept sparse.
-    if (++entries * (lastSlot < SmallTable ? 8 : 3) > lastSlot)
+    if (++entryCount * (lastSlot < tuning::MaxSlotsOfSparseStepMemo ? 8 : 3) > lastSlot)
       grow();
-    put(keyBits.keyOf(state).data(),
-        (uint64_t(results.size()) << CountBits | outcomes.actions) << CountBits | outcomes.count);
-    results.insert(results.end(), outcomes.data, outcomes.data + length);
+    put(keyBits.keyOf(state).data(), (uint64_t(outcomeWords.size()) << BitsPerOutcomeCount | outcomes.actionCount)
+                                             << BitsPerOutcomeCount |
+                                         outcomes.count);
+    outcomeWords.insert(outcomeWords.end(), outcomes.data, outcomes.data + length);
   }
 
   /// Drops all entries, but keeps the selection of state bits that form the key.
   void clear() {
     allocateTable(2);
-    results = std::vector<uint64_t>(1); // Keeps position 0 unused, since a descriptor of 0 marks an empty slot.
-    entries = lookUps = 0;
+    outcomeWords = std::vector<uint64_t>(1); // Keeps position 0 unused, since a descriptor of 0 marks an empty slot.
+    entryCount = lookUpCount = 0;
   }
 
-  size_t size() const { return entries; }
-  size_t bytes() const { return (table.capacity() + results.capacity()) * sizeof(uint64_t); }
+  size_t size() const { return entryCount; }
+  size_t bytes() const { return (table.capacity() + outcomeWords.capacity()) * sizeof(uint64_t); }
   /// Returns true if the hits since the last clear() have saved more work than the lookups and insertions have cost.
   bool isWorthwhile() const {
-    constexpr Work WorkOfEntry = 100, SpeedOfMachineCode = 2;
-    return (lookUps - std::min(lookUps, entries)) * workOfRun() / SpeedOfMachineCode >
-           lookUps * WorkOfLookUp * (keyWords() + 1) + entries * WorkOfEntry;
+    return (lookUpCount - std::min(lookUpCount, entryCount)) * workOfRun() / tuning::UncachedStepSpeedup >
+           lookUpCount * tuning::WorkOfStepMemoLookup * (keyWords() + 1) + entryCount * tuning::WorkOfStepMemoInsertion;
   }
   /// Returns true if the keys are so long that a lookup costs about as much as a fast rule.
   bool hasLongKeys() const { return keyWords() > 4; }
   /// Returns true if more than one in `count` lookups has created an entry.
-  bool missRateExceeds(unsigned count) const { return entries * count > lookUps; }
+  bool missRateExceeds(unsigned count) const { return entryCount * count > lookUpCount; }
   Work workOfRun() const { return work / std::max<uint64_t>(runs, 1); }
 
-  static constexpr Work WorkOfLookUp = 10;
   bool isDisabled = false;
   uint64_t runs = 0; ///< How often the rules had to run after a cache miss.
-  Work work = 0; ///< The total work of running the rules after cache misses.
+  Work work = 0;     ///< The total work of running the rules after cache misses.
 
 private:
-  static constexpr unsigned CountBits = 20, SmallTable = 1000;
-  static constexpr uint64_t MaxCount = (uint64_t(1) << CountBits) - 1;
+  static constexpr unsigned BitsPerOutcomeCount = 20;
+  static constexpr uint64_t MaxOutcomeCount = (uint64_t(1) << BitsPerOutcomeCount) - 1;
 
   size_t words() const { return Words ? Words : wordCount; }
   size_t keyWords() const { return keyBits.keyWords(); }
 
-  LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t headOf(const uint64_t *state) {
+  LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t lookUpDescriptor(const uint64_t *state) {
     if constexpr (Words == 0) {
       if (keyWords() != 1)
-        return headOfLongKey(state);
+        return lookUpLongKey(state);
       uint64_t key = keyBits.wordOfKey(0, state);
       return slotOf(&key, 1)[1];
     }
     return slotOf(keyBits.keyOf(state).data(), Words)[Words];
   }
-  LLVM_ATTRIBUTE_NOINLINE uint64_t headOfLongKey(const uint64_t *state) {
+  LLVM_ATTRIBUTE_NOINLINE uint64_t lookUpLongKey(const uint64_t *state) {
     return isDisabled ? 0 : slotOf(keyBits.keyOf(state).data(), keyWords())[keyWords()];
   }
-  LLVM_ATTRIBUTE_ALWAYS_INLINE size_t homeOf(const uint64_t *key, size_t length) const {
+  LLVM_ATTRIBUTE_ALWAYS_INLINE size_t initialProbeOf(const uint64_t *key, size_t length) const {
     constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
     uint64_t hash = 0;
     for (size_t w = 0; w < length; ++w)
       hash = (llvm::rotl(hash, 32) ^ key[w]) * GoldenRatio;
-    return (hash ^ hash >> 32) * GoldenRatio >> shift;
+    return (hash ^ hash >> 32) * GoldenRatio >> hashShift;
   }
   /// Returns the slot with this key, or else the empty slot where it belongs.
   LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t *slotOf(const uint64_t *key, size_t length) {
-    for (size_t at = homeOf(key, length);; at = (at + 1) & lastSlot) {
+    for (size_t at = initialProbeOf(key, length);; at = (at + 1) & lastSlot) {
       uint64_t *slot = table.data() + at * (length + 1), difference = 0;
       for (size_t w = 0; w < length; ++w)
         difference |= key[w] ^ slot[w];
@@ -113,7 +115,7 @@ private:
   void allocateTable(size_t slots) {
     table = std::vector<uint64_t>(slots * (keyWords() + 1));
     lastSlot = slots - 1;
-    shift = llvm::countl_zero(lastSlot);
+    hashShift = llvm::countl_zero(lastSlot);
   }
   void grow() {
     std::vector<uint64_t> old = std::move(table);
@@ -125,12 +127,12 @@ private:
 
   size_t wordCount;
   BitSelection<Words> keyBits;
-  /// The hash table. Each slot has a key and a descriptor word, which packs a position in `outcomeWords` and the counts of
-  /// outcomes and actions.
+  /// The hash table. Each slot has a key and a descriptor word, which packs a position in `outcomeWords` and the counts
+  /// of outcomes and actions.
   std::vector<uint64_t> table;
-  std::vector<uint64_t> results;
-  uint64_t lastSlot = 0, entries = 0, lookUps = 0;
-  unsigned shift = 0;
+  std::vector<uint64_t> outcomeWords;
+  uint64_t lastSlot = 0, entryCount = 0, lookUpCount = 0;
+  unsigned hashShift = 0;
 };
 
 } // namespace tenon

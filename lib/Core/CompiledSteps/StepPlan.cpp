@@ -13,6 +13,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Support/Activity.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SCCIterator.h"
 #include "llvm/ADT/STLExtras.h"
@@ -27,8 +28,8 @@ using namespace llvm;
 namespace tenon {
 namespace {
 struct FlowNode {
-  SmallVector<FlowNode *, 2> next;
-  size_t cycle = 0; ///< The number of the node's strongly connected component.
+  SmallVector<FlowNode *, 2> successors;
+  size_t sccId = 0; ///< The number of the node's strongly connected component.
 };
 } // namespace
 } // namespace tenon
@@ -37,8 +38,8 @@ template <> struct llvm::GraphTraits<tenon::FlowNode *> {
   using NodeRef = tenon::FlowNode *;
   using ChildIteratorType = NodeRef *;
   static NodeRef getEntryNode(NodeRef node) { return node; }
-  static ChildIteratorType child_begin(NodeRef node) { return node->next.begin(); } // NOLINT(*-identifier-naming)
-  static ChildIteratorType child_end(NodeRef node) { return node->next.end(); }     // NOLINT(*-identifier-naming)
+  static ChildIteratorType child_begin(NodeRef node) { return node->successors.begin(); } // NOLINT(*-identifier-naming)
+  static ChildIteratorType child_end(NodeRef node) { return node->successors.end(); }     // NOLINT(*-identifier-naming)
 };
 
 namespace tenon {
@@ -56,8 +57,8 @@ static void markVariables(Term term, BitVector &marks) {
 
 /// Computes strong liveness for each location: like liveVariables(), except that a store reads nothing if its target is
 /// dead and it cannot fail.
-static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<ProgramVariable> variables,
-                                              const BitVector &watched) {
+static std::vector<BitVector> stronglyLiveVariables(const Program &program, ArrayRef<ProgramVariable> variables,
+                                                    const BitVector &watched) {
   std::vector<BitVector> needed(program.locations.size(), watched);
   BitVector none(watched.size());
   // For each transition, what its conditions and message read, followed by what each store reads.
@@ -65,13 +66,13 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
   for (const ProgramTransition &transition : program.transitions) {
     const ProgramAction &action = transition.action;
     std::vector<BitVector> &own = uses.emplace_back(action.stores.size() + 1, none);
-    for (Term term :
-         {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits, action.overwrites})
+    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter, action.staysInRange,
+                      action.blindWriteCondition})
       markVariables(term, own.front());
     for (const StepChoice &choice : action.choices)
       for (Term bound : {choice.low, choice.high})
         markVariables(bound, own.front());
-    for (Term term : action.sent)
+    for (Term term : action.sentValues)
       markVariables(term, own.front());
     for (VariableId id : action.halves.empty() ? std::vector<VariableId>() : action.variablesRead())
       own.front().set(id);
@@ -101,7 +102,7 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
 
 /// Returns the shared variables that must be kept: those in `watched`, and those that are read for anything other than
 /// computing shared variables that are not kept.
-static BitVector neededShared(const ProgramSystem &system, BitVector watched) {
+static BitVector neededSharedVariables(const ProgramSystem &system, BitVector watched) {
   BitVector shared(watched.size());
   for (auto [id, variable] : enumerate(system.variables))
     shared[id] = variable.isShared;
@@ -109,7 +110,7 @@ static BitVector neededShared(const ProgramSystem &system, BitVector watched) {
   BitVector read(watched.size());
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions) {
-      if (transition.memories.empty() && !program.isShared)
+      if (transition.sharedVariableOwners.empty() && !program.isShared)
         continue;
       ProgramAction rest = transition.action;
       for (const ProgramAction::Store &store : rest.stores)
@@ -149,90 +150,93 @@ public:
 
 private:
   struct SafeStep {
-    uint32_t component, position;
+    uint32_t component, transitionIndex;
     std::optional<uint32_t> buffer = {};
-    Term condition = nullptr; ///< When the step is safe: the buffer has an item or free space, or the call has no conflicts.
-    /// Each variable that the step changes, with 1 if the step always increases it, -1 if it always decreases it, or else 0.
-    SmallVector<std::pair<VariableId, int>, 2> directions = {};
-    bool mayRecur = true; ///< True if the step may be on a cycle that consists only of safe steps.
-    size_t cycle = 0; ///< If `mayBeOnCycle`, the number of the step's strongly connected component.
+    Term safetyCondition =
+        nullptr; ///< When the step is safe: the buffer has an item or free space, or the call has no conflicts.
+    /// Each variable that the step changes, with 1 if the step always increases it, -1 if it always decreases it, or
+    /// else 0.
+    SmallVector<std::pair<VariableId, int>, 2> changeDirections = {};
+    bool mayBeOnCycle = true; ///< True if the step may be on a cycle that consists only of safe steps.
+    size_t sccId = 0;         ///< If `mayBeOnCycle`, the number of the step's strongly connected component.
   };
 
-  void keepVariables(uint32_t component);
-  bool isSeen(LabelId label) const;
-  std::optional<SafeStep> asSafe(uint32_t component, uint32_t position) const;
-  bool useBuffer(SafeStep &step, const ProgramAction &action, uint32_t buffer) const;
-  int directionOf(const ProgramAction::Store &store) const;
-  void excludeAcyclic();
-  bool excludeMonotonic();
-  bool cutCycles();
-  void addConditions(uint32_t component);
-  void findEager();
-  void reduce();
-  void limitLists();
+  void planLiveVariables(uint32_t component);
+  bool isVisibleToMonitor(LabelId label) const;
+  std::optional<SafeStep> asSafeStep(uint32_t component, uint32_t position) const;
+  bool tryAsSafeBufferUse(SafeStep &step, const ProgramAction &action, uint32_t buffer) const;
+  int changeDirectionOf(const ProgramAction::Store &store) const;
+  void markAcyclicSteps();
+  bool markMonotonicSteps();
+  bool breakSafeStepCycles();
+  void addEagerConditions(uint32_t component);
+  void findEagerSteps();
+  void planPersistentSetsAndSymmetry();
+  void capListLengthDomains();
   const ProgramTransition &transitionOf(const SafeStep &step) const {
-    return system.components[step.component].transitions[step.position];
+    return system.components[step.component].transitions[step.transitionIndex];
   }
 
   const ProgramSystem &system;
   const FeatureSet features = featuresOf(system);
-  const bool mayReorder = features.isSubsetOf(FeaturesOfPartialOrder);
+  const bool supportsPartialOrder = features.isSubsetOf(FeaturesOfPartialOrder);
   StepPasses passes;
   const Budget &budget;
   TermContext &terms = *system.terms;
-  BitVector watched, alwaysNeeded;
-  DenseMap<LabelId, SmallVector<uint32_t, 2>> users;
-  std::vector<std::vector<SafeStep>> safe;
+  BitVector visibleVariables, alwaysLiveVariables;
+  DenseMap<LabelId, SmallVector<uint32_t, 2>> componentsOfLabel;
+  std::vector<std::vector<SafeStep>> safeStepsOfComponent;
   std::shared_ptr<StepReductions> reductions; ///< The listed steps and their analyses, or null if they are not listed.
-  PrivateCalls calls;
+  PrivateCalls privateCalls;
   StepPlan plan;
 };
 
 } // namespace
 
 Planner::Planner(const ProgramSystem &source, StepPasses wanted, const Budget &limits)
-    : system(source), passes(wanted), budget(limits), watched(source.variables.size()), safe(source.components.size()) {
+    : system(source), passes(wanted), budget(limits), visibleVariables(source.variables.size()),
+      safeStepsOfComponent(source.components.size()) {
   if (!features.isSubsetOf(FeaturesOfStatePasses))
-    passes = {.resetDead = false};
+    passes = {.resetDeadVariables = false};
   if (system.monitor)
     for (const ProgramTransition &transition : system.monitor->program.transitions)
       for (Term term : transition.action.terms())
-        markVariables(term, watched);
+        markVariables(term, visibleVariables);
   for (VariableId id : observedVariables(system))
-    watched.set(id);
-  if (passes.resetDead && passes.dropUnused)
-    alwaysNeeded = neededShared(system, watched);
-  alwaysNeeded |= watched;
+    visibleVariables.set(id);
+  if (passes.resetDeadVariables && passes.dropUnused)
+    alwaysLiveVariables = neededSharedVariables(system, visibleVariables);
+  alwaysLiveVariables |= visibleVariables;
   plan.bufferUsers.resize(system.components.size());
 }
 
-void Planner::keepVariables(uint32_t component) {
+void Planner::planLiveVariables(uint32_t component) {
   const Program &program = system.components[component];
-  BitVector own(watched.size());
+  BitVector own(visibleVariables.size());
   for (auto [id, variable] : enumerate(system.variables))
     own[id] = variable.component == component;
-  std::vector<BitVector> live =
-      passes.resetDead && own.any() ? liveVariables(system, component) : std::vector(program.locations.size(), own);
+  std::vector<BitVector> live = passes.resetDeadVariables && own.any() ? liveVariables(system, component)
+                                                                       : std::vector(program.locations.size(), own);
   for (BitVector &variables : live)
-    (variables |= watched) &= own;
-  if (passes.resetDead && passes.dropUnused && own.any()) {
-    std::vector<BitVector> needed = neededVariables(program, system.variables, alwaysNeeded);
+    (variables |= visibleVariables) &= own;
+  if (passes.resetDeadVariables && passes.dropUnused && own.any()) {
+    std::vector<BitVector> needed = stronglyLiveVariables(program, system.variables, alwaysLiveVariables);
     for (BitVector &variables : needed)
       variables &= own;
-    plan.reduces |= needed != live;
+    plan.appliesReduction |= needed != live;
     live = std::move(needed);
   }
-  std::vector<StepPlan::AtLocation> &locations = plan.components.emplace_back();
+  std::vector<StepPlan::LocationPlan> &locations = plan.locationPlans.emplace_back();
   for (BitVector &variables : live)
     locations.push_back({std::move(variables)});
 }
 
-bool Planner::isSeen(LabelId label) const {
+bool Planner::isVisibleToMonitor(LabelId label) const {
   return system.monitor && (binary_search(system.monitor->program.events, system.visible(label)) ||
                             binary_search(system.monitor->program.channels, system.visible(label)));
 }
 
-int Planner::directionOf(const ProgramAction::Store &store) const {
+int Planner::changeDirectionOf(const ProgramAction::Store &store) const {
   Term value = store.value;
   const ProgramVariable &variable = system.variables[store.variable];
   if (variable.sort.kind != SortKind::Int || !smallDomainOf(variable) || value->op() != TermOp::Add ||
@@ -246,91 +250,93 @@ int Planner::directionOf(const ProgramAction::Store &store) const {
 
 /// Returns true if the action uses a buffer independently of other components: the buffer is a queue that no one clears
 /// or inspects, and this end has no other user. It then sets the step's `buffer` and `safetyCondition`.
-bool Planner::useBuffer(SafeStep &step, const ProgramAction &action, uint32_t buffer) const {
+bool Planner::tryAsSafeBufferUse(SafeStep &step, const ProgramAction &action, uint32_t buffer) const {
   const Program &queue = system.components[buffer];
   size_t takes = 0, gives = 0, matches = 0;
   for (const ProgramTransition &transition : queue.transitions) {
     const ProgramAction &other = transition.action;
-    if (!other.communicates() || other.isOperation() || !transition.memories.empty())
+    if (!other.communicates() || other.isOperation() || !transition.sharedVariableOwners.empty())
       return false;
     ++(other.kind == ActionKind::Read ? takes : gives);
     matches += other.label == action.label && other.kind != action.kind;
   }
   bool receives = action.kind == ActionKind::Read;
-  if (gives != 1 || matches != (receives ? gives : takes) || plan.components[buffer].front().live.anyCommon(watched))
+  if (gives != 1 || matches != (receives ? gives : takes) ||
+      plan.locationPlans[buffer].front().liveVariables.anyCommon(visibleVariables))
     return false;
   auto length = find_if(system.variables, [&](const ProgramVariable &v) { return v.component == buffer; });
   auto id = static_cast<VariableId>(length - system.variables.begin());
   Term count = terms.variable(id, length->sort);
   step.buffer = buffer;
-  step.condition =
+  step.safetyCondition =
       receives ? terms.less(terms.integer(0), count) : terms.less(count, terms.number(length->sort, *length->high));
   // Record whether the step increases or decreases the queue's length, where an item that will be read twice counts as
   // two. Sending a message that may be lost need not increase the length.
-  step.directions.emplace_back(id, receives ? -1 : takes == 1 ? 1 : 0);
+  step.changeDirections.emplace_back(id, receives ? -1 : takes == 1 ? 1 : 0);
   return true;
 }
 
-std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t position) const {
+std::optional<Planner::SafeStep> Planner::asSafeStep(uint32_t component, uint32_t position) const {
   const ProgramTransition &transition = system.components[component].transitions[position];
   const ProgramAction &action = transition.action;
-  if (!transition.memories.empty() && !calls.contains({component, position}))
+  if (!transition.sharedVariableOwners.empty() && !privateCalls.contains({component, position}))
     return std::nullopt;
   // Do not treat a step with choices as safe. Safe steps are tried after each successor, here with all chosen values.
   if (!action.choices.empty())
     return std::nullopt;
   SafeStep step{component, position};
-  for (const ProgramAction::Store &store : action.general().stores) {
+  for (const ProgramAction::Store &store : action.secondHalfOrWhole().stores) {
     // A step that starts a thread cannot recur, because a thread starts at most once.
-    step.mayRecur &= !system.variables[store.variable].linksThreads || store.value != terms.boolean(true);
-    if (system.variables[store.variable].component != component) // Another component's variable is handled below, as part of a PrivateCall.
+    step.mayBeOnCycle &= !system.variables[store.variable].linksThreads || store.value != terms.boolean(true);
+    if (system.variables[store.variable].component !=
+        component) // Another component's variable is handled below, as part of a PrivateCall.
       continue;
-    if (watched[store.variable])
+    if (visibleVariables[store.variable])
       return std::nullopt;
-    step.directions.emplace_back(store.variable, directionOf(store));
+    step.changeDirections.emplace_back(store.variable, changeDirectionOf(store));
   }
   SmallVector<uint32_t, 2> others;
   if (action.label != LabelTable::Tau) {
-    others = users.lookup(action.label);
+    others = componentsOfLabel.lookup(action.label);
     erase(others, component);
-    if (isSeen(action.label))
+    if (isVisibleToMonitor(action.label))
       return std::nullopt;
   }
-  if (auto call = calls.find({component, position}); call != calls.end()) {
-    step.condition = call->second.condition;
-    for (VariableId id : call->second.changed)
-      step.directions.emplace_back(id, 0);
+  if (auto call = privateCalls.find({component, position}); call != privateCalls.end()) {
+    step.safetyCondition = call->second.privateCondition;
+    for (VariableId id : call->second.changedVariables)
+      step.changeDirections.emplace_back(id, 0);
     return step;
   }
-  bool isSafe = others.empty()
-                    ? passes.mergeLocal
-                    : passes.orderBuffers && others.size() == 1 && action.communicates() &&
-                          system.components[others.front()].isBuffer && useBuffer(step, action, others.front());
+  bool isSafe = others.empty() ? passes.mergeLocal
+                               : passes.orderBuffers && others.size() == 1 && action.communicates() &&
+                                     system.components[others.front()].isBuffer &&
+                                     tryAsSafeBufferUse(step, action, others.front());
   return isSafe ? std::optional(std::move(step)) : std::nullopt;
 }
 
 /// Clears `mayBeOnCycle` for each safe step that lies on no cycle of such steps in its own control graph.
-void Planner::excludeAcyclic() {
-  for (auto [program, steps] : zip(system.components, safe)) {
-    if (none_of(steps, std::mem_fn(&SafeStep::mayRecur)))
+void Planner::markAcyclicSteps() {
+  for (auto [program, steps] : zip(system.components, safeStepsOfComponent)) {
+    if (none_of(steps, std::mem_fn(&SafeStep::mayBeOnCycle)))
       continue;
     std::vector<FlowNode> nodes(program.locations.size());
     FlowNode root;
     for (SafeStep &step : steps) {
       const ProgramTransition &transition = transitionOf(step);
-      step.mayRecur &= transition.to != ErrorLocation;
-      if (step.mayRecur) {
-        root.next.push_back(&nodes[transition.from]);
-        nodes[transition.from].next.push_back(&nodes[transition.to]);
+      step.mayBeOnCycle &= transition.to != ErrorLocation;
+      if (step.mayBeOnCycle) {
+        root.successors.push_back(&nodes[transition.from]);
+        nodes[transition.from].successors.push_back(&nodes[transition.to]);
       }
     }
     size_t cycles = 0;
     for (auto members = scc_begin(&root); !members.isAtEnd(); ++members, ++cycles)
       for (FlowNode *node : *members)
-        node->cycle = cycles;
+        node->sccId = cycles;
     for (SafeStep &step : steps) {
-      step.cycle = nodes[transitionOf(step).from].cycle;
-      step.mayRecur = step.mayRecur && step.cycle == nodes[transitionOf(step).to].cycle;
+      step.sccId = nodes[transitionOf(step).from].sccId;
+      step.mayBeOnCycle = step.mayBeOnCycle && step.sccId == nodes[transitionOf(step).to].sccId;
     }
   }
 }
@@ -339,179 +345,185 @@ void Planner::excludeAcyclic() {
 /// changes the variable in another way. Returns true if there was such a step. An infinite run stays in one strongly
 /// connected part of each control graph, so only steps of that part count. That is also sound for variables that other
 /// components change, because their owners (buffers, providers and memories) have one location.
-bool Planner::excludeMonotonic() {
+bool Planner::markMonotonicSteps() {
   DenseMap<std::pair<VariableId, size_t>, int> common;
   auto keyOf = [&](const SafeStep &step, VariableId id) {
-    return std::pair(id, system.components[system.variables[id].component].locations.size() > 1 ? step.cycle : 0);
+    return std::pair(id, system.components[system.variables[id].component].locations.size() > 1 ? step.sccId : 0);
   };
-  for (const std::vector<SafeStep> &steps : safe)
-    for (const SafeStep &step : make_filter_range(steps, std::mem_fn(&SafeStep::mayRecur)))
-      for (auto [id, direction] : step.directions)
+  for (const std::vector<SafeStep> &steps : safeStepsOfComponent)
+    for (const SafeStep &step : make_filter_range(steps, std::mem_fn(&SafeStep::mayBeOnCycle)))
+      for (auto [id, direction] : step.changeDirections)
         if (int &known = common.try_emplace(keyOf(step, id), direction).first->second; known != direction)
           known = 0;
   bool changed = false;
-  for (std::vector<SafeStep> &steps : safe)
+  for (std::vector<SafeStep> &steps : safeStepsOfComponent)
     for (SafeStep &step : steps)
-      if (step.mayRecur &&
-          any_of(make_first_range(step.directions), [&](VariableId id) { return common[keyOf(step, id)] != 0; })) {
-        step.mayRecur = false;
+      if (step.mayBeOnCycle && any_of(make_first_range(step.changeDirections),
+                                      [&](VariableId id) { return common[keyOf(step, id)] != 0; })) {
+        step.mayBeOnCycle = false;
         changed = true;
       }
   return changed;
 }
 
-/// Enforces the cycle proviso by no longer treating some steps of one component as safe. Returns true if it removed any.
-/// Among the steps that may be on a cycle, it prefers calls, and then sends, because the receiver then cannot run forever
-/// either. The last resort is the back edges, of which every cycle has one.
-bool Planner::cutCycles() {
+/// Enforces the cycle proviso by no longer treating some steps of one component as safe. Returns true if it removed
+/// any. Among the steps that may be on a cycle, it prefers calls, and then sends, because the receiver then cannot run
+/// forever either. The last resort is the back edges, of which every cycle has one.
+bool Planner::breakSafeStepCycles() {
   auto sends = [&](const SafeStep &step) {
-    return step.mayRecur && step.buffer && transitionOf(step).action.kind == ActionKind::Write;
+    return step.mayBeOnCycle && step.buffer && transitionOf(step).action.kind == ActionKind::Write;
   };
   auto goesBack = [&](const SafeStep &step) {
-    return step.mayRecur && transitionOf(step).to <= transitionOf(step).from;
+    return step.mayBeOnCycle && transitionOf(step).to <= transitionOf(step).from;
   };
-  auto isCall = [&](const SafeStep &step) { return step.mayRecur && calls.contains({step.component, step.position}); };
+  auto isCall = [&](const SafeStep &step) {
+    return step.mayBeOnCycle && privateCalls.contains({step.component, step.transitionIndex});
+  };
   auto spins = [&](const SafeStep &step) { return isCall(step) && goesBack(step); };
   auto cut = [&](auto isCut) {
-    return any_of(safe, [&](std::vector<SafeStep> &steps) { return std::erase_if(steps, isCut) != 0; });
+    return any_of(safeStepsOfComponent, [&](std::vector<SafeStep> &steps) { return std::erase_if(steps, isCut) != 0; });
   };
   return cut(spins) || cut(isCall) || cut(sends) || cut(goesBack);
 }
 
 /// Returns a condition under which an action is blocked, and which no other component can change.
-static Term waitsByItself(const ProgramAction &action, const ProgramSystem &system) {
+static Term locallyBlockedCondition(const ProgramAction &action, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
   if (!action.guard || !action.choices.empty() || mentionsShared(action.defined, system.variables))
     return terms.boolean(false);
   return terms.andOf({action.defined ? action.defined : terms.boolean(true),
-                      terms.notOf(splitBySharing(action.guard, system.variables, terms).own)});
+                      terms.notOf(splitBySharing(action.guard, system.variables, terms).localPart)});
 }
 
 /// Records for each location its safe steps, and the condition under which the component moves before all others there.
-/// That condition requires the location's other transitions to be disabled by guards that no other component can change.
-void Planner::addConditions(uint32_t component) {
+/// That condition requires the location's other transitions to be disabled by guards that no other component can
+/// change.
+void Planner::addEagerConditions(uint32_t component) {
   const Program &program = system.components[component];
-  for (ArrayRef<SafeStep> rest = safe[component]; !rest.empty();) {
+  for (ArrayRef<SafeStep> rest = safeStepsOfComponent[component]; !rest.empty();) {
     Location location = transitionOf(rest.front()).from;
-    StepPlan::AtLocation &at = plan.components[component][location];
+    StepPlan::LocationPlan &at = plan.locationPlans[component][location];
     SmallVector<Term, 4> conditions;
     SmallVector<uint32_t, 2> buffers;
-    for (const ProgramTransition &transition : program.from(location)) {
-      Term waits = waitsByItself(transition.action.general(), system);
+    for (const ProgramTransition &transition : program.transitionsFrom(location)) {
+      Term waits = locallyBlockedCondition(transition.action.secondHalfOrWhole(), system);
       if (rest.empty() || &transitionOf(rest.front()) != &transition) {
-        if (auto call = calls.find({component, &transition - program.transitions.data()});
-            call != calls.end() && !mentionsInputs(call->second.enabled))
-          waits = terms.orOf({waits, terms.andOf({call->second.condition, terms.notOf(call->second.enabled)})});
+        if (auto call = privateCalls.find({component, &transition - program.transitions.data()});
+            call != privateCalls.end() && !mentionsInputs(call->second.enabledCondition))
+          waits = terms.orOf(
+              {waits, terms.andOf({call->second.privateCondition, terms.notOf(call->second.enabledCondition)})});
         conditions.push_back(waits);
         continue;
       }
       const SafeStep &step = rest.front();
       rest = rest.drop_front();
-      at.safe.push_back(step.position);
-      if (step.condition)
-        conditions.push_back(terms.orOf({waits, step.condition}));
+      at.safeTransitions.push_back(step.transitionIndex);
+      if (step.safetyCondition)
+        conditions.push_back(terms.orOf({waits, step.safetyCondition}));
       if (step.buffer)
         buffers.push_back(*step.buffer);
     }
-    at.condition = simplifiedByRanges(terms.andOf(conditions), system.variables, terms);
-    if (at.condition == terms.boolean(false)) {
-      at.safe.clear();
+    at.eagerCondition = simplifiedByRanges(terms.andOf(conditions), system.variables, terms);
+    if (at.eagerCondition == terms.boolean(false)) {
+      at.safeTransitions.clear();
       continue;
     }
-    plan.reduces = true;
-    at.isLocal = buffers.empty();
+    plan.appliesReduction = true;
+    at.usesNoBuffer = buffers.empty();
     for (uint32_t buffer : buffers)
       if (!is_contained(plan.bufferUsers[buffer], component))
         plan.bufferUsers[buffer].push_back(component);
   }
 }
 
-void Planner::findEager() {
+void Planner::findEagerSteps() {
   if (reductions && passes.mergeLocal && passes.mergePrivate)
-    calls = findPrivateCalls(system, *reductions->slots, reductions->steps);
+    privateCalls = findPrivateCalls(system, *reductions->slots, reductions->steps);
   for (auto [component, program] : enumerate(system.components))
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
-      users[label].push_back(component);
+      componentsOfLabel[label].push_back(component);
   // A system with a single thread has no interleavings to save. Treating a location with many transitions as safe there
   // would only try all of them after each successor.
-  constexpr size_t WideChoice = 8;
   bool isAlone = count_if(system.components, [](const Program &program) { return !program.transitions.empty(); }) == 1;
   for (auto [component, program] : enumerate(system.components))
     for (uint32_t position = 0; !program.isBuffer && position < program.transitions.size(); ++position) {
-      if (isAlone && program.from(program.transitions[position].from).size() >= WideChoice)
+      if (isAlone &&
+          program.transitionsFrom(program.transitions[position].from).size() >= tuning::MinBranchesToSkipMerging)
         continue;
-      if (std::optional<SafeStep> step = asSafe(component, position))
-        safe[component].push_back(std::move(*step));
+      if (std::optional<SafeStep> step = asSafeStep(component, position))
+        safeStepsOfComponent[component].push_back(std::move(*step));
     }
   do
-    excludeAcyclic();
-  while (excludeMonotonic() || cutCycles());
+    markAcyclicSteps();
+  while (markMonotonicSteps() || breakSafeStepCycles());
   for (uint32_t component = 0; component < system.components.size(); ++component)
-    addConditions(component);
+    addEagerConditions(component);
 }
 
-void Planner::reduce() {
+void Planner::planPersistentSetsAndSymmetry() {
   for (const StaticStep &step : reductions->steps) {
-    const StaticStep::Part &last = step.parts.back();
+    const StaticStep::StepParticipant &last = step.participants.back();
     reductions->canFail |=
-        step.fails || (last.component == system.components.size() && last.from != last.to &&
-                       (last.to == ErrorLocation || !system.monitor->program.locations[last.to].accepting));
-    reductions->isEager.push_back(any_of(step.step.movers, [&](std::pair<uint32_t, uint32_t> mover) {
+        step.leadsToError || (last.component == system.components.size() && last.from != last.to &&
+                              (last.to == ErrorLocation || !system.monitor->program.locations[last.to].accepting));
+    reductions->eagerSteps.push_back(any_of(step.step.movers, [&](std::pair<uint32_t, uint32_t> mover) {
       return mover.first < system.components.size() &&
-             is_contained(plan.components[mover.first][transitionAt(system, mover).from].safe, mover.second);
+             is_contained(plan.locationPlans[mover.first][transitionAt(system, mover).from].safeTransitions,
+                          mover.second);
     }));
   }
-  if (passes.persistentSets && mayReorder && reductions->steps.size() <= MaxPersistentSteps)
-    reductions->advances = findAdvancingSteps(system, *reductions);
-  if (passes.keepsRoles) {
+  if (passes.persistentSets && supportsPartialOrder && reductions->steps.size() <= tuning::MaxStepsForPersistentSets)
+    reductions->advancingSteps = findAdvancingSteps(system, *reductions);
+  if (passes.preservesThreadRoles) {
     assignStepRoles(system, reductions->steps);
     reductions->canFail = true; // Apply the cycle proviso, because a postponed thread could be the one that is stuck.
   }
-  reductions->longestList = passes.longestList;
+  reductions->maxListLengthInProofs = passes.maxListLengthInProofs;
   if (passes.symmetry)
     addSymmetries(system, plan, *reductions, budget);
-  if (passes.keepsRoles)
-    erase_if(reductions->symmetries,
-             [&](const StepSymmetry &symmetry) { return !preservesKinds(system, *reductions->slots, symmetry); });
-  plan.reduces |= !reductions->symmetries.empty();
-  if (reductions->advances || !reductions->symmetries.empty() || !reductions->asymmetries.empty())
+  if (passes.preservesThreadRoles)
+    erase_if(reductions->symmetries, [&](const StepSymmetry &symmetry) {
+      return !preservesComponentKinds(system, *reductions->slots, symmetry);
+    });
+  plan.appliesReduction |= !reductions->symmetries.empty();
+  if (reductions->advancingSteps || !reductions->symmetries.empty() || !reductions->asymmetries.empty())
     plan.reductions = reductions;
 }
 
-void Planner::limitLists() {
-  if (plan.domains.empty())
-    plan.domains = domainsOfSlots(system);
+void Planner::capListLengthDomains() {
+  if (plan.slotDomains.empty())
+    plan.slotDomains = domainsOfSlots(system);
   for (LengthSlot length : lengthSlotsOf(system))
-    if (plan.domains[length.slot].high > passes.longestList) {
-      plan.domains[length.slot] = {0, passes.longestList};
-      plan.limitsLists = true;
+    if (plan.slotDomains[length.slot].high > passes.maxListLengthInProofs) {
+      plan.slotDomains[length.slot] = {0, passes.maxListLengthInProofs};
+      plan.assumesMaxListLength = true;
     }
 }
 
 StepPlan Planner::run() {
   Activity activity("planning the search");
   for (uint32_t component = 0; component < system.components.size(); ++component)
-    keepVariables(component);
+    planLiveVariables(component);
   bool comparesSteps =
       system.components.size() > 1 && (passes.mergePrivate || passes.persistentSets || passes.symmetry);
   bool narrows = passes.narrowFields && !system.variables.empty() && FiniteStates::canEnumerate(system);
   if (comparesSteps || narrows) {
     auto slots = std::make_unique<StepSlots>(system);
-    if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(MaxListedSteps, budget);
+    if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(tuning::MaxStepsListedForReductions, budget);
         steps && !steps->empty()) {
       reductions = std::make_shared<StepReductions>();
       reductions->slots = std::move(slots);
       reductions->steps = std::move(*steps);
     }
   }
-  if ((passes.mergeLocal || passes.orderBuffers) && mayReorder)
-    findEager();
+  if ((passes.mergeLocal || passes.orderBuffers) && supportsPartialOrder)
+    findEagerSteps();
   if (reductions && comparesSteps)
-    reduce();
+    planPersistentSetsAndSymmetry();
   if (reductions && narrows && budget.exceeded() == Budget::Limit::None)
-    plan.domains = findReachedValues(system, *reductions);
-  if (hasSymmetry(plan) && passes.longestList != 0)
-    limitLists();
+    plan.slotDomains = findReachedValues(system, *reductions);
+  if (hasSymmetry(plan) && passes.maxListLengthInProofs != 0)
+    capListLengthDomains();
   return std::move(plan);
 }
 
@@ -525,13 +537,13 @@ StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget 
 
 static std::string describeReductions(const ProgramSystem &system, const StepReductions &reductions) {
   std::string text;
-  if (reductions.advances) {
+  if (reductions.advancingSteps) {
     text += reductions.canFail ? "persistent sets need a step other than\n" : "persistent sets need no proviso\n";
     std::string last;
     for (auto [number, step] : enumerate(reductions.steps)) {
-      const Program &leader = programAt(system, step.parts.front().component);
+      const Program &leader = programAt(system, step.participants.front().component);
       std::string line = "  " + leader.name + ": " + describeStep(system, step.step) + "\n";
-      if (!(*reductions.advances)[number] && std::exchange(last, line) != line)
+      if (!(*reductions.advancingSteps)[number] && std::exchange(last, line) != line)
         text += line;
     }
   }
@@ -559,7 +571,7 @@ static std::string describeDomains(const ProgramSystem &system, ArrayRef<SmallDo
 
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan) {
   std::string text;
-  for (auto [program, locations] : zip(system.components, plan.components)) {
+  for (auto [program, locations] : zip(system.components, plan.locationPlans)) {
     std::string prefix = program.name + ".";
     auto nameOf = [&](VariableId id) {
       StringRef name = system.variables[id].name;
@@ -569,17 +581,17 @@ std::string describePlan(const ProgramSystem &system, const StepPlan &plan) {
     text += program.name + "\n";
     for (auto [location, at] : zip(program.locations, locations)) {
       std::vector<std::string> names;
-      for (unsigned id : at.live.set_bits())
+      for (unsigned id : at.liveVariables.set_bits())
         names.push_back(nameOf(id));
       text += "  " + location.name + " keeps {" + join(names, ", ") + "}";
-      if (!at.safe.empty())
-        text += isConstant(at.condition) ? ", eager" : ", eager when " + printTerm(at.condition, nameOf);
+      if (!at.safeTransitions.empty())
+        text += isConstant(at.eagerCondition) ? ", eager" : ", eager when " + printTerm(at.eagerCondition, nameOf);
       text += "\n";
     }
   }
   if (plan.reductions)
     text += describeReductions(system, *plan.reductions);
-  return plan.domains.empty() ? text : text + describeDomains(system, plan.domains);
+  return plan.slotDomains.empty() ? text : text + describeDomains(system, plan.slotDomains);
 }
 
 } // namespace tenon

@@ -3,6 +3,7 @@
 #include "StepReducers.h"
 
 #include "tenon/Core/Search/NextState.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -13,37 +14,37 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-struct Branching {
-  uint64_t states = 0, reduced = 0, successors = 0;
+struct BranchingSample {
+  uint64_t stateCount = 0, reducedStateCount = 0, successorCount = 0;
 };
 } // namespace
 
 /// Measures the branching factor on random walks, over `samples` states in which no component has safe steps that go
 /// first. Uses persistent sets unless `sets` is null.
-static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSteps *sets, uint64_t samples) {
+static BranchingSample sampleBranching(StepTable &table, StepRunner &runner, PersistentSteps *sets, uint64_t samples) {
   size_t words = table.layout.words();
   std::minstd_rand random; // NOLINT(cert-msc*): Each call must decide in the same way.
   std::vector<uint64_t> state(words);
   std::vector<uint32_t> rules;
-  Branching found;
-  for (uint64_t work = 0; found.states < samples && work < 100 * samples;) {
+  BranchingSample found;
+  for (uint64_t work = 0; found.stateCount < samples && work < 100 * samples;) {
     StepOutcomes next;
     if (table.layout.startedBit.get(state.data()) == 0)
-      next = runner.start(state.data());
+      next = runner.runInitialStep(state.data());
     for (uint32_t component : table.eagerComponents)
-      if (const auto &station = table.stations[table.stationOf(component, state.data())];
-          next.count == 0 && !station.eager.empty())
-        next = runner.run(station.eager, &station, state.data());
+      if (const auto &atLocation = table.locationRules[table.locationIndexIn(component, state.data())];
+          next.count == 0 && !atLocation.eagerRules.empty())
+        next = runner.run(atLocation.eagerRules, &atLocation, state.data());
     if (next.count == 0) {
-      rules = sets ? sets->choose(state.data()) : ArrayRef<uint32_t>();
+      rules = sets ? sets->choosePersistentSet(state.data()) : ArrayRef<uint32_t>();
       if (rules.empty())
         for (uint32_t component : table.leadingComponents)
-          append_range(rules, table.stations[table.stationOf(component, state.data())].rules);
+          append_range(rules, table.locationRules[table.locationIndexIn(component, state.data())].rules);
       else
-        ++found.reduced;
+        ++found.reducedStateCount;
       next = runner.run(rules, nullptr, state.data());
-      ++found.states;
-      found.successors += next.count;
+      ++found.stateCount;
+      found.successorCount += next.count;
     }
     work += 10 + next.count;
     const uint64_t *outcome = next.count == 0 ? nullptr : next.data + random() % next.count * (words + 1);
@@ -54,17 +55,18 @@ static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSte
   return found;
 }
 
-/// Returns true if persistent sets more than halve the branching factor on random walks. Computing a set costs about five
-/// times as much as all successors of a state, but the number of states grows about exponentially with the branching
-/// factor. A short first walk rules out most hopeless cases.
-static bool persistentSetsPay(StepTable &table, const StepDependencies &facts) {
-  constexpr uint64_t Glance = 40, Samples = 400;
+/// Returns true if persistent sets more than halve the branching factor on random walks. Computing a set costs about
+/// five times as much as all successors of a state, but the number of states grows about exponentially with the
+/// branching factor. A short first walk rules out most hopeless cases.
+static bool arePersistentSetsWorthwhile(StepTable &table, const StepDependencies &facts) {
   StepRunner runner(table, false);
   PersistentSteps sets(table, facts);
   bool pays = false;
-  if (Branching first = branchingOf(table, runner, &sets, Glance); 8 * first.reduced > first.states) {
-    Branching with = branchingOf(table, runner, &sets, Samples), without = branchingOf(table, runner, nullptr, Samples);
-    pays = 2 * with.successors * without.states < without.successors * with.states;
+  if (BranchingSample first = sampleBranching(table, runner, &sets, tuning::PersistentSetPretestStates);
+      8 * first.reducedStateCount > first.stateCount) {
+    BranchingSample with = sampleBranching(table, runner, &sets, tuning::PersistentSetSampleStates),
+                    without = sampleBranching(table, runner, nullptr, tuning::PersistentSetSampleStates);
+    pays = 2 * with.successorCount * without.stateCount < without.successorCount * with.stateCount;
   }
   table.isIncomplete = false; // Ignore overflows on these walks, whose states the real search may never reach.
   return pays;
@@ -74,17 +76,18 @@ StepReducers::StepReducers(StepTable &table) {
   const StepReductions *reductions = table.plan.reductions.get();
   if (!reductions)
     return;
-  if (reductions->advances && !persistentSetsPay(table, facts.emplace(table, *reductions)))
-    facts.reset();
+  if (reductions->advancingSteps && !arePersistentSetsWorthwhile(table, stepDependencies.emplace(table, *reductions)))
+    stepDependencies.reset();
   if (reductions->symmetries.empty())
     return;
   representatives.emplace(table.system, table.layout, reductions->symmetries);
-  const BitVector &ending = facts ? *reductions->advances : reductions->isEager;
-  canonicalizesAll = !reductions->canFail || all_of(reductions->symmetries, [&](const StepSymmetry &symmetry) {
-    return all_of(ending.set_bits(), [&](unsigned step) {
-      return all_of(symmetry.counterparts[step], [&](uint32_t other) { return ending[other]; });
-    });
-  });
+  const BitVector &ending = stepDependencies ? *reductions->advancingSteps : reductions->eagerSteps;
+  mayCanonicalizeReducedStates =
+      !reductions->canFail || all_of(reductions->symmetries, [&](const StepSymmetry &symmetry) {
+        return all_of(ending.set_bits(), [&](unsigned step) {
+          return all_of(symmetry.counterparts[step], [&](uint32_t other) { return ending[other]; });
+        });
+      });
 }
 
 } // namespace tenon

@@ -14,11 +14,11 @@ struct StepReducers {
   /// Decides by a few seeded random walks whether persistent sets are worth their cost.
   explicit StepReducers(StepTable &table);
 
-  std::optional<StepDependencies> facts;
+  std::optional<StepDependencies> stepDependencies;
   std::optional<Representatives> representatives;
-  /// True if symmetry may also be applied to the successors of a state in which partial-order reduction has omitted steps.
-  /// This requires that symmetries map the steps that satisfy the cycle proviso only to such steps.
-  bool canonicalizesAll = false;
+  /// True if symmetry may also be applied to the successors of a state in which partial-order reduction has omitted
+  /// steps. This requires that symmetries map the steps that satisfy the cycle proviso only to such steps.
+  bool mayCanonicalizeReducedStates = false;
 };
 
 } // namespace tenon

@@ -18,59 +18,59 @@ using ValueRenaming = std::map<int64_t, int64_t>;
 /// image. Slot values are given as offsets from the slot's least value, so the monitor's ERROR is 0.
 struct StepSymmetry {
   /// A condition under which a slot is unused and keeps its value, such as "the list's length is at most 2".
-  struct Exemption {
-    unsigned slot;
-    llvm::BitVector values;
+  struct RenamingExemption {
+    unsigned conditionSlot;
+    llvm::BitVector exemptingValues;
   };
-  struct Image {
-    unsigned slot = 0;
-    std::vector<uint32_t> values = {}; ///< The image of each value. Empty for the identity.
-    llvm::SmallVector<Exemption, 0> exemptions = {};
+  struct SlotImage {
+    unsigned targetSlot = 0;
+    std::vector<uint32_t> imageOfValue = {}; ///< The image of each value. Empty for the identity.
+    llvm::SmallVector<RenamingExemption, 0> exemptions = {};
 
-    uint32_t operator()(uint32_t value) const { return values.empty() ? value : values[value]; }
+    uint32_t operator()(uint32_t value) const { return imageOfValue.empty() ? value : imageOfValue[value]; }
   };
   /// The slots of a set whose members are sorted.
   struct SortedSet {
-    unsigned length, width;
-    std::vector<unsigned> items; ///< `slotsPerMember` slots for each member, the most significant first.
+    unsigned lengthSlot, slotsPerMember;
+    std::vector<unsigned> memberSlots; ///< `slotsPerMember` slots for each member, the most significant first.
 
-    int64_t capacity() const { return std::ssize(items) / width; }
+    int64_t capacity() const { return std::ssize(memberSlots) / slotsPerMember; }
   };
 
   using Counterparts = std::vector<llvm::SmallVector<uint32_t, 1>>;
 
-  std::vector<Image> images; ///< For each slot, where the symmetry moves it and how it renames its values.
-  std::vector<SortedSet> sets; ///< The sets that must be sorted again after the slots are mapped, in this order.
-  /// For each step s, the steps that can simulate it: if s leads from x to y, one of them leads from the image of x to the
-  /// image of y. Which one may depend on x. The list may be empty if s is never taken after a symmetry was applied.
+  std::vector<SlotImage> images;     ///< For each slot, where the symmetry moves it and how it renames its values.
+  std::vector<SortedSet> setsToSort; ///< The sets that must be sorted again after the slots are mapped, in this order.
+  /// For each step s, the steps that can simulate it: if s leads from x to y, one of them leads from the image of x to
+  /// the image of y. Which one may depend on x. The list may be empty if s is never taken after a symmetry was applied.
   Counterparts counterparts;
-  unsigned order = 2; ///< The number of threads that the symmetry rotates, which is 2 for a swap.
+  unsigned cycleLength = 2; ///< The number of threads that the symmetry rotates, which is 2 for a swap.
   std::string description;
 };
-
-constexpr size_t MaxListedSteps = 5000;
-constexpr size_t MaxPersistentSteps = 1000;
 
 struct StepReductions {
   std::unique_ptr<StepSlots> slots;
   std::vector<StaticStep> steps;
   /// True if some step leads to a violation or to ERROR. If none does, reductions need no cycle proviso.
   bool canFail = false;
-  llvm::BitVector isEager; ///< The steps that go before those of all other components. No infinite run consists only of them.
+  llvm::BitVector
+      eagerSteps; ///< The steps that go before those of all other components. No infinite run consists only of them.
   /// The steps that satisfy the cycle proviso of persistent sets: no infinite run consists only of them. They include
   /// `eagerSteps`. Set only if persistent sets are wanted.
-  std::optional<llvm::BitVector> advances;
-  unsigned longestList = 0; ///< The list length up to which symmetries are proved, or 0 for the full capacity.
+  std::optional<llvm::BitVector> advancingSteps;
+  unsigned maxListLengthInProofs =
+      0; ///< The list length up to which symmetries are proved, or 0 for the full capacity.
   std::vector<StepSymmetry> symmetries;
   std::vector<Asymmetry> asymmetries;
 };
 
-/// Translates a plan for StepPlan::expandedSystem back to the system with its loops. Returns nullopt if an expanded choice
-/// is a safe step, or if the expanded steps are faster. In the result's `reductions`, only the symmetries' images are valid.
+/// Translates a plan for StepPlan::expandedSystem back to the system with its loops. Returns nullopt if an expanded
+/// choice is a safe step, or if the expanded steps are faster. In the result's `reductions`, only the symmetries'
+/// images are valid.
 std::optional<StepPlan> planWithoutExpansion(const ProgramSystem &system, StepPlan plan);
 
 /// Returns true if some variable contains a list, a sorted set, an option or a union.
-bool hasVariants(const ProgramSystem &system);
+bool hasVariableSizeData(const ProgramSystem &system);
 
 /// A slot that stores the length of a list or a sorted set.
 struct LengthSlot {
@@ -85,7 +85,8 @@ std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system);
 /// symmetries. Visits a step at most about ten times for each variable that it reads.
 std::vector<SmallDomain> findReachedValues(const ProgramSystem &system, const StepReductions &reductions);
 
-/// Computes StepReductions::advancingSteps. From each loop of a control graph, it excludes the step with the most conflicts.
+/// Computes StepReductions::advancingSteps. From each loop of a control graph, it excludes the step with the most
+/// conflicts.
 llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions);
 
 /// Fills in the symmetries and asymmetries, by guessing swaps and rotations of a component's instances and proving
@@ -95,7 +96,7 @@ void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReduct
 /// Fills StaticStep::participantRoles.
 void assignStepRoles(const ProgramSystem &system, llvm::MutableArrayRef<StaticStep> steps);
 /// Returns true if a symmetry maps shared variables, buffers and marked locations to ones of the same kind.
-bool preservesKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry);
+bool preservesComponentKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry);
 
 } // namespace tenon
 

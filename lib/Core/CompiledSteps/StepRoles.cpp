@@ -23,27 +23,29 @@ void assignStepRoles(const ProgramSystem &system, MutableArrayRef<StaticStep> st
                              action.kind == ActionKind::Read,
                              action.isOperation(),
                              action.stores.empty(),
-                             action.sent.empty(),
+                             action.sentValues.empty(),
                              storesShared(action, system.variables),
-                             action.overwrites == system.terms->boolean(true),
+                             action.blindWriteCondition == system.terms->boolean(true),
                              transition.onlyPassesValue,
-                             transition.isSpurious,
+                             transition.isSpuriousWakeup,
                              step.isCut};
     return numbers.try_emplace({transition.range.Start.getPointer(), std::move(traits)}, numbers.size() + 1)
         .first->second;
   };
 
   for (StaticStep &step : steps)
-    for (const StaticStep::Part &part : step.parts) {
+    for (const StaticStep::StepParticipant &part : step.participants) {
       const auto *mover = find_if(step.step.movers, [&](auto one) { return one.first == part.component; });
-      step.roles.push_back(mover == step.step.movers.end() ? 0 : roleOf(transitionAt(system, *mover), step.step));
+      step.participantRoles.push_back(
+          mover == step.step.movers.end() ? 0 : roleOf(transitionAt(system, *mover), step.step));
     }
 }
 
-bool preservesKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry) {
+bool preservesComponentKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry) {
   for (auto [program, image] : zip_first(system.components, symmetry.images)) {
-    const Program &other = system.components[image.slot];
-    if (program.isBuffer != other.isBuffer || program.isShared != other.isShared || program.process != other.process)
+    const Program &other = system.components[image.targetSlot];
+    if (program.isBuffer != other.isBuffer || program.isShared != other.isShared ||
+        program.sourceLtsName != other.sourceLtsName)
       return false;
     for (auto [location, at] : enumerate(program.locations))
       if (const ProgramLocation &there = other.locations[image(location)];
@@ -55,7 +57,7 @@ bool preservesKinds(const ProgramSystem &system, const StepSlots &slots, const S
   for (auto [id, variable] : enumerate(system.variables))
     if (variable.isShared)
       isShared.set(slots.slotOf(id), slots.slotOf(id + 1));
-  return all_of(isShared.set_bits(), [&](unsigned slot) { return isShared[symmetry.images[slot].slot]; });
+  return all_of(isShared.set_bits(), [&](unsigned slot) { return isShared[symmetry.images[slot].targetSlot]; });
 }
 
 } // namespace tenon

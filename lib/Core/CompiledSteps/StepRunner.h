@@ -8,16 +8,17 @@
 
 namespace tenon {
 
-/// The successors that some rules produce in one state. Each *outcome* is a header word followed by the XOR of the state
-/// and the successor. The header has the action in its low half, and PackedStep::bufferEagerComponents in its high half.
+/// The successors that some rules produce in one state. Each *outcome* is a header word followed by the XOR of the
+/// state and the successor. The header has the action in its low half, and PackedStep::bufferEagerComponents in its
+/// high half.
 struct StepOutcomes {
   const uint64_t *data = nullptr;
   uint32_t count = 0;
-  uint32_t actions = 0; ///< The number of action numbers used: one for each step, even a disabled one.
+  uint32_t actionCount = 0; ///< The number of action numbers used: one for each step, even a disabled one.
 };
 
 /// Computes the XOR of two vectors. `result` may be `vector`.
-inline void flipBits(const uint64_t *vector, const uint64_t *bits, size_t words, uint64_t *result) {
+inline void xorWords(const uint64_t *vector, const uint64_t *bits, size_t words, uint64_t *result) {
   // Compilers emit one vector instruction for each pair of words.
   for (size_t w = 1; w < words; w += 2) {
     uint64_t first = vector[w - 1] ^ bits[w - 1], second = vector[w] ^ bits[w];
@@ -38,21 +39,24 @@ public:
 
 private:
   friend class StepRunner;
-  struct Part {
+  struct FusedPart {
     llvm::ArrayRef<uint32_t> rules;
     std::vector<const PackedStep *> steps = {};
     std::shared_ptr<PackedCode> code = {}; ///< The fused code. If it is null, the steps run one by one.
     uint32_t routine = 0;
-    bool omitsFailures = false; ///< True if the routine lacks the steps to ERROR, and gives up in a state where one is enabled.
-    /// If the steps have choices, the guard conjuncts that all of them share. They are tested once, before any value is tried.
+    bool omitsFailures =
+        false; ///< True if the routine lacks the steps to ERROR, and gives up in a state where one is enabled.
+    /// If the steps have choices, the guard conjuncts that all of them share. They are tested once, before any value is
+    /// tried.
     std::vector<PackedCode::CompiledTerm> commonGuards = {};
     llvm::SmallVector<PackedStep::Choice, 1> choices = {};
   };
-  struct Version {
-    uint64_t runs = 0;
-    std::vector<Part> parts;
+  struct MonitorVariant {
+    uint64_t runCount = 0;
+    std::vector<FusedPart> parts;
   };
-  std::vector<Version> versions; ///< One variant for each location of the monitor if `dependsOnMonitor`, and otherwise only one.
+  std::vector<MonitorVariant>
+      monitorVariants; ///< One variant for each location of the monitor if `dependsOnMonitor`, and otherwise only one.
   bool dependsOnMonitor = false;
 };
 
@@ -60,32 +64,32 @@ private:
 class StepRunner {
 public:
   using StepSequence = llvm::SmallVector<const PackedStep *, 2>;
-  static constexpr unsigned MaxChain = 1000;
 
   StepRunner(StepTable &steps, bool records)
-      : table(steps), machine(steps.layout), words(steps.layout.words()), recordsSteps(records),
+      : table(steps), machine(steps.layout), wordsPerState(steps.layout.words()), recordsSteps(records),
         stepCache(steps.rules.size()) {
     machine.isIncomplete = &steps.isIncomplete;
   }
 
-  /// Returns the successors by these rules, each continued by the deterministic local steps that partial-order reduction
-  /// merges into it. If `eager` is given, there are none unless its `eagerCondition` holds. Valid until the next call.
-  StepOutcomes run(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state);
-  StepOutcomes run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state, bool needsFootprint);
+  /// Returns the successors by these rules, each continued by the deterministic local steps that partial-order
+  /// reduction merges into it. If `eager` is given, there are none unless its `eagerCondition` holds. Valid until the
+  /// next call.
+  StepOutcomes run(llvm::ArrayRef<uint32_t> rules, const StepTable::LocationRules *eager, const uint64_t *state);
+  StepOutcomes run(RuleGroup &group, const StepTable::LocationRules *eager, const uint64_t *state, bool needsFootprint);
   /// Like run(), for the step from the artificial all-zero start state to the initial states.
-  StepOutcomes start(const uint64_t *zero);
+  StepOutcomes runInitialStep(const uint64_t *zero);
   /// Returns the state bits that the last run() has read or written. A state that agrees in them has the same outcomes.
   llvm::ArrayRef<uint64_t> footprint() const { return machine.touchedBits; }
   /// Returns the work done since the last call.
   Work takeWork() {
-    slowStatements.count(machine.work);
+    slowStatements.addTotalWork(machine.work);
     return std::exchange(machine.work, 0);
   }
   /// Returns the steps that led to a successor of the last run(), if the runner records steps.
-  const StepSequence &trail(size_t outcome) const { return trails[outcome]; }
+  const StepSequence &stepsOfOutcome(size_t outcome) const { return recordedSteps[outcome]; }
 
   /// Returns the action number of a NamedStep that is like the action `plain`, but followed by these symmetries.
-  Action nameWithImages(Action plain, llvm::ArrayRef<uint32_t> symmetries);
+  Action actionWithSymmetries(Action plain, llvm::ArrayRef<uint32_t> symmetries);
 
   enum class Result { Disabled, Taken, Failed };
 
@@ -97,7 +101,8 @@ public:
   bool guardHolds(const PackedStep &step, uint32_t slot, const uint64_t *state);
   /// Returns the steps of a rule, or nothing unless all its other components are at locations where they can take part.
   llvm::ArrayRef<PackedStep> stepsOf(uint32_t rule, const uint64_t *state);
-  /// Combinations of values for a step's nondeterministic choices, one per row. Without choices, there is one empty row.
+  /// Combinations of values for a step's nondeterministic choices, one per row. Without choices, there is one empty
+  /// row.
   struct ChoiceRows {
     std::vector<int64_t> values;
     uint64_t count = 0;
@@ -108,9 +113,9 @@ public:
   };
   /// Lists in ascending order the combinations of choice values with which PackedStep::inputGuard may hold.
   void listChoices(const PackedStep &step, const uint64_t *state, ChoiceRows &rows);
-  /// Returns the scalars of all inputs of the step, valid until the next call: combination number `sending` of the values
-  /// that the environment can send, in the order of CompiledSteps::runToFault(), followed by `chosenValues`.
-  const int64_t *inputsOf(const PackedStep &step, uint64_t sending, llvm::ArrayRef<int64_t> chosenValues);
+  /// Returns the scalars of all inputs of the step, valid until the next call: combination number `sending` of the
+  /// values that the environment can send, in the order of CompiledSteps::runToFault(), followed by `chosenValues`.
+  const int64_t *buildInputValues(const PackedStep &step, uint64_t sending, llvm::ArrayRef<int64_t> chosenValues);
 
 private:
   /// A list of outcomes under construction. Unlike StepOutcomes, it holds each successor itself, and not an XOR.
@@ -122,67 +127,70 @@ private:
 
   /// A step that receives values cannot be fused with others. Once it has run for long, each thread copies its code for
   /// JIT compilation.
-  struct PrivateCode {
+  struct ThreadLocalCode {
     Work work = 0;
     std::unique_ptr<PackedCode> copy;
   };
   struct CachedGuard {
-    struct Word {
+    struct MaskedWord {
       uint64_t mask, bits;
     };
     const PackedStep *step = nullptr;
-    llvm::SmallVector<Word, 2> read;
+    llvm::SmallVector<MaskedWord, 2> readBits;
     bool holds = false;
   };
 
-  bool begin(const StepTable::Station *eager, const uint64_t *state, OutcomeList &into);
-  std::vector<RuleGroup::Part> fuseRules(llvm::ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles);
-  void compile(RuleGroup::Part &part, const uint64_t *state);
+  bool beginOutcomeList(const StepTable::LocationRules *eager, const uint64_t *state, OutcomeList &into);
+  std::vector<RuleGroup::FusedPart> fuseRules(llvm::ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles);
+  void compileFusedPart(RuleGroup::FusedPart &part, const uint64_t *state);
   /// Returns the same rules with a routine that includes the steps to ERROR. That routine is compiled on first use.
-  const RuleGroup::Part &withFailures(const RuleGroup::Part &part, const uint64_t *state);
-  bool runCommands(const RuleGroup::Part &part, uint32_t action, OutcomeList &into);
-  bool runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, OutcomeList &into);
-  llvm::ArrayRef<RuleGroup::Part> partsOf(RuleGroup &group, const uint64_t *state);
-  /// These overloads append outcomes to `into`. They number their steps from `action` on, and return the next free number.
-  uint32_t collect(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, OutcomeList &into);
-  uint32_t collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, OutcomeList &into);
-  uint32_t collectExactly(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, OutcomeList &into);
-  uint32_t collect(RuleGroup &group, const uint64_t *state, OutcomeList &into);
-  void collect(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
+  const RuleGroup::FusedPart &partIncludingFailures(const RuleGroup::FusedPart &part, const uint64_t *state);
+  bool runCommands(const RuleGroup::FusedPart &part, uint32_t action, OutcomeList &into);
+  bool runCommandsWithChoices(const RuleGroup::FusedPart &part, uint32_t action, OutcomeList &into);
+  llvm::ArrayRef<RuleGroup::FusedPart> fusedPartsOf(RuleGroup &group, const uint64_t *state);
+  /// These overloads append outcomes to `into`. They number their steps from `action` on, and return the next free
+  /// number.
+  uint32_t collectOutcomes(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, OutcomeList &into);
+  uint32_t collectOutcomes(const RuleGroup::FusedPart &part, uint32_t action, const uint64_t *state, OutcomeList &into);
+  uint32_t collectAfterGivingUp(const RuleGroup::FusedPart &part, uint32_t action, const uint64_t *state,
+                                OutcomeList &into);
+  uint32_t collectOutcomes(RuleGroup &group, const uint64_t *state, OutcomeList &into);
+  void collectOutcomes(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
   void collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
-  void listChoicesOfLoaded(llvm::ArrayRef<PackedStep::Choice> choices, size_t inputs, ChoiceRows &rows);
+  void listChoicesOfLoadedCode(llvm::ArrayRef<PackedStep::Choice> choices, size_t inputs, ChoiceRows &rows);
   bool addChoiceRows(llvm::ArrayRef<PackedStep::Choice> choices, size_t settled, ChoiceRows &rows, uint64_t &tries);
   void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
   Result computeSuccessor(const PackedStep &step, const uint64_t *state, uint64_t *after);
-  Action nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after);
+  Action internNamedStep(const PackedStep &step, const uint64_t *state, const uint64_t *after);
   llvm::SMLoc statementOf(uint32_t rule) const { return table.rules[rule].transition->range.Start; }
-  void recordCutSteps(OutcomeList &outcomes);
+  void handleStepsCutByBound(OutcomeList &outcomes);
   void recordChangedBits(StepOutcomes outcomes);
-  void goOn(uint32_t component, size_t outcome);
-  StepOutcomes finish(uint32_t actions, const uint64_t *state);
+  void takeLocalEagerSteps(uint32_t component, size_t outcome);
+  StepOutcomes finishOutcomes(uint32_t actions, const uint64_t *state);
 
   StepTable &table;
   PackedMachine machine;
-  size_t words;
+  size_t wordsPerState;
   bool recordsSteps;
   /// The compiled steps at each node of a trie. Node i is the root for rule i, and the edges are labeled with the
   /// locations of the rule's other components.
   std::vector<const std::vector<PackedStep> *> stepCache;
-  llvm::DenseMap<uint64_t, uint32_t> children;
-  llvm::StringMap<Action> names; ///< A per-thread cache of StepTable::namedStepRegistry, which avoids its lock.
-  std::vector<CachedGuard> guards;
-  llvm::DenseMap<const PackedStep *, PrivateCode> privateCodes;
+  llvm::DenseMap<uint64_t, uint32_t> stepCacheEdges;
+  llvm::StringMap<Action>
+      actionOfKeyCache; ///< A per-thread cache of StepTable::namedStepRegistry, which avoids its lock.
+  std::vector<CachedGuard> guardCache;
+  llvm::DenseMap<const PackedStep *, ThreadLocalCode> threadLocalCodeOfStep;
   /// The fused code of each bundle (the branches of one statement), by its rules and the location of the monitor.
-  std::map<std::pair<std::vector<uint32_t>, int64_t>, RuleGroup::Part> bundles;
+  std::map<std::pair<std::vector<uint32_t>, int64_t>, RuleGroup::FusedPart> fusedBundleCache;
   /// The results of partIncludingFailures(), keyed by the code that lacks the steps to ERROR.
-  std::map<const PackedCode *, RuleGroup::Part> partsWithFailures;
+  std::map<const PackedCode *, RuleGroup::FusedPart> partsWithFailures;
   SlowStatements slowStatements;
-  bool isEager = false;
-  std::vector<int64_t> sent;
-  ChoiceRows chosen;
-  OutcomeList found{SIZE_MAX}, next{2};
-  llvm::DenseMap<const StepTable::Station *, RuleGroup> localGroups;
-  std::vector<StepSequence> trails;
+  bool isRunningEagerRules = false;
+  std::vector<int64_t> inputValues;
+  ChoiceRows choiceRowBuffer;
+  OutcomeList currentOutcomes{SIZE_MAX}, eagerStepOutcomes{2};
+  llvm::DenseMap<const StepTable::LocationRules *, RuleGroup> eagerGroupOfLocation;
+  std::vector<StepSequence> recordedSteps;
 };
 
 } // namespace tenon

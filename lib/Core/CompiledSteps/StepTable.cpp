@@ -10,6 +10,7 @@
 #include "tenon/Core/Program/StepParts.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Support/Activity.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
@@ -20,25 +21,27 @@ namespace tenon {
 
 /// Returns the variables that must be stored at full capacity because of a symmetry. A symmetry moves the members of a
 /// bit set bit by bit, and can move an array element only to one that has bits in the state.
-static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &plan) {
+static BitVector variablesNeedingAllBits(const ProgramSystem &system, const StepPlan &plan) {
   BitVector pinned(system.variables.size());
   if (!plan.reductions || plan.reductions->symmetries.empty())
     return pinned;
   const StepSlots &slots = *plan.reductions->slots;
   BitVector isSpare(slots.size());
   for (auto [id, variable] : enumerate(system.variables))
-    for (BitVector spare = spareElementsOf(variable, plan.room.items); unsigned element : spare.set_bits())
+    for (BitVector spare = elementsBeyondLength(variable, plan.reservedCapacity.listItems);
+         unsigned element : spare.set_bits())
       isSpare.set(slots.slotOf(id) + element);
   for (auto [id, variable] : enumerate(system.variables)) {
-    // Treat a variable that contains a list, option or union as moved, because its lowered variables depend on each other.
-    bool isMoved = variable.written && variable.written->type.mayHaveUnusedSlots();
+    // Treat a variable that contains a list, option or union as moved, because its lowered variables depend on each
+    // other.
+    bool isMoved = variable.sourcePath && variable.sourcePath->variableType.mayHaveUnusedSlots();
     for (const StepSymmetry &symmetry : plan.reductions->symmetries)
       for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot) {
-        const StepSymmetry::Image &image = symmetry.images[slot];
-        if (isSpare[slot] != isSpare[image.slot] ||
-            (isSpare[slot] && !image.values.empty() && image.exemptions.empty()))
+        const StepSymmetry::SlotImage &image = symmetry.images[slot];
+        if (isSpare[slot] != isSpare[image.targetSlot] ||
+            (isSpare[slot] && !image.imageOfValue.empty() && image.exemptions.empty()))
           return pinned.set();
-        isMoved |= image.slot != slot || !image.values.empty();
+        isMoved |= image.targetSlot != slot || !image.imageOfValue.empty();
       }
     pinned[id] = isMoved && isSpare.find_first_in(slots.slotOf(id), slots.slotOf(id + 1)) < 0;
   }
@@ -46,37 +49,38 @@ static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &pl
 }
 
 StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation)
-    : system(source), plan(std::move(given)), layout(source, plan.room, pinnedVariables(source, plan), plan.domains),
-      rest(source), failsAtViolation(stopsAtViolation), unroller(source) {
-  for (const BitField &field : layout.locations) {
-    firstStation.push_back(stations.size());
-    stations.resize(stations.size() + field.domain.size());
+    : system(source), plan(std::move(given)),
+      layout(source, plan.reservedCapacity, variablesNeedingAllBits(source, plan), plan.slotDomains),
+      validEndPlaces(source), failsAtViolation(stopsAtViolation), unroller(source) {
+  for (const BitField &field : layout.locationFields) {
+    firstLocationIndex.push_back(locationRules.size());
+    locationRules.resize(locationRules.size() + field.domain.size());
   }
-  needsAllLocations = failsAtViolation && system.monitor && any_of(system.components, [](const Program &program) {
-                        return !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
-                      });
+  violationNeedsAllLocations =
+      failsAtViolation && system.monitor && any_of(system.components, [](const Program &program) {
+        return !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
+      });
   for (const SystemRule &rule : systemRules.all()) {
-    stationAt(rule.component, rule.transition->from).rules.push_back(static_cast<uint32_t>(rules.size()));
+    locationRulesAt(rule.component, rule.transition->from).rules.push_back(static_cast<uint32_t>(rules.size()));
     erase_if(rules.emplace_back(Rule{rule}).partners,
-             [](const Partner *partner) { return partner->isReady.size() == 1 && partner->isReady[0]; });
+             [](const Partner *partner) { return partner->readyLocations.size() == 1 && partner->readyLocations[0]; });
     if (leadingComponents.empty() || leadingComponents.back() != rule.component)
       leadingComponents.push_back(rule.component);
   }
-  for (auto [component, locations] : enumerate(plan.components))
+  for (auto [component, locations] : enumerate(plan.locationPlans))
     for (auto [location, at] : enumerate(locations))
-      if (!at.safe.empty())
+      if (!at.safeTransitions.empty())
         addEagerRules(component, location);
-  for (const Station &station : stations)
-    findBundles(station.rules);
-  addStart();
+  for (const LocationRules &atLocation : locationRules)
+    findRuleBundles(atLocation.rules);
+  addStepToInitialStates();
 }
 
 //===----------------------------------------------------------------------===//
 // Rules
 //===----------------------------------------------------------------------===//
 
-void StepTable::findBundles(ArrayRef<uint32_t> rest) {
-  constexpr size_t ManyWays = 4;
+void StepTable::findRuleBundles(ArrayRef<uint32_t> rest) {
   while (!rest.empty()) {
     const ProgramTransition &first = *rules[rest.front()].transition;
     ArrayRef<uint32_t> bundle = rest.take_while([&](uint32_t number) {
@@ -84,30 +88,30 @@ void StepTable::findBundles(ArrayRef<uint32_t> rest) {
       return other.action.choices == first.action.choices &&
              (!first.action.choices.empty() || other.range.Start == first.range.Start);
     });
-    if (!first.action.choices.empty() || (bundle.size() >= ManyWays && first.range.isValid()))
+    if (!first.action.choices.empty() || (bundle.size() >= tuning::MinPathsToCompileTogether && first.range.isValid()))
       for (uint32_t number : bundle)
         if (rules[number].partners.empty())
-          rules[number].bundle = bundle.front();
+          rules[number].firstRuleOfBundle = bundle.front();
     rest = rest.drop_front(bundle.size());
   }
 }
 
 void StepTable::addEagerRules(uint32_t component, Location location) {
-  const StepPlan::AtLocation &at = plan.components[component][location];
-  Station &station = stationAt(component, location);
-  for (uint32_t position : at.safe) {
+  const StepPlan::LocationPlan &at = plan.locationPlans[component][location];
+  LocationRules &atLocation = locationRulesAt(component, location);
+  for (uint32_t position : at.safeTransitions) {
     const ProgramTransition &transition = system.components[component].transitions[position];
-    copy_if(station.rules, std::back_inserter(station.eager),
+    copy_if(atLocation.rules, std::back_inserter(atLocation.eagerRules),
             [&](uint32_t rule) { return rules[rule].transition == &transition; });
     for (auto [buffer, bufferUsers] : enumerate(plan.bufferUsers))
       if (is_contained(bufferUsers, component))
-        for (uint32_t rule : stationAt(buffer, 0).rules)
+        for (uint32_t rule : locationRulesAt(buffer, 0).rules)
           if (rules[rule].reader == component && rules[rule].transition->action.label == transition.action.label &&
-              !is_contained(station.eager, rule))
-            station.eager.push_back(rule);
+              !is_contained(atLocation.eagerRules, rule))
+            atLocation.eagerRules.push_back(rule);
   }
-  station.isEager = station.code.emplace(layout, ArrayRef<StepInput>()).add(at.condition);
-  station.isLocal = at.isLocal;
+  atLocation.eagerCondition = atLocation.code.emplace(layout, ArrayRef<StepInput>()).compileTerm(at.eagerCondition);
+  atLocation.hasLocalEagerRules = at.usesNoBuffer;
   if (eagerComponents.empty() || eagerComponents.back() != component)
     eagerComponents.push_back(component);
 }
@@ -118,11 +122,11 @@ void StepTable::addEagerRules(uint32_t component, Location location) {
 
 bool StepTable::isLive(const Place &place, VariableId variable) const {
   uint32_t owner = system.variables[variable].component;
-  return place[owner] != ErrorLocation && plan.components[owner][place[owner]].live[variable];
+  return place[owner] != ErrorLocation && plan.locationPlans[owner][place[owner]].liveVariables[variable];
 }
 
 /// Makes the step to the initial states try only the solutions of `initially`.
-static void takeInitialRows(PackedStep &start, const ProgramSystem &system) {
+static void restrictToInitialRows(PackedStep &start, const ProgramSystem &system) {
   std::vector<StepInput> others;
   const StepInput *input = start.source.inputs.data();
   DenseMap<VariableId, uint32_t> firstColumns;
@@ -134,15 +138,16 @@ static void takeInitialRows(PackedStep &start, const ProgramSystem &system) {
       continue;
     bool isListed = firstColumns.contains(update.variable);
     for (uint64_t i = 0; i < std::max<uint64_t>(input->name->sort().length, 1); ++i)
-      start.columns.push_back(isListed ? std::optional<uint32_t>(firstColumns[update.variable] + i) : std::nullopt);
+      start.initialRowColumns.push_back(isListed ? std::optional<uint32_t>(firstColumns[update.variable] + i)
+                                                 : std::nullopt);
     if (!isListed)
       others.push_back(*input);
     ++input;
   }
-  start.inputCount = SaturatingMultiply<uint64_t>(countValues(others), system.initialRows->rows.size());
+  start.inputCombinationCount = SaturatingMultiply<uint64_t>(countValues(others), system.initialRows->rows.size());
 }
 
-void StepTable::addStart() {
+void StepTable::addStepToInitialStates() {
   SystemStep step;
   step.guard = system.terms->boolean(true);
   step.target = initialPlace(system);
@@ -157,21 +162,21 @@ void StepTable::addStart() {
   }
   if (system.initially)
     step.guard = conditionAfter(system.initially, step, system);
-  compile(initialStep.emplace(prepare(std::move(step), nullptr, /*isInBundle=*/false)));
+  compile(initialStep.emplace(prepareStep(std::move(step), nullptr, /*isInBundle=*/false)));
   if (system.initialRows)
-    takeInitialRows(*initialStep, system);
+    restrictToInitialRows(*initialStep, system);
   layout.startedBit.set(initialStep->bitsToSet.data(), 1);
 }
 
 void StepTable::markEagerComponents(PackedStep &step, uint32_t component) const {
-  const StepPlan::AtLocation &at = plan.components[component][step.source.target[component]];
-  if (!at.safe.empty() && at.isLocal)
-    step.goOn.push_back(component);
-  else if (!at.safe.empty())
-    step.wokenComponents |= uint32_t(1) << component % 32;
+  const StepPlan::LocationPlan &at = plan.locationPlans[component][step.source.target[component]];
+  if (!at.safeTransitions.empty() && at.usesNoBuffer)
+    step.locallyEagerComponents.push_back(component);
+  else if (!at.safeTransitions.empty())
+    step.bufferEagerComponents |= uint32_t(1) << component % 32;
   for (uint32_t end : plan.bufferUsers[component])
     if (!is_contained(make_first_range(step.source.movers), end))
-      step.wokenComponents |= uint32_t(1) << end % 32;
+      step.bufferEagerComponents |= uint32_t(1) << end % 32;
 }
 
 using Conjuncts = SmallSetVector<Term, 8>;
@@ -179,7 +184,6 @@ using Conjuncts = SmallSetVector<Term, 8>;
 /// Splits a condition into conjuncts, and adds them to `found`. For `a && b || a && c`, it adds the shared conjunct `a`
 /// before the disjunction. A step to ERROR has such a guard, with one case for each check that can fail.
 static void addConjuncts(Term condition, Conjuncts &found, TermContext &terms, unsigned depth = 0) {
-  constexpr unsigned MaxDepth = 3;
   bool isNegated = condition->op() == TermOp::Not;
   Term junction = isNegated ? condition->operand(0) : condition;
   if (junction->op() != TermOp::And && junction->op() != TermOp::Or) {
@@ -194,7 +198,7 @@ static void addConjuncts(Term condition, Conjuncts &found, TermContext &terms, u
   }
   std::optional<Conjuncts> common;
   for (Term part : parts) {
-    if (depth == MaxDepth || (common && common->empty()))
+    if (depth == tuning::MaxSharedConjunctDepth || (common && common->empty()))
       break;
     Conjuncts own;
     addConjuncts(part, own, terms, depth + 1);
@@ -214,7 +218,7 @@ static SmallVector<Term, 2> boundsOfChoices(ArrayRef<StepInput> chosen, TermCont
   SmallVector<Term, 2> bounds;
   for (const StepInput &input : chosen)
     if (input.low)
-      append_range(bounds, input.admits(terms, input.name)->operands());
+      append_range(bounds, input.boundsCondition(terms, input.name)->operands());
   return bounds;
 }
 
@@ -236,7 +240,7 @@ void StepTable::splitGuard(PackedStep &step, bool isInBundle) const {
   if (first != terms.boolean(true))
     step.guard.term = first;
   if (!late.empty())
-    step.filter.term = filter;
+    step.inputGuard.term = filter;
   for (const StepInput &input : chosen) {
     SmallDomain values{-PackedMachine::MaxIndex, PackedMachine::MaxIndex};
     if (input.low)
@@ -247,7 +251,7 @@ void StepTable::splitGuard(PackedStep &step, bool isInBundle) const {
 
 SmallVector<Term, 2> conjunctsExcept(const PackedStep &step, ArrayRef<Term> given) {
   SmallVector<Term, 2> found;
-  for (const PackedCode::CompiledTerm *part : {&step.guard, &step.filter})
+  for (const PackedCode::CompiledTerm *part : {&step.guard, &step.inputGuard})
     copy_if(conjunctsOf(*part), std::back_inserter(found), [&](Term one) { return !is_contained(given, one); });
   return found;
 }
@@ -257,10 +261,10 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
   TermContext &terms = *system.terms;
   std::vector<SmallVector<Term, 2>> cases;
   Conjuncts successConjuncts;
-  for (const PackedStep *step : make_filter_range(steps, std::mem_fn(&PackedStep::fails))) {
+  for (const PackedStep *step : make_filter_range(steps, std::mem_fn(&PackedStep::leadsToError))) {
     cases.push_back(conjunctsExcept(*step, given));
-    // Negate the guard of the step to ERROR in its original form, and not as split into conjuncts, because the guard of the
-    // successful step contains it in that form.
+    // Negate the guard of the step to ERROR in its original form, and not as split into conjuncts, because the guard of
+    // the successful step contains it in that form.
     SmallVector<Term, 2> bounds = boundsOfChoices(ArrayRef(step->source.inputs).take_back(step->choices.size()), terms);
     auto isOpen = [&](Term part) {
       Conjuncts own;
@@ -271,75 +275,77 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
     addConjuncts(terms.notOf(terms.andOf(to_vector(make_filter_range(conjunctsOf(written), isOpen)))), successConjuncts,
                  terms);
   }
-  return {factorizer.disjunctionOf(to_vector_of<ArrayRef<Term>>(cases)),
+  return {factorizer.factoredDisjunctionOf(to_vector_of<ArrayRef<Term>>(cases)),
           {successConjuncts.begin(), successConjuncts.end()}};
 }
 
 /// A step that fails before it makes a choice fails for every value of the choice, even for the unused elements of a
 /// list. So the scan tries only one value, unless the step's label or a fairness obligation depends on the value.
-uint32_t PackedStep::addScan(size_t choice, PackedCode &into) const {
+uint32_t PackedStep::addCandidateScan(size_t choice, PackedCode &into) const {
   ArrayRef<StepInput> chosen = ArrayRef(source.inputs).take_back(choices.size());
-  bool needsOneValue = fails && chosen[choice].low && source.duties.empty() &&
+  bool needsOneValue = leadsToError && chosen[choice].low && source.duties.empty() &&
                        none_of(source.message, [](Term value) { return mentionsInputs(value); });
-  return into.addScan(conjunctsOf(filter), chosen[choice].name, chosen.front().name->variable(),
-                      needsOneValue ? std::optional(choices[choice].values.low) : std::nullopt);
+  return into.addCandidateScan(conjunctsOf(inputGuard), chosen[choice].name, chosen.front().name->variable(),
+                               needsOneValue ? std::optional(choices[choice].values.low) : std::nullopt);
 }
 
-/// Compiles a prepared step. This writes only the step's code and the numbers of its routines and scans, so other threads
-/// may meanwhile read its terms to compile a fused routine.
+/// Compiles a prepared step. This writes only the step's code and the numbers of its routines and scans, so other
+/// threads may meanwhile read its terms to compile a fused routine.
 void StepTable::compile(PackedStep &step) const {
   for (const auto &[variable, value] : step.updates)
     step.code.declareTerm(value.term);
-  for (const PackedCode::CompiledTerm *condition : {&step.guard, &step.filter})
+  for (const PackedCode::CompiledTerm *condition : {&step.guard, &step.inputGuard})
     if (condition->term)
       step.code.declareTerm(condition->term);
-  for (PackedCode::CompiledTerm *condition : {&step.guard, &step.filter})
+  for (PackedCode::CompiledTerm *condition : {&step.guard, &step.inputGuard})
     if (condition->term)
-      condition->routine = step.code.add(condition->term).routine;
+      condition->routine = step.code.compileTerm(condition->term).routine;
   for (auto [number, choice] : enumerate(step.choices))
-    choice.scan = step.addScan(number, step.code);
+    choice.candidateScan = step.addCandidateScan(number, step.code);
   for (auto &[variable, value] : step.updates)
-    value.routine = step.code.addAssignment(variable, value.term).routine;
+    value.routine = step.code.compileAssignment(variable, value.term).routine;
   if (!plan.namesSteps || step.source.movers.empty())
     return;
   step.sharedOrReaderBits.resize(layout.words());
   for (VariableId id : make_first_range(step.updates))
-    if (isReaderVariable(system.variables[id], step.source, system))
-      for (const BitField &field : layout.cellsOf(id))
+    if (isSharedOrReaderVariable(system.variables[id], step.source, system))
+      for (const BitField &field : layout.fieldsOf(id))
         step.sharedOrReaderBits[field.word] |= field.mask;
   const ProgramAction &action = transitionAt(system, step.source.movers.front()).action;
   if (passesColumns(action))
-    step.partsInColumns = partsOfMessage(*action.message);
-  // The arguments of a step that has a name in the source are not in its label, so only a communication needs its message.
+    step.columnMessageTypes = partsOfMessage(*action.message);
+  // The arguments of a step that has a name in the source are not in its label, so only a communication needs its
+  // message.
   if (action.communicates())
     for (Term value : step.source.message)
-      step.message.push_back(step.code.add(value));
+      step.message.push_back(step.code.compileTerm(value));
   for (const FairnessDuty &duty : step.source.duties)
-    for (std::vector<PackedCode::CompiledTerm> &values = step.duties.emplace_back(); Term value : duty.values)
-      values.push_back(step.code.add(value));
+    for (std::vector<PackedCode::CompiledTerm> &values = step.fairnessDutyValues.emplace_back();
+         Term value : duty.values)
+      values.push_back(step.code.compileTerm(value));
   if (step.source.overwrites)
-    step.overwrites = step.code.add(step.source.overwrites);
+    step.blindWriteCondition = step.code.compileTerm(step.source.overwrites);
 }
 
 /// Builds a PackedStep without compiling its code. `from` is null for the step to the initial states.
-PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBundle) {
+PackedStep StepTable::prepareStep(SystemStep source, const Place *from, bool isInBundle) {
   source.guard = factorizer.factored(source.guard);
   unroller.unroll(source);
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
   splitGuard(step, isInBundle);
-  step.inputCount = countValues(step.received());
+  step.inputCombinationCount = countValues(step.receivedInputs());
   step.bitsToClear.resize(layout.words());
   step.bitsToSet.resize(layout.words());
   for (auto [component, location] : enumerate(target))
     if (!from || (*from)[component] != location)
-      step.targets.emplace_back(component, location);
-  step.fails = is_contained(ArrayRef(target).take_front(system.components.size()), ErrorLocation) ||
-               (failsAtViolation && !needsAllLocations && isViolation(system, target));
-  if (step.fails)
+      step.targetLocations.emplace_back(component, location);
+  step.leadsToError = is_contained(ArrayRef(target).take_front(system.components.size()), ErrorLocation) ||
+                      (failsAtViolation && !violationNeedsAllLocations && isViolation(system, target));
+  if (step.leadsToError)
     return step;
-  for (auto [component, location] : step.targets) {
-    const BitField &field = layout.locations[component];
+  for (auto [component, location] : step.targetLocations) {
+    const BitField &field = layout.locationFields[component];
     step.bitsToClear[field.word] |= field.mask;
     field.set(step.bitsToSet.data(), static_cast<int32_t>(location));
   }
@@ -352,20 +358,19 @@ PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBun
     if (!plan.namesSteps)
       markEagerComponents(step, component);
     if (from)
-      for (unsigned id : plan.components[component][(*from)[component]].live.set_bits())
-        for (const BitField &field : isLive(target, id) ? ArrayRef<BitField>() : layout.cellsOf(id))
+      for (unsigned id : plan.locationPlans[component][(*from)[component]].liveVariables.set_bits())
+        for (const BitField &field : isLive(target, id) ? ArrayRef<BitField>() : layout.fieldsOf(id))
           step.bitsToClear[field.word] |= field.mask;
   }
   return step;
 }
 
 /// Estimates the work of preparing and compiling a step.
-static Work workOfStep(const PackedStep &step) {
-  constexpr Work WorkOfStep = 10'000, WorkOfTerm = 1000;
+static Work workOfCompilingStep(const PackedStep &step) {
   SmallVector<Term, 8> roots{step.source.guard};
   for (const PackedCode::CompiledTerm &value : make_second_range(step.updates))
     roots.push_back(value.term);
-  return WorkOfStep + WorkOfTerm * countSubterms(roots);
+  return tuning::WorkOfCompilingStep + tuning::WorkOfCompilingStepTerm * countSubterms(roots);
 }
 
 /// Returns the steps of a rule in this state, and prepares them on first use. The caller must hold the lock.
@@ -373,15 +378,15 @@ std::vector<PackedStep> &StepTable::preparedSteps(uint32_t number, const uint64_
   const Rule &rule = rules[number];
   Place place = layout.placeOf(state);
   SmallVector<uint32_t, 4> key{number};
-  append_range(key, rule.locationsIn(place));
-  auto [entry, isNew] = compiled.try_emplace(key);
+  append_range(key, rule.relevantLocationsIn(place));
+  auto [entry, isNew] = packedStepCache.try_emplace(key);
   if (!isNew)
     return entry->second;
   Activity activity("compiling");
   Activity::setSourceLine(rule.transition->range.Start);
   for (SystemStep &step : systemRules.stepsOf(systemRules.all()[number], place))
-    workOfCompiling +=
-        workOfStep(entry->second.emplace_back(prepare(std::move(step), &place, rule.bundle.has_value())));
+    workOfCompiling += workOfCompilingStep(
+        entry->second.emplace_back(prepareStep(std::move(step), &place, rule.firstRuleOfBundle.has_value())));
   return entry->second;
 }
 
@@ -400,21 +405,21 @@ const std::vector<PackedStep> &StepTable::stepsOf(uint32_t rule, const uint64_t 
 }
 
 uint32_t StepTable::ruleOf(const StaticStep &step) const {
-  auto leads = [&](auto mover) { return mover.first == step.parts.front().component; };
+  auto leads = [&](auto mover) { return mover.first == step.participants.front().component; };
   const ProgramTransition &transition = transitionAt(system, *find_if(step.step.movers, leads));
-  return *find_if(stations[stationNumber(step.parts.front().component, transition.from)].rules, [&](uint32_t rule) {
-    return rules[rule].transition == &transition && rules[rule].reader == step.reader;
-  });
+  return *find_if(
+      locationRules[locationIndexOf(step.participants.front().component, transition.from)].rules,
+      [&](uint32_t rule) { return rules[rule].transition == &transition && rules[rule].reader == step.reader; });
 }
 
-const PackedStep &StepTable::compiledOf(const StaticStep &step) {
+const PackedStep &StepTable::compiledStepOf(const StaticStep &step) {
   Place place = initialPlace(system);
-  for (const StaticStep::Part &part : step.parts)
+  for (const StaticStep::StepParticipant &part : step.participants)
     place[part.component] = part.from;
   SmallVector<uint64_t, 4> state(layout.words());
-  for (auto [field, location] : zip(layout.locations, place))
+  for (auto [field, location] : zip(layout.locationFields, place))
     field.set(state.data(), static_cast<int32_t>(location));
-  return stepsOf(ruleOf(step), state.data())[step.variant];
+  return stepsOf(ruleOf(step), state.data())[step.indexInRule];
 }
 
 } // namespace tenon

@@ -34,42 +34,41 @@ public:
     bool mayBeSpurious = false;
   };
 
-  static constexpr Work MaxWork = 10'000 * WorkPerMillisecond;
-
   /// The arguments must outlive this object.
   SymmetryProof(const SymmetryContext &given, Circuit &owner);
 
-  /// Returns true if the map, with all its permutations enabled, preserves the declared types and is a symmetry. The map
-  /// must change no sorted set.
-  bool proves(const StateMap &map);
-  /// Checks the map with the values `guess` for its guess variables `unknowns`. If it is no symmetry of the steps, returns
-  /// a constraint on `unknowns` that `guess` violates. Nullopt means a proof, unless the circuit has given up. The map must
-  /// preserve the declared types.
-  std::optional<GuessConstraint> refute(const StateMap &map, llvm::ArrayRef<Wire> guess, llvm::ArrayRef<Wire> unknowns);
-  /// Returns StepSymmetry::counterparts for the map that was proved last.
-  const StepSymmetry::Counterparts &counterpartsOfSteps() const { return matches; }
+  /// Returns true if the map, with all its permutations enabled, preserves the declared types and is a symmetry. The
+  /// map must change no sorted set.
+  bool provesSymmetry(const StateMap &map);
+  /// Checks the map with the values `guess` for its guess variables `unknowns`. If it is no symmetry of the steps,
+  /// returns a constraint on `unknowns` that `guess` violates. Nullopt means a proof, unless the circuit has given up.
+  /// The map must preserve the declared types.
+  std::optional<GuessConstraint> refuteGuess(const StateMap &map, llvm::ArrayRef<Wire> guess,
+                                             llvm::ArrayRef<Wire> unknowns);
+  /// Returns StepSymmetry::candidateCounterparts for the map that was proved last.
+  const StepSymmetry::Counterparts &counterpartsOfSteps() const { return counterpartsOfStep; }
   /// Returns the statement that the proof has examined last, such as the one at which it gave up.
-  llvm::SMRange statement() const { return groups[current].statement; }
+  llvm::SMRange lastExaminedStatement() const { return groups[currentGroup].statement; }
 
 private:
   /// The (component, source location, target location, role) of each participant of a step, sorted by component.
-  using Movement = std::vector<std::array<uint32_t, 4>>;
-  struct Outcome {
+  using LocationChanges = std::vector<std::array<uint32_t, 4>>;
+  struct StepInstance {
     const StaticStep *step;
     llvm::SmallVector<Circuit::Number, 4> inputs;
     Wire guard;
-    CircuitState after = {}; ///< The state after the step, computed on demand.
+    CircuitState successorState = {}; ///< The state after the step, computed on demand.
   };
   /// The steps of one statement that have the same LocationChanges.
-  struct Group {
-    Movement movement;
+  struct StepGroup {
+    LocationChanges locationChanges;
     llvm::SMRange statement;
     std::vector<const StaticStep *> steps = {};
   };
   /// A symbolic state and its image under a map, whose guess variables have the values of `guessWires`.
   struct MappedState {
     const StateMap &map;
-    llvm::ArrayRef<Wire> wires;
+    llvm::ArrayRef<Wire> guessWires;
     TermCircuits &source;
     std::optional<TermCircuits> image = {};
   };
@@ -78,46 +77,48 @@ private:
   Wire isWithinBounds(const StaticStep &step);
   llvm::BitVector affectedSlots(const MappedState &mapped) const;
   void recordCounterpart(const StaticStep &step, const StaticStep &counterpart);
-  bool staysSpare(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const;
-  Wire isUnused(const CircuitState &state, unsigned slot);
+  bool keepsUnusedSlot(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const;
+  Wire slotUnusedCondition(const CircuitState &state, unsigned slot);
   Wire isMemberLess(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item, size_t other);
   int64_t maxLengthOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const;
   Wire isWellFormed(const CircuitState &state);
-  void change(CircuitState &state, const SiteChange &site, Wire condition);
+  void applyPermutationIf(CircuitState &state, const SlotPermutation &site, Wire condition);
   void sortSet(CircuitState &state, const StepSymmetry::SortedSet &set);
   /// Returns the image of a state under the map. Only variables with nested sets get their sets sorted again.
   CircuitState imageOf(CircuitState state, const MappedState &mapped);
   Wire isSubset(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
   Wire hasSameElements(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
-  void addImage(MappedState &mapped);
+  void computeImageState(MappedState &mapped);
 
-  void addOutcomes(const Group &group, TermCircuits &terms, std::vector<Outcome> &outcomes);
-  std::vector<Outcome> counterparts(const Group &group, MappedState &mapped, bool ofAllStatements);
+  void addStepInstances(const StepGroup &group, TermCircuits &terms, std::vector<StepInstance> &outcomes);
+  std::vector<StepInstance> candidateCounterparts(const StepGroup &group, MappedState &mapped, bool ofAllStatements);
   bool isLiveAfter(const StaticStep &step, VariableId variable) const;
-  const CircuitState &stateAfter(Outcome &outcome, TermCircuits &terms);
-  bool agreesOnLive(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces,
-                    llvm::function_ref<bool(Circuit::Number, Circuit::Number)> agree);
-  Wire leadsTo(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces);
-  bool isMatched(Outcome &outcome, std::vector<Outcome> &others, MappedState &mapped,
-                 std::optional<CircuitSolver> &made);
-  Wire constraintOf(Outcome outcome, const StateMap &map, llvm::ArrayRef<Wire> unknowns, CircuitSolver &solver);
+  const CircuitState &stateAfter(StepInstance &outcome, TermCircuits &terms);
+  bool agreesOnLiveSlots(StepInstance &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces,
+                         llvm::function_ref<bool(Circuit::Number, Circuit::Number)> agree);
+  Wire leadsTo(StepInstance &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces);
+  bool hasCounterpartInAllStates(StepInstance &outcome, std::vector<StepInstance> &others, MappedState &mapped,
+                                 std::optional<CircuitSolver> &made);
+  Wire counterpartConstraintOf(StepInstance outcome, const StateMap &map, llvm::ArrayRef<Wire> unknowns,
+                               CircuitSolver &solver);
 
-  const SymmetryContext &subject;
-  const ProgramSystem &system = subject.system;
-  const StepPlan &plan = subject.plan;
-  const StepSlots &slots = subject.slots;
-  const DeclaredData &data = subject.data;
+  const SymmetryContext &symmetryContext;
+  const ProgramSystem &system = symmetryContext.system;
+  const StepPlan &plan = symmetryContext.plan;
+  const StepSlots &slots = symmetryContext.slots;
+  const DeclaredData &declaredData = symmetryContext.declaredData;
   Circuit &circuit;
   bool needsSorting;
-  const std::map<VariableId, std::set<int64_t>> relevantValues;
+  const std::map<VariableId, std::set<int64_t>> counterAndIndexValues;
   /// For each slot with too many values to enumerate, the values that have a separate case in `sourceState`.
   std::map<unsigned, std::set<int64_t>> distinguishedValues;
   std::optional<TermCircuits> sourceState;
-  Wire wellFormed = 0;
-  StepSymmetry::Counterparts matches;
-  std::vector<Group> groups;
-  std::map<Movement, std::vector<size_t>> byMovement;
-  size_t current = 0; ///< The group under examination. The next proof begins with the group at which the last one failed.
+  Wire wellFormedCondition = 0;
+  StepSymmetry::Counterparts counterpartsOfStep;
+  std::vector<StepGroup> groups;
+  std::map<LocationChanges, std::vector<size_t>> groupsByLocationChanges;
+  size_t currentGroup =
+      0; ///< The group under examination. The next proof begins with the group at which the last one failed.
 };
 
 } // namespace tenon

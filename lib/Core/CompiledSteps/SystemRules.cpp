@@ -12,11 +12,11 @@ using namespace llvm;
 
 namespace tenon {
 
-bool SystemRule::isReadyAt(const Place &place) const {
-  return all_of(partners, [&](const Partner *partner) { return partner->isReady[place[partner->component]]; });
+bool SystemRule::arePartnersReadyAt(const Place &place) const {
+  return all_of(partners, [&](const Partner *partner) { return partner->readyLocations[place[partner->component]]; });
 }
 
-Place SystemRule::locationsIn(const Place &place) const {
+Place SystemRule::relevantLocationsIn(const Place &place) const {
   Place locations;
   for (const Partner *partner : partners)
     locations.push_back(place[partner->component]);
@@ -29,7 +29,7 @@ SystemRules::SystemRules(const ProgramSystem &source) : system(source) {
   bool isEverUrgent = hasStepInvariant(system) || watchesCutSteps(system);
   for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
     isEverUrgent |= monitorAllowsMoves(system, at) != system.terms->boolean(true);
-  findUsers();
+  findLabelUsers();
   for (uint32_t component : seq<uint32_t>(initialPlace(system).size())) {
     const Program &program = programAt(system, component);
     rulesByLocation.emplace_back(program.locations.size());
@@ -39,7 +39,7 @@ SystemRules::SystemRules(const ProgramSystem &source) : system(source) {
   }
 }
 
-void SystemRules::findUsers() {
+void SystemRules::findLabelUsers() {
   for (uint32_t component : seq<uint32_t>(system.components.size())) {
     const Program &program = system.components[component];
     auto partnerIn = [&](std::vector<SystemRule::Partner> &list) -> SystemRule::Partner & {
@@ -48,16 +48,17 @@ void SystemRules::findUsers() {
       return list.back();
     };
     for (LabelId label : program.channels)
-      ++users[label].channelUserCount;
+      ++usersOfLabel[label].channelUserCount;
     for (LabelId label : program.events)
-      partnerIn(users[label].eventPartners);
+      partnerIn(usersOfLabel[label].eventPartners);
     for (const ProgramTransition &transition : program.transitions) {
       const ProgramAction &action = transition.action;
       bool reads = action.kind == ActionKind::Read;
       if (!reads && (action.kind != ActionKind::Event || !binary_search(program.events, action.label)))
         continue;
-      SystemRule::Partner &partner = partnerIn(reads ? users[action.label].readers : users[action.label].eventPartners);
-      partner.isReady.set(transition.from);
+      SystemRule::Partner &partner =
+          partnerIn(reads ? usersOfLabel[action.label].readers : usersOfLabel[action.label].eventPartners);
+      partner.readyLocations.set(transition.from);
       partner.transitions.push_back(&transition);
     }
   }
@@ -68,7 +69,7 @@ void SystemRules::addRules(uint32_t component, const ProgramTransition &transiti
   LabelId seen = system.visible(action.label);
   bool dependsOnMonitor = system.monitor && (isEverUrgent || binary_search(system.monitor->program.events, seen) ||
                                              binary_search(system.monitor->program.channels, seen));
-  const Users &ofLabel = users[action.label];
+  const LabelUsers &ofLabel = usersOfLabel[action.label];
   auto add = [&](const SystemRule::Partner *reader) {
     SystemRule rule{
         component, &transition, reader ? std::optional(reader->component) : std::nullopt, {}, dependsOnMonitor};
@@ -110,7 +111,8 @@ void SystemRules::addAccess(StepAccess &access, uint32_t component, const Progra
     access.writes.set(component);
   for (VariableId id : system.bound ? variablesOf(system.bound) : std::vector<VariableId>())
     access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
-  if (!action.halves.empty()) { // A synchronizing partner may change the action's array indices, so count whole variables.
+  if (!action.halves
+           .empty()) { // A synchronizing partner may change the action's array indices, so count whole variables.
     for (VariableId id : action.variablesRead())
       access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
     for (VariableId id : action.variablesWritten())
@@ -123,8 +125,8 @@ void SystemRules::addAccess(StepAccess &access, uint32_t component, const Progra
     part.updates.push_back({store.variable, store.index ? terms.store(whole, store.index, store.value) : store.value});
   }
   SmallVector<Term, 8> read{action.guard ? action.guard : terms.boolean(true), action.defined, action.guardAfter,
-                            action.definedAfter, action.fits};
-  append_range(read, concat<const Term>(action.sent, action.arguments));
+                            action.definedAfter, action.staysInRange};
+  append_range(read, concat<const Term>(action.sentValues, action.arguments));
   for (Term term : read)
     if (term) {
       part.guard = term;

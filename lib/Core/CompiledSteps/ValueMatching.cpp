@@ -5,6 +5,7 @@
 #include "StepCases.h"
 
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Sequence.h"
@@ -16,16 +17,17 @@ using namespace llvm;
 
 namespace tenon {
 
-ValueMatching::ValueMatching(const SymmetryContext &given) : subject(given), uses(given.steps.size()) {
+ValueMatching::ValueMatching(const SymmetryContext &given)
+    : symmetryContext(given), constantsOfStep(given.steps.size()) {
   for (size_t id = 0; id < system.variables.size(); ++id)
-    newKind();
+    newInferredType();
   for (size_t number = 0; number < steps.size(); ++number)
-    addStep(number);
+    inferTypesOfStep(number);
 }
 
-ValueMatching::Kind ValueMatching::newKind() {
-  stepKinds.grow(kindCount += 2);
-  return kindCount - 2;
+ValueMatching::InferredType ValueMatching::newInferredType() {
+  typeClassesOfSteps.grow(inferredTypeCount += 2);
+  return inferredTypeCount - 2;
 }
 
 /// Returns true if the index stays in the first half of the array. In the first row of a flattened matrix, the index
@@ -37,26 +39,26 @@ static bool staysInFirstRow(Term access, ArrayRef<ProgramVariable> variables) {
 
 /// Unifies the inferred types in a step's terms, and records its constants. Loop counters and constant variables get no
 /// type. Instead, each value that a term over them can take is recorded as a constant.
-void ValueMatching::addStep(size_t number) {
+void ValueMatching::inferTypesOfStep(size_t number) {
   const StaticStep &step = steps[number];
-  firstInput.push_back(kindCount);
+  firstInputTypeOfStep.push_back(inferredTypeCount);
   for (size_t i = 0; i < step.step.inputs.size(); ++i)
-    newKind();
+    newInferredType();
   auto isCounter = [&](VariableId id) {
-    return any_of(step.bounds, [&](const StaticStep::Bounds &bounds) { return bounds.variable == id; });
+    return any_of(step.variableBounds, [&](const StaticStep::Bounds &bounds) { return bounds.variable == id; });
   };
-  StepCases cases(slots, subject.places.domains, step);
-  SmallDenseMap<Term, std::optional<Kind>, 32> found;
-  auto join = [&](Kind kind, Term term) {
+  StepCases cases(slots, symmetryContext.placeProof.slotDomains, step);
+  SmallDenseMap<Term, std::optional<InferredType>, 32> found;
+  auto join = [&](InferredType kind, Term term) {
     if (term->sort().kind == SortKind::Bool)
       return;
-    if (std::optional<Kind> other = found.lookup(term)) {
-      stepKinds.join(kind, *other);
+    if (std::optional<InferredType> other = found.lookup(term)) {
+      typeClassesOfSteps.join(kind, *other);
       if (term->sort().kind == SortKind::Array)
-        stepKinds.join(kind + 1, *other + 1);
+        typeClassesOfSteps.join(kind + 1, *other + 1);
     } else if (term->sort().kind == SortKind::Int) {
       for (int64_t value : cases.valuesOf(term))
-        uses[number].push_back({kind, value});
+        constantsOfStep[number].push_back({kind, value});
     }
   };
   std::function<void(Term)> visit = [&](Term term) {
@@ -66,16 +68,16 @@ void ValueMatching::addStep(size_t number) {
     TermOp op = term->op();
     if (op == TermOp::Variable && !isCounter(term->variable())) {
       VariableId id = term->variable();
-      found[term] = id < FirstInput ? 2 * id : firstInput.back() + 2 * (id - FirstInput);
+      found[term] = id < FirstInput ? 2 * id : firstInputTypeOfStep.back() + 2 * (id - FirstInput);
       return;
     }
     if (op == TermOp::Variable || (op != TermOp::Equal && op != TermOp::IfThenElse && op != TermOp::Select &&
                                    op != TermOp::Store && op != TermOp::Fill)) {
       if (any_of(term->operands(), [&](Term operand) { return found.lookup(operand).has_value(); }))
-        found[term] = newKind();
+        found[term] = newInferredType();
       return;
     }
-    Kind kind = *(found[term] = newKind());
+    InferredType kind = *(found[term] = newInferredType());
     for (auto [position, operand] : enumerate(term->operands()))
       if (position != 1 || (op != TermOp::Select && op != TermOp::Store))
         join(kind, operand);
@@ -90,29 +92,30 @@ void ValueMatching::addStep(size_t number) {
     }
 }
 
-unsigned ValueMatching::kindOfValues(size_t step, unsigned slot) const {
-  return stepKinds.findLeader(slot < slots.size() ? 2 * subject.places.variableOf(slot)
-                                                  : firstInput[step] + 2 * (slot - slots.size()));
+unsigned ValueMatching::inferredValueType(size_t step, unsigned slot) const {
+  return typeClassesOfSteps.findLeader(slot < slots.size() ? 2 * symmetryContext.placeProof.variableOf(slot)
+                                                           : firstInputTypeOfStep[step] + 2 * (slot - slots.size()));
 }
 
-std::vector<DataLink> ValueMatching::linksToConstants() const {
-  BitVector isStored(kindCount);
+std::vector<StepValueLink> ValueMatching::linksToConstants() const {
+  BitVector isStored(inferredTypeCount);
   for (VariableId id = 0; id < system.variables.size(); ++id)
-    isStored.set(stepKinds.findLeader(2 * id));
+    isStored.set(typeClassesOfSteps.findLeader(2 * id));
   auto statementOf = [&](size_t step) {
-    return std::pair(transitionAt(system, steps[step].step.movers.front()).range.Start.getPointer(), steps[step].fails);
+    return std::pair(transitionAt(system, steps[step].step.movers.front()).range.Start.getPointer(),
+                     steps[step].leadsToError);
   };
-  using Counts = std::map<KindAndValue, uint32_t>;
+  using Counts = std::map<InferredTypeAndValue, uint32_t>;
   std::vector<Counts> counts(steps.size());
   std::map<std::pair<const char *, bool>, Counts> common;
   for (size_t step = 0; step < steps.size(); ++step) {
-    for (Use use : uses[step])
-      if (Kind kind = stepKinds.findLeader(use.kind); isStored[kind])
+    for (TypedConstant use : constantsOfStep[step])
+      if (InferredType kind = typeClassesOfSteps.findLeader(use.inferredType); isStored[kind])
         ++counts[step][{kind, use.value}];
     for (auto &[number, least] : common.try_emplace(statementOf(step), counts[step]).first->second)
       least = std::min(least, counts[step][number]);
   }
-  std::vector<DataLink> links;
+  std::vector<StepValueLink> links;
   for (uint32_t step = 0; step < steps.size(); ++step)
     for (auto [number, count] : counts[step])
       if (count > common[statementOf(step)][number])
@@ -120,14 +123,14 @@ std::vector<DataLink> ValueMatching::linksToConstants() const {
   return links;
 }
 
-/// Pairs up the constants of each inferred type in two corresponding steps, if both have equally many, and adds each pair
-/// to `votes` as a proposed renaming. A proposal from a step with fewer distinct constants has higher priority.
-void ValueMatching::pairConstants(ArrayRef<Use> one, ArrayRef<Use> other, bool trustsOrder,
-                                  std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const {
-  std::map<Kind, std::array<SmallVector<int64_t, 4>, 2>> lists;
+/// Pairs up the constants of each inferred type in two corresponding steps, if both have equally many, and adds each
+/// pair to `votes` as a proposed renaming. A proposal from a step with fewer distinct constants has higher priority.
+void ValueMatching::pairConstants(ArrayRef<TypedConstant> one, ArrayRef<TypedConstant> other, bool trustsOrder,
+                                  std::vector<std::tuple<size_t, InferredType, int64_t, int64_t>> &votes) const {
+  std::map<InferredType, std::array<SmallVector<int64_t, 4>, 2>> lists;
   for (auto [side, list] : enumerate(std::array{one, other}))
-    for (Use use : list)
-      lists[kinds[use.kind]][side].push_back(use.value);
+    for (TypedConstant use : list)
+      lists[typeClassesOfMatch[use.inferredType]][side].push_back(use.value);
   for (const auto &[kind, sides] : lists) {
     if (sides[0].size() != sides[1].size() || sides[0] == sides[1])
       continue;
@@ -144,44 +147,45 @@ void ValueMatching::pairConstants(ArrayRef<Use> one, ArrayRef<Use> other, bool t
 }
 
 void ValueMatching::findRenamings(const PlaceMatch &match) {
-  std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> votes;
-  for (const auto &[sources, targets] : match.steps)
+  std::vector<std::tuple<size_t, InferredType, int64_t, int64_t>> votes;
+  for (const auto &[sources, targets] : match.matchedStepLists)
     for (auto [source, target] : zip(sources, targets))
       if (source != target)
-        pairConstants(uses[source], uses[target], match.numbers.empty(), votes);
+        pairConstants(constantsOfStep[source], constantsOfStep[target], match.valueImages.empty(), votes);
   // If the graph matching moves any value of a type, give the highest priority to all its images for that type.
-  BitVector isMoved(kindCount);
-  for (auto [number, image] : match.numbers)
+  BitVector isMoved(inferredTypeCount);
+  for (auto [number, image] : match.valueImages)
     if (number.second != image.second)
-      isMoved.set(kinds[number.first]);
-  for (auto [number, image] : match.numbers)
-    if (isMoved[kinds[number.first]])
-      votes.emplace_back(0, kinds[number.first], number.second, image.second);
+      isMoved.set(typeClassesOfMatch[number.first]);
+  for (auto [number, image] : match.valueImages)
+    if (isMoved[typeClassesOfMatch[number.first]])
+      votes.emplace_back(0, typeClassesOfMatch[number.first], number.second, image.second);
   sort(votes);
-  renamings.clear();
-  std::map<std::pair<Kind, int64_t>, int64_t> sources;
+  renamingOfType.clear();
+  std::map<std::pair<InferredType, int64_t>, int64_t> sources;
   for (auto [size, kind, from, to] : votes)
-    if (!renamings[kind].contains(from) && sources.try_emplace({kind, to}, from).second)
-      renamings[kind][from] = to;
+    if (!renamingOfType[kind].contains(from) && sources.try_emplace({kind, to}, from).second)
+      renamingOfType[kind][from] = to;
   // Close each chain of renamings to a cycle, to get a permutation: 0 -> 1 -> 2 also gets 2 -> 0.
   for (auto [target, source] : sources) {
     auto [kind, last] = target;
-    if (renamings[kind].contains(last))
+    if (renamingOfType[kind].contains(last))
       continue;
     int64_t first = source;
     while (sources.contains({kind, first}))
       first = sources.at({kind, first});
-    renamings[kind][last] = first;
+    renamingOfType[kind][last] = first;
   }
 }
 
 /// Adds the permutations that rename a variable's values and move its elements. Returns false if a renaming leaves the
-/// domain of the values or indices. A variable with too many values is not renamed, and the proof decides if that works.
-bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sites) {
+/// domain of the values or indices. A variable with too many values is not renamed, and the proof decides if that
+/// works.
+bool ValueMatching::addPermutations(VariableId column, std::vector<StateMap::GuardedPermutation> &sites) {
   unsigned first = slots.slotOf(column), end = slots.slotOf(column + 1);
-  auto within = [&](Kind kind, SmallDomain domain) -> std::optional<ValueRenaming> {
+  auto within = [&](InferredType kind, SmallDomain domain) -> std::optional<ValueRenaming> {
     ValueRenaming values;
-    for (auto [from, to] : renamings[kinds[kind]])
+    for (auto [from, to] : renamingOfType[typeClassesOfMatch[kind]])
       if (from != to && domain.contains(DynamicAPInt(from))) {
         if (!domain.contains(DynamicAPInt(to)))
           return std::nullopt;
@@ -189,19 +193,19 @@ bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sit
       }
     return values;
   };
-  SmallDomain domain = subject.places.domains[first];
-  std::optional<ValueRenaming> values = domain.size() > SymmetryContext::MaxRenamedValues ? ValueRenaming()
-                                                                                          : within(2 * column, domain),
+  SmallDomain domain = symmetryContext.placeProof.slotDomains[first];
+  std::optional<ValueRenaming> values = domain.size() > tuning::MaxSymmetryRenamedValues ? ValueRenaming()
+                                                                                         : within(2 * column, domain),
                                indices = within(2 * column + 1, {0, int64_t(end - first) - 1});
   if (!values || !indices)
     return false;
   if (!values->empty()) { // Rename before any elements move, because exemptions refer to the slots' original positions.
-    SiteChange change{std::move(*values)};
-    append_range(change.renamed, seq(first, end));
+    SlotPermutation change{std::move(*values)};
+    append_range(change.renamedSlots, seq(first, end));
     sites.insert(sites.begin(), {0, std::move(change)});
   }
   if (!indices->empty()) {
-    SiteChange change;
+    SlotPermutation change;
     for (auto [from, to] : *indices)
       change.movedSlots.emplace_back(first + from, first + to);
     sites.push_back({0, std::move(change)});
@@ -209,27 +213,27 @@ bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sit
   return true;
 }
 
-std::optional<StateMap> ValueMatching::extend(const PlaceMatch &match) {
-  std::optional<StateMap> map = subject.mapFor(match.images);
+std::optional<StateMap> ValueMatching::guessStateMap(const PlaceMatch &match) {
+  std::optional<StateMap> map = symmetryContext.stateMapFor(match.componentImages);
   if (!map)
     return std::nullopt;
-  ArrayRef<DeclaredSlots> variables = subject.data.variables;
+  ArrayRef<DeclaredSlots> variables = symmetryContext.declaredData.variables;
   auto columnsOf = [](const DeclaredSlots &variable) {
-    return seq<VariableId>(variable.first, variable.first + variable.type.columns().size());
+    return seq<VariableId>(variable.firstVariable, variable.firstVariable + variable.type.columns().size());
   };
-  kinds = stepKinds;
-  for (auto [variable, target] : zip(variables, map->targets))
+  typeClassesOfMatch = typeClassesOfSteps;
+  for (auto [variable, target] : zip(variables, map->targetOfVariable))
     for (auto [column, other] : zip(columnsOf(variable), columnsOf(variables[target]))) {
-      kinds.join(2 * column, 2 * other);
-      kinds.join(2 * column + 1, 2 * other + 1);
+      typeClassesOfMatch.join(2 * column, 2 * other);
+      typeClassesOfMatch.join(2 * column + 1, 2 * other + 1);
     }
-  kinds.compress();
+  typeClassesOfMatch.compress();
   findRenamings(match);
-  for (auto [variable, sites] : zip(variables, map->sites)) {
-    if (subject.data.slots[variable.begin].fixedValue)
+  for (auto [variable, sites] : zip(variables, map->permutationsOfVariable)) {
+    if (symmetryContext.declaredData.slots[variable.beginSlot].fixedValue)
       continue;
     for (VariableId column : columnsOf(variable))
-      if (!addSites(column, sites) || (!sites.empty() && !variable.sets.empty()))
+      if (!addPermutations(column, sites) || (!sites.empty() && !variable.sortedSets.empty()))
         return std::nullopt;
   }
   return map;

@@ -19,17 +19,17 @@ Network gameNetwork(const ControlProblem &problem) {
   for (const Component &component : network.components)
     append_range(all, component.lts->alphabet().labels());
   for (const PlantFluent &fluent : problem.fluents)
-    if (!fluent.isInstant)
-      append_range(all, concat<const LabelId>(fluent.starting, fluent.ending));
+    if (!fluent.endsAtAnyOtherAction)
+      append_range(all, concat<const LabelId>(fluent.initiatingActions, fluent.terminatingActions));
   for (const PlantFluent &fluent : problem.fluents) {
     // Track the fluent with a two-state LTS, whose state 0 stands for the initial value.
     LtsBuilder builder(network.table);
     builder.reserveStates(2);
-    std::vector<LabelId> labels = fluent.ending;
-    append_range(labels, fluent.isInstant ? all : fluent.starting);
+    std::vector<LabelId> labels = fluent.terminatingActions;
+    append_range(labels, fluent.endsAtAnyOtherAction ? all : fluent.initiatingActions);
     for (LabelId label : labels)
       for (StateId from : {0, 1})
-        builder.add(from, label, is_contained(fluent.starting, label) == fluent.initially ? 0 : 1);
+        builder.add(from, label, is_contained(fluent.initiatingActions, label) == fluent.initially ? 0 : 1);
     network.components.push_back(
         {"fluent", std::make_shared<const Lts>(builder.build("fluent", LtsBuilder::Keep::All))});
   }
@@ -39,16 +39,16 @@ Network gameNetwork(const ControlProblem &problem) {
 Arena::Arena(const ControlProblem &problem, const Budget &budget)
     : problem(problem), budget(budget), network(gameNetwork(problem)), product(network, budget),
       hasTau(any_of(network.components, [](const Component &c) { return c.lts->hasTau(); })) {
-  controllable.resize(alphabet().size() + 1);
+  isActionControllable.resize(alphabet().size() + 1);
   for (Action action = 1; action <= alphabet().size(); ++action)
-    controllable[action] = problem.controllable.contains(alphabet().label(action));
+    isActionControllable[action] = problem.controllable.contains(alphabet().label(action));
   addNode({}, /*isDemand=*/true); // ErrorNode is a controller node without moves, so the controller loses there.
   initial = nodeOf(Lts::initial());
 }
 
 Arena::Node Arena::addNode(ArrayRef<StateId> states, bool isDemand) {
-  members.push_back(states.copy(storage));
-  rows.emplace_back();
+  plantStatesOfNode.push_back(states.copy(allocator));
+  edgesOfNode.emplace_back();
   isControllerNode.push_back(isDemand);
   isUnexplored.push_back(!isDemand);
   return size() - 1;
@@ -67,7 +67,7 @@ Arena::Node Arena::nodeOf(ArrayRef<StateId> states) {
     if (closure[i] == ErrorState)
       return ErrorNode;
     loadSuccessors(closure[i]);
-    for (const Transition &t : row)
+    for (const Transition &t : successorBuffer)
       if (t.action == TauAction)
         closure.insert(t.target);
   }
@@ -77,31 +77,32 @@ Arena::Node Arena::nodeOf(ArrayRef<StateId> states) {
   return isNew ? addNode(sorted, /*isDemand=*/false) : entry->second;
 }
 
-bool Arena::diverges(ArrayRef<StateId> states) {
+bool Arena::hasSilentCycle(ArrayRef<StateId> states) {
   Components silent = findComponents(states.size(), [&](uint32_t member, size_t i) -> std::optional<uint32_t> {
     loadSuccessors(states[member]);
-    if (i >= row.size() || row[i].action != TauAction)
+    if (i >= successorBuffer.size() || successorBuffer[i].action != TauAction)
       return std::nullopt;
-    return lower_bound(states, row[i].target) - states.begin();
+    return lower_bound(states, successorBuffer[i].target) - states.begin();
   });
-  return is_contained(silent.trivial, false);
+  return is_contained(silent.isTrivial, false);
 }
 
 void Arena::expand(Node node) {
   SmallVector<Transition, 64> steps, found;
   SmallVector<SmallVector<Action, 32>, 1> demands;
-  for (StateId state : members[node]) {
+  for (StateId state : plantStatesOfNode[node]) {
     loadSuccessors(state);
-    append_range(steps, row);
+    append_range(steps, successorBuffer);
     SmallVector<Action, 32> offered;
     bool waits = true;
-    for (const Transition &t : row)
-      if (controllable[t.action])
+    for (const Transition &t : successorBuffer)
+      if (isActionControllable[t.action])
         offered.push_back(t.action);
       else
         waits = waits && problem.disturbances.contains(alphabet().label(t.action));
-    bool isDemanding = row.empty() ? !(problem.mayEndMarked && problem.marking && holds(*problem.marking, node))
-                                   : waits && !offered.empty();
+    bool isDemanding = successorBuffer.empty()
+                           ? !(problem.mayStopInMarkedState && problem.marking && holds(*problem.marking, node))
+                           : waits && !offered.empty();
     if (isDemanding && !is_contained(demands, offered))
       demands.push_back(offered);
   }
@@ -112,7 +113,7 @@ void Arena::expand(Node node) {
     targets.push_back(step.target);
     if (i + 1 < steps.size() && steps[i + 1].action == step.action)
       continue;
-    if (step.action != TauAction || diverges(members[node]))
+    if (step.action != TauAction || hasSilentCycle(plantStatesOfNode[node]))
       found.push_back({step.action, step.action == TauAction ? node : nodeOf(targets)});
     targets.clear();
   }
@@ -124,11 +125,11 @@ void Arena::expand(Node node) {
     if (demands.size() == 1 && meeting.size() == found.size()) {
       isControllerNode.set(node);
     } else {
-      found.push_back({TauAction, addNode(members[node].take_front(), /*isDemand=*/true)});
-      rows.back() = ArrayRef(meeting).copy(storage);
+      found.push_back({TauAction, addNode(plantStatesOfNode[node].take_front(), /*isDemand=*/true)});
+      edgesOfNode.back() = ArrayRef(meeting).copy(allocator);
     }
   }
-  rows[node] = ArrayRef(found).copy(storage);
+  edgesOfNode[node] = ArrayRef(found).copy(allocator);
   isUnexplored.reset(node);
 }
 
@@ -147,7 +148,7 @@ Budget::Limit Arena::explore(uint64_t count, const BitVector &lost) {
       expand(queue[next]);
       --count;
     }
-    if (!hasMemory)
+    if (!hasEnoughMemory)
       return Budget::Limit::Memory;
     if (isQueued.size() < size())
       isQueued.resize(size() + size() / 4);
@@ -160,21 +161,22 @@ Budget::Limit Arena::explore(uint64_t count, const BitVector &lost) {
 }
 
 void Arena::reverseEdges() {
-  reversedStart.assign(size() + size_t(1), 0);
-  for (ArrayRef<Transition> outgoing : rows)
+  firstReversedEdge.assign(size() + size_t(1), 0);
+  for (ArrayRef<Transition> outgoing : edgesOfNode)
     for (const Transition &edge : outgoing)
-      ++reversedStart[edge.target];
-  std::partial_sum(reversedStart.begin(), reversedStart.end(), reversedStart.begin());
-  reversed.assign(reversedStart.back(), {});
+      ++firstReversedEdge[edge.target];
+  std::partial_sum(firstReversedEdge.begin(), firstReversedEdge.end(), firstReversedEdge.begin());
+  reversedEdges.assign(firstReversedEdge.back(), {});
   for (Node node = size(); node-- > 0;)
-    for (const Transition &edge : rows[node])
-      reversed[--reversedStart[edge.target]] = {edge.action, node};
+    for (const Transition &edge : edgesOfNode[node])
+      reversedEdges[--firstReversedEdge[edge.target]] = {edge.action, node};
 }
 
 bool Arena::holds(const StateCondition &condition, Node node) const {
   size_t first = network.components.size() - problem.fluents.size();
   return condition.holds([&](uint32_t fluent) {
-    return (product.componentState(members[node].front(), first + fluent) == 0) == problem.fluents[fluent].initially;
+    return (product.componentState(plantStatesOfNode[node].front(), first + fluent) == 0) ==
+           problem.fluents[fluent].initially;
   });
 }
 
@@ -186,9 +188,9 @@ BitVector Arena::nodesSatisfying(const StateCondition &condition) const {
 }
 
 std::vector<StateId> Arena::plantState(Node node) const {
-  std::vector<StateId> states(members[node].size() == 1 ? problem.plant.components.size() : 0);
+  std::vector<StateId> states(plantStatesOfNode[node].size() == 1 ? problem.plant.components.size() : 0);
   for (size_t component = 0; component < states.size(); ++component)
-    states[component] = product.componentState(members[node].front(), component);
+    states[component] = product.componentState(plantStatesOfNode[node].front(), component);
   return states;
 }
 

@@ -27,22 +27,26 @@ public:
   /// Expands up to `count` more nodes, nearest first, skipping those that are reachable only through `lost` nodes.
   Budget::Limit explore(uint64_t count, const llvm::BitVector &lost);
 
-  Node size() const { return static_cast<Node>(rows.size()); }
-  llvm::ArrayRef<Transition> edges(Node node) const { return rows[node]; }
+  Node size() const { return static_cast<Node>(edgesOfNode.size()); }
+  llvm::ArrayRef<Transition> edges(Node node) const { return edgesOfNode[node]; }
   /// Returns the edges into a node, reversed: the `target` of each is the node that the edge comes from.
   llvm::ArrayRef<Transition> incoming(Node node) const {
-    return {reversed.data() + reversedStart[node], reversed.data() + reversedStart[node + 1]};
+    return {reversedEdges.data() + firstReversedEdge[node], reversedEdges.data() + firstReversedEdge[node + 1]};
   }
   /// Returns true if the player who moves at the node can choose an edge with this action.
-  bool isMove(Node node, Action action) const { return isControllerNode[node] || !controllable[action]; }
-  static bool isDemand(Node node, const Transition &edge) { return edge.action == TauAction && edge.target != node; }
+  bool ownerCanChoose(Node node, Action action) const {
+    return isControllerNode[node] || !isActionControllable[action];
+  }
+  static bool isEdgeToForcedChoice(Node node, const Transition &edge) {
+    return edge.action == TauAction && edge.target != node;
+  }
   bool holds(const StateCondition &condition, Node node) const;
   llvm::BitVector nodesSatisfying(const StateCondition &condition) const;
   std::vector<StateId> plantState(Node node) const;
   llvm::ArrayRef<Component> components() const { return network.components; }
   /// Returns the state of a component in the first plant state of the node.
   StateId componentState(Node node, size_t component) const {
-    return product.componentState(members[node].front(), component);
+    return product.componentState(plantStatesOfNode[node].front(), component);
   }
   const Alphabet &alphabet() const { return product.alphabet(); }
 
@@ -50,28 +54,28 @@ public:
   Node initial = ErrorNode;
   /// For each node, whether the controller moves there, and whether it is still unexpanded.
   llvm::BitVector isControllerNode, isUnexplored;
-  llvm::BitVector controllable;
+  llvm::BitVector isActionControllable;
   SearchStatistics statistics;
 
 private:
   Node addNode(llvm::ArrayRef<StateId> states, bool isDemand);
   Node nodeOf(llvm::ArrayRef<StateId> states);
   void expand(Node node);
-  void loadSuccessors(StateId state) { hasMemory &= product.expand(state, row); }
-  bool diverges(llvm::ArrayRef<StateId> states);
+  void loadSuccessors(StateId state) { hasEnoughMemory &= product.expand(state, successorBuffer); }
+  bool hasSilentCycle(llvm::ArrayRef<StateId> states);
   void reverseEdges();
 
   const Budget &budget;
   Network network;
   LazyProduct product;
-  bool hasTau, hasMemory = true;
-  llvm::BumpPtrAllocator storage;
-  std::vector<llvm::ArrayRef<StateId>> members;
-  std::vector<llvm::ArrayRef<Transition>> rows;
+  bool hasTau, hasEnoughMemory = true;
+  llvm::BumpPtrAllocator allocator;
+  std::vector<llvm::ArrayRef<StateId>> plantStatesOfNode;
+  std::vector<llvm::ArrayRef<Transition>> edgesOfNode;
   std::vector<Node> nodeOfState; ///< The node of each single state, or ErrorNode if there is none yet.
   std::map<std::vector<StateId>, Node> nodeOfSet;
-  std::vector<Transition> row, reversed;
-  std::vector<size_t> reversedStart;
+  std::vector<Transition> successorBuffer, reversedEdges;
+  std::vector<size_t> firstReversedEdge;
 };
 
 } // namespace tenon

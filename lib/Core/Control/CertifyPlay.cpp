@@ -17,26 +17,26 @@ class PlayChecker {
 public:
   PlayChecker(const ControlProblem &problem, const CounterStrategy &play)
       : problem(problem), positions(play.positions), network(gameNetwork(problem)), interpreter(network),
-        known(positions.size()) {}
+        beliefAtPosition(positions.size()) {}
 
   std::optional<bool> run(const Budget &budget) {
-    known.front() = closed({interpreter.initial()});
+    beliefAtPosition.front() = silentClosureOf({interpreter.initial()});
     for (size_t at = 0; at < positions.size(); ++at) {
       if (at % 256 == 255 && budget.exceeded() != Budget::Limit::None)
         return std::nullopt;
-      if (!known[at] || !isFaithful(at))
+      if (!beliefAtPosition[at] || !isPositionValid(at))
         return false;
     }
-    return problem.marking || !hasWinningCycle();
+    return problem.marking || !hasControllerWinningCycle();
   }
 
 private:
   /// The sorted set of configurations that the plant may be in. It is empty if the plant may be in ERROR.
-  using Knowledge = SmallVector<Configuration, 1>;
+  using BeliefSet = SmallVector<Configuration, 1>;
   using Moves = std::vector<Interpreter::Move>;
   using Turn = CounterStrategy::Turn;
 
-  SmallVector<Moves, 1> movesOf(const Knowledge &here) const {
+  SmallVector<Moves, 1> movesOf(const BeliefSet &here) const {
     SmallVector<Moves, 1> all;
     for (const Configuration &c : here)
       all.push_back(interpreter.moves(c));
@@ -44,7 +44,7 @@ private:
   }
 
   /// Returns `result` extended by the targets of all moves with this label.
-  static Knowledge after(ArrayRef<Moves> all, LabelId label, Knowledge result = {}) {
+  static BeliefSet addTargetsOfLabel(ArrayRef<Moves> all, LabelId label, BeliefSet result = {}) {
     for (const Moves &moves : all)
       for (const Interpreter::Move &move : moves)
         if (move.label == label)
@@ -54,26 +54,26 @@ private:
     return result;
   }
 
-  Knowledge closed(Knowledge all) const {
+  BeliefSet silentClosureOf(BeliefSet all) const {
     for (size_t size = 0; hasTau && std::exchange(size, all.size()) != all.size();)
-      all = after(movesOf(all), LabelTable::Tau, all);
+      all = addTargetsOfLabel(movesOf(all), LabelTable::Tau, all);
     if (any_of(all, isInError))
       all.clear();
     return all;
   }
 
   bool holds(const StateCondition &condition, size_t at) const {
-    return !known[at]->empty() && condition.holds([&](uint32_t fluent) {
-      return (ArrayRef(*known[at]->begin()).take_back(problem.fluents.size())[fluent] == 0) ==
+    return !beliefAtPosition[at]->empty() && condition.holds([&](uint32_t fluent) {
+      return (ArrayRef(*beliefAtPosition[at]->begin()).take_back(problem.fluents.size())[fluent] == 0) ==
              problem.fluents[fluent].initially;
     });
   }
 
   /// Returns true if position `at` lists every visible move in `moves` that the player whose turn it is could choose.
-  bool covers(size_t at, const Moves &moves) {
+  bool listsAllPlayerMoves(size_t at, const Moves &moves) {
     auto isControllable = [&](const Interpreter::Move &move) { return problem.controllable.contains(move.label); };
     bool isBlocked = positions[at].turn == Turn::Blocked;
-    if (!isBlocked && (moves.empty() ? problem.mayEndMarked && problem.marking && holds(*problem.marking, at)
+    if (!isBlocked && (moves.empty() ? problem.mayStopInMarkedState && problem.marking && holds(*problem.marking, at)
                                      : none_of(moves, isControllable)))
       return false;
     return all_of(moves, [&](const Interpreter::Move &move) {
@@ -84,29 +84,29 @@ private:
     });
   }
 
-  bool isFaithful(size_t at) {
+  bool isPositionValid(size_t at) {
     const CounterStrategy::Position &position = positions[at];
-    const Knowledge &here = *known[at];
+    const BeliefSet &here = *beliefAtPosition[at];
     SmallVector<Moves, 1> offered = movesOf(here);
     for (const CounterStrategy::Move &move : position.moves) {
-      // A tau move means divergence. A silent path with as many steps as there are configurations proves divergence, since
-      // the path must contain a cycle.
-      Knowledge next = after(offered, move.label);
+      // A tau move means divergence. A silent path with as many steps as there are configurations proves divergence,
+      // since the path must contain a cycle.
+      BeliefSet next = addTargetsOfLabel(offered, move.label);
       for (size_t steps = move.label == LabelTable::Tau ? here.size() : 1; steps > 1; --steps)
-        next = after(movesOf(next), move.label);
+        next = addTargetsOfLabel(movesOf(next), move.label);
       if (next.empty())
         return false;
       if (move.label == LabelTable::Tau)
         next = here;
       else
-        next = closed(std::move(next));
-      if (!known[move.target])
-        known[move.target] = next;
-      if (known[move.target] != next ||
+        next = silentClosureOf(std::move(next));
+      if (!beliefAtPosition[move.target])
+        beliefAtPosition[move.target] = next;
+      if (beliefAtPosition[move.target] != next ||
           (problem.marking && positions[move.target].rank >= position.rank + (position.turn == Turn::Blocked ? 1 : 0)))
         return false;
     }
-    auto isCovered = [&](const Moves &moves) { return covers(at, moves); };
+    auto isCovered = [&](const Moves &moves) { return listsAllPlayerMoves(at, moves); };
     switch (position.turn) {
     case Turn::Environment:
       return position.moves.size() == 1 && !problem.controllable.contains(position.moves.front().label);
@@ -122,9 +122,9 @@ private:
 
   /// Returns true if the play has a cycle that visits all `goals` and ControlProblem::buchiCondition, and on which
   /// `avoided` never holds.
-  bool hasCycle(std::vector<StateCondition> goals, const StateCondition *avoided) const {
-    if (problem.buchi)
-      goals.push_back(*problem.buchi);
+  bool hasCycleThroughGoals(std::vector<StateCondition> goals, const StateCondition *avoided) const {
+    if (problem.buchiCondition)
+      goals.push_back(*problem.buchiCondition);
     Components parts = findComponents(positions.size(), [&](uint32_t at, size_t i) {
       return i == positions[at].moves.size() || (avoided && holds(*avoided, at))
                  ? std::nullopt
@@ -132,9 +132,9 @@ private:
     });
     std::map<uint32_t, std::set<size_t>> visited;
     for (size_t at = 0; at < positions.size(); ++at) {
-      if (parts.trivial[parts.of[at]])
+      if (parts.isTrivial[parts.componentOfNode[at]])
         continue;
-      std::set<size_t> &own = visited[parts.of[at]];
+      std::set<size_t> &own = visited[parts.componentOfNode[at]];
       for (size_t goal = 0; goal < goals.size(); ++goal)
         if (holds(goals[goal], at))
           own.insert(goal);
@@ -144,9 +144,10 @@ private:
     return false;
   }
 
-  bool hasWinningCycle() const {
-    return hasCycle(problem.liveness, nullptr) ||
-           any_of(problem.assumptions, [&](const StateCondition &assumption) { return hasCycle({}, &assumption); });
+  bool hasControllerWinningCycle() const {
+    return hasCycleThroughGoals(problem.liveness, nullptr) ||
+           any_of(problem.assumptions,
+                  [&](const StateCondition &assumption) { return hasCycleThroughGoals({}, &assumption); });
   }
 
   const ControlProblem &problem;
@@ -154,7 +155,7 @@ private:
   Network network;
   Interpreter interpreter;
   bool hasTau = any_of(network.components, [](const Component &c) { return c.lts->hasTau(); });
-  std::vector<std::optional<Knowledge>> known;
+  std::vector<std::optional<BeliefSet>> beliefAtPosition;
 };
 
 } // namespace

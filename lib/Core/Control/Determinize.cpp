@@ -22,7 +22,7 @@ std::optional<Lts> determinizedForControl(const Lts &plant, const DenseSet<Label
         return plant.successors(s, move.action).empty() && plant.successors(s, TauAction).empty();
       };
       if (!controllable.contains(plant.alphabet().label(move.action)) || none_of(subsets[from], refuses))
-        builder.addAction(from, move.action, subsets.close(move.targets));
+        builder.addAction(from, move.action, subsets.closureOf(move.targets));
     }
   }
   builder.reserveStates(subsets.size());

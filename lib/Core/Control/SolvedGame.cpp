@@ -7,16 +7,16 @@ using namespace llvm;
 namespace tenon {
 
 SolvedGame::SolvedGame(const Arena &arena, Player beyond, const Budget &budget)
-    : arena(arena), blockedNodes(arena.size()), budget(budget) {
+    : arena(arena), nodesCutOffFromMarking(arena.size()), budget(budget) {
   const ControlProblem &problem = arena.problem;
   for (const StateCondition &goal : problem.liveness)
-    aims[Controller].push_back(arena.nodesSatisfying(goal));
-  if (const std::optional<StateCondition> &last = problem.marking ? problem.marking : problem.buchi)
-    aims[Controller].push_back(arena.nodesSatisfying(*last));
+    recurrenceSets[Controller].push_back(arena.nodesSatisfying(goal));
+  if (const std::optional<StateCondition> &last = problem.marking ? problem.marking : problem.buchiCondition)
+    recurrenceSets[Controller].push_back(arena.nodesSatisfying(*last));
   for (const StateCondition &assumption : problem.assumptions)
-    aims[Environment].push_back(arena.nodesSatisfying(assumption));
+    recurrenceSets[Environment].push_back(arena.nodesSatisfying(assumption));
   for (Player player : {Controller, Environment})
-    ranks[player].assign(std::max<size_t>(aims[player].size(), 1), std::vector<Rank>(arena.size()));
+    ranks[player].assign(std::max<size_t>(recurrenceSets[player].size(), 1), std::vector<Rank>(arena.size()));
 
   BitVector region(arena.size(), true), stuck(arena.size());
   for (Node node = 0; node < arena.size(); ++node)
@@ -30,12 +30,12 @@ SolvedGame::SolvedGame(const Arena &arena, Player beyond, const Budget &budget)
     lostNodes |= region.reset(winningRegion(Controller, objective(), region));
     return;
   }
-  aims[Controller].front() |= arena.isUnexplored;
+  recurrenceSets[Controller].front() |= arena.isUnexplored;
   while (stuck.any() && hasBudget()) {
     std::vector<uint32_t> distances = distancesTo(0);
     for (Node node = 0; node < arena.size(); ++node)
       stuck[node] = region[node] && distances[node] == Unreachable;
-    blockedNodes |= stuck;
+    nodesCutOffFromMarking |= stuck;
     setRanks(Environment, stuck, ++rankCounter);
     removeAttractor(Environment, stuck, region);
     (lostNodes = region).flip();
@@ -43,22 +43,23 @@ SolvedGame::SolvedGame(const Arena &arena, Player beyond, const Budget &budget)
 }
 
 bool SolvedGame::hasBudget() {
-  if (limit == Budget::Limit::None)
-    limit = budget.exceeded();
-  return limit == Budget::Limit::None;
+  if (exceededLimit == Budget::Limit::None)
+    exceededLimit = budget.exceeded();
+  return exceededLimit == Budget::Limit::None;
 }
 
 SolvedGame::Objective SolvedGame::objective() const {
-  Objective spoiling, assumed{.setsAreAims = true}, whole{.setsAreAims = true};
-  if (arena.problem.buchi)
-    spoiling = {{&aims[Controller].back()}, {Objective()}};
-  for (const BitVector &assumption : aims[Environment]) {
-    assumed.sets.push_back(&assumption);
-    assumed.otherwise.push_back(spoiling);
+  Objective spoiling, assumed{.hasRanksPerSet = true}, whole{.hasRanksPerSet = true};
+  if (arena.problem.buchiCondition)
+    spoiling = {{&recurrenceSets[Controller].back()}, {Objective()}};
+  for (const BitVector &assumption : recurrenceSets[Environment]) {
+    assumed.setsToVisit.push_back(&assumption);
+    assumed.opponentObjectives.push_back(spoiling);
   }
-  for (const BitVector &goal : aims[Controller]) {
-    whole.sets.push_back(&goal);
-    whole.otherwise.push_back(whole.sets.size() <= arena.problem.liveness.size() ? assumed : Objective());
+  for (const BitVector &goal : recurrenceSets[Controller]) {
+    whole.setsToVisit.push_back(&goal);
+    whole.opponentObjectives.push_back(whole.setsToVisit.size() <= arena.problem.liveness.size() ? assumed
+                                                                                                 : Objective());
   }
   return whole;
 }
@@ -67,23 +68,23 @@ SolvedGame::Objective SolvedGame::objective() const {
 /// overwrites the ranks, so a node keeps those of the iteration that decided it.
 BitVector SolvedGame::winningRegion(Player player, const Objective &objective, BitVector region) {
   Player other = player == Controller ? Environment : Controller;
-  size_t count = objective.sets.size();
+  size_t count = objective.setsToVisit.size();
   if (count == 0)
     setRanks(player, region, ++rankCounter);
   for (size_t i = 0, unchanged = 0; unchanged < count && region.any() && hasBudget(); i = (i + 1) % count) {
-    if (objective.setsAreAims)
-      currentAim[player] = i;
-    BitVector targets = *objective.sets[i], avoiding = region;
+    if (objective.hasRanksPerSet)
+      currentSetIndex[player] = i;
+    BitVector targets = *objective.setsToVisit[i], avoiding = region;
     targets &= region;
     uint64_t start = ++rankCounter;
     removeAttractor(player, targets, avoiding);
-    BitVector given = winningRegion(other, objective.otherwise[i], std::move(avoiding));
+    BitVector given = winningRegion(other, objective.opponentObjectives[i], std::move(avoiding));
     setRanks(player, targets, start);
     removeAttractor(other, given, region);
     unchanged = given.any() ? 0 : unchanged + 1;
   }
-  if (objective.setsAreAims)
-    currentAim[player].reset();
+  if (objective.hasRanksPerSet)
+    currentSetIndex[player].reset();
   return region;
 }
 
@@ -99,12 +100,12 @@ void SolvedGame::removeAttractor(Player player, const BitVector &targets, BitVec
     for (Node node : std::exchange(level, {}))
       for (const Transition &edge : arena.incoming(node)) {
         Node from = edge.target;
-        if (!region[from] || !arena.isMove(from, edge.action))
+        if (!region[from] || !arena.ownerCanChoose(from, edge.action))
           continue;
         if (arena.isControllerNode[from] != (player == Controller)) {
           if (escapes[from] == 0)
             escapes[from] = count_if(arena.edges(from), [&](const Transition &t) {
-              return before[t.target] && arena.isMove(from, t.action);
+              return before[t.target] && arena.ownerCanChoose(from, t.action);
             });
           if (--escapes[from] > 0)
             continue;
@@ -116,8 +117,8 @@ void SolvedGame::removeAttractor(Player player, const BitVector &targets, BitVec
 }
 
 void SolvedGame::setRank(Player player, Node node, Rank rank) {
-  if (currentAim[player])
-    ranks[player][*currentAim[player]][node] = rank;
+  if (currentSetIndex[player])
+    ranks[player][*currentSetIndex[player]][node] = rank;
   else
     for (std::vector<Rank> &ofAim : ranks[player])
       ofAim[node] = rank;
@@ -129,10 +130,11 @@ void SolvedGame::setRanks(Player player, const BitVector &nodes, uint64_t own) {
     setRank(player, node, {own, rankCounter});
 }
 
-size_t SolvedGame::nextAim(Player player, size_t aim, Node node) const {
-  for (size_t passed = 0; passed < aims[player].size(); ++passed, aim = (aim + 1) % aims[player].size())
-    if (!aims[player][aim][node])
-      return aim;
+size_t SolvedGame::nextUnvisitedSet(Player player, size_t setIndex, Node node) const {
+  for (size_t passed = 0; passed < recurrenceSets[player].size();
+       ++passed, setIndex = (setIndex + 1) % recurrenceSets[player].size())
+    if (!recurrenceSets[player][setIndex][node])
+      return setIndex;
   return 0;
 }
 
@@ -144,12 +146,12 @@ std::vector<uint32_t> SolvedGame::distancesTo(size_t goal) const {
     distances[queue.emplace_back(node)] = distance;
     isSettled.set(node);
   };
-  for (Node node : aims[Controller][goal].set_bits())
+  for (Node node : recurrenceSets[Controller][goal].set_bits())
     if (!lostNodes[node])
       reach(node, 0);
   for (size_t next = 0; next < queue.size();)
     for (Node node = queue[next++]; const Transition &edge : arena.incoming(node))
-      if (!isSettled[edge.target] && keepsWinning(Controller, goal, edge.target, node))
+      if (!isSettled[edge.target] && isWinningEdge(Controller, goal, edge.target, node))
         reach(edge.target, distances[node] + 1);
   return distances;
 }

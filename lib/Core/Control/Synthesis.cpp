@@ -3,6 +3,7 @@
 #include "SolvedGame.h"
 
 #include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/Sequence.h"
 
@@ -23,7 +24,7 @@ static std::optional<SolvedGame> decideGame(Arena &arena, uint64_t portion, cons
       if (limit != Budget::Limit::None)
         return std::nullopt;
       SolvedGame game(arena, beyond, budget);
-      limit = game.limit;
+      limit = game.exceededLimit;
       lostNodes = game.lostNodes;
       if (limit == Budget::Limit::None &&
           (arena.isUnexplored.none() || lostNodes[arena.initial] == (beyond == SolvedGame::Controller)))
@@ -40,33 +41,34 @@ namespace {
 
 /// Numbers the states of a strategy in order of discovery. Such a state is a node of the game together with the
 /// recurrence set (goal or assumption) that the player heads for there.
-class Situations {
+class StrategyStates {
 public:
-  Situations(const SolvedGame &game, SolvedGame::Player player)
-      : game(game), player(player), numbers(std::max<size_t>(game.aims[player].size(), 1) * game.arena.size()) {
+  StrategyStates(const SolvedGame &game, SolvedGame::Player player)
+      : game(game), player(player),
+        idPlusOneOfState(std::max<size_t>(game.recurrenceSets[player].size(), 1) * game.arena.size()) {
     numberOf(game.arena.initial, 0);
   }
 
-  uint32_t numberOf(Arena::Node node, size_t lastAim) {
-    size_t aim = game.nextAim(player, lastAim, node);
-    uint32_t &number = numbers[aim * game.arena.size() + node];
+  uint32_t numberOf(Arena::Node node, size_t lastSetIndex) {
+    size_t setIndex = game.nextUnvisitedSet(player, lastSetIndex, node);
+    uint32_t &number = idPlusOneOfState[setIndex * game.arena.size() + node];
     if (number == 0) {
-      all.push_back({node, static_cast<uint32_t>(aim)});
-      number = all.size();
+      discoveredStates.push_back({node, static_cast<uint32_t>(setIndex)});
+      number = discoveredStates.size();
     }
     return number - 1;
   }
 
-  struct Situation {
+  struct StrategyState {
     Arena::Node node;
-    uint32_t aim;
+    uint32_t recurrenceSetIndex;
   };
-  std::vector<Situation> all;
+  std::vector<StrategyState> discoveredStates;
 
 private:
   const SolvedGame &game;
   SolvedGame::Player player;
-  std::vector<uint32_t> numbers;
+  std::vector<uint32_t> idPlusOneOfState;
 };
 
 } // namespace
@@ -74,14 +76,14 @@ private:
 /// Adds to `allowed` the one controllable action that the controller permits at a node, and one for each forced choice
 /// (Arena.h) that follows it. That is the winning edge nearest to the goal, but only if the controller must move, the
 /// plant may diverge, or the edge gets nearer to the goal. So an assumption is falsified only where nothing else wins.
-static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<uint32_t> distances,
-                   SmallVectorImpl<Action> &allowed) {
+static void chooseControllableActions(const SolvedGame &game, StrategyStates::StrategyState at,
+                                      ArrayRef<uint32_t> distances, SmallVectorImpl<Action> &allowed) {
   const Transition *best = nullptr;
   for (const Transition &edge : game.arena.edges(at.node))
-    if (Arena::isDemand(at.node, edge))
-      direct(game, {edge.target, at.aim}, distances, allowed);
-    else if (game.arena.controllable[edge.action] &&
-             game.keepsWinning(SolvedGame::Controller, at.aim, at.node, edge.target) &&
+    if (Arena::isEdgeToForcedChoice(at.node, edge))
+      chooseControllableActions(game, {edge.target, at.recurrenceSetIndex}, distances, allowed);
+    else if (game.arena.isActionControllable[edge.action] &&
+             game.isWinningEdge(SolvedGame::Controller, at.recurrenceSetIndex, at.node, edge.target) &&
              (!best || distances[edge.target] < distances[best->target]))
       best = &edge;
   bool diverges = is_contained(game.arena.edges(at.node), Transition{TauAction, at.node});
@@ -89,11 +91,9 @@ static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<ui
     allowed.push_back(best->action);
 }
 
-static constexpr StateId MaxReadableStates = 200, MaxNamedStates = 10'000, MaxMinimizedStates = 200'000;
-
 namespace {
 /// Two controller states that were to be merged, but treat an action differently although the plant offers it in both.
-struct Disagreement {
+struct MergeConflict {
   StateId first, second;
   Action action;
 };
@@ -101,16 +101,16 @@ struct Disagreement {
 
 /// Adds the transitions of the quotient by `classes` to `merged`. Stops at the first two states of a class that
 /// disagree, and returns them.
-static std::optional<Disagreement> mergeClasses(const Lts &whole, const Arena &arena, const Situations &situations,
-                                                ArrayRef<StateId> classes, LtsBuilder &merged) {
+static std::optional<MergeConflict> mergeClasses(const Lts &whole, const Arena &arena, const StrategyStates &situations,
+                                                 ArrayRef<StateId> classes, LtsBuilder &merged) {
   DenseMap<std::pair<StateId, Action>, std::pair<StateId, StateId>> targetAndWitness;
   for (StateId s = 0; s < whole.stateCount(); ++s)
-    for (const Transition &edge : arena.edges(situations.all[s].node)) {
+    for (const Transition &edge : arena.edges(situations.discoveredStates[s].node)) {
       ArrayRef<Transition> allowed = whole.successors(s, edge.action);
       StateId target = allowed.empty() ? ErrorState : classes[allowed.front().target];
       auto [entry, isNew] = targetAndWitness.try_emplace({classes[s], edge.action}, target, s);
       if (entry->second.first != target)
-        return Disagreement{entry->second.second, s, edge.action};
+        return MergeConflict{entry->second.second, s, edge.action};
       if (isNew && target != ErrorState)
         merged.addAction(classes[s], edge.action, target);
     }
@@ -119,21 +119,26 @@ static std::optional<Disagreement> mergeClasses(const Lts &whole, const Arena &a
 
 /// Tries to build a smaller controller with the same closed loop, which tracks the states of only some components. It
 /// starts with no component. Whenever two merged states disagree, it adds a component that distinguishes them.
-static std::optional<Lts> followingFew(const Lts &whole, const Arena &arena, const Situations &situations,
-                                       const Budget &budget) {
+static std::optional<Lts> projectOntoFewComponents(const Lts &whole, const Arena &arena,
+                                                   const StrategyStates &situations, const Budget &budget) {
   std::vector<StateId> classes(whole.stateCount());
-  auto stateOf = [&](StateId s, size_t component) { return arena.componentState(situations.all[s].node, component); };
+  auto stateOf = [&](StateId s, size_t component) {
+    return arena.componentState(situations.discoveredStates[s].node, component);
+  };
   for (std::optional<size_t> added; budget.exceeded() == Budget::Limit::None;) {
     DenseMap<std::pair<StateId, StateId>, StateId> numbers;
     for (StateId s = 0; s < whole.stateCount(); ++s) {
-      classes[s] = numbers.try_emplace({classes[s], added ? stateOf(s, *added) : situations.all[s].aim}, numbers.size())
-                       .first->second;
-      if (numbers.size() > MaxNamedStates)
+      classes[s] =
+          numbers
+              .try_emplace({classes[s], added ? stateOf(s, *added) : situations.discoveredStates[s].recurrenceSetIndex},
+                           numbers.size())
+              .first->second;
+      if (numbers.size() > tuning::MaxNamedControllerStates)
         return std::nullopt;
     }
     LtsBuilder merged(whole.alphabet());
     merged.reserveStates(numbers.size());
-    std::optional<Disagreement> found = mergeClasses(whole, arena, situations, classes, merged);
+    std::optional<MergeConflict> found = mergeClasses(whole, arena, situations, classes, merged);
     if (!found)
       return merged.build(whole.name());
     added.reset();
@@ -148,103 +153,105 @@ static std::optional<Lts> followingFew(const Lts &whole, const Arena &arena, con
 }
 
 static bool wantsMostPermissive(const ControlProblem &problem) {
-  return problem.liveness.empty() && !problem.buchi && !problem.wantsSingleAction;
+  return problem.liveness.empty() && !problem.buchiCondition && !problem.wantsSingleAction;
 }
 
-static void setController(const SolvedGame &game, const Budget &budget, Synthesis &result) {
+static void buildController(const SolvedGame &game, const Budget &budget, Synthesis &result) {
   const Arena &arena = game.arena;
   bool isPermissive = wantsMostPermissive(arena.problem) && arena.isUnexplored.none();
   std::vector<std::vector<uint32_t>> distances;
-  for (size_t goal = 0; goal < game.aims[SolvedGame::Controller].size() && !isPermissive; ++goal)
+  for (size_t goal = 0; goal < game.recurrenceSets[SolvedGame::Controller].size() && !isPermissive; ++goal)
     distances.push_back(game.distancesTo(goal));
   if (distances.empty())
     distances.emplace_back(arena.size());
 
-  Situations situations(game, SolvedGame::Controller);
+  StrategyStates situations(game, SolvedGame::Controller);
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
   std::set<size_t> abandoned;
-  while (rowStart.size() <= situations.all.size()) {
-    Situations::Situation at = situations.all[rowStart.size() - 1];
+  while (rowStart.size() <= situations.discoveredStates.size()) {
+    StrategyStates::StrategyState at = situations.discoveredStates[rowStart.size() - 1];
     SmallVector<Action, 2> allowed;
     if (!isPermissive)
-      direct(game, at, distances[at.aim], allowed);
-    if (distances[at.aim][at.node] == SolvedGame::Unreachable && at.aim < arena.problem.liveness.size())
-      abandoned.insert(at.aim);
+      chooseControllableActions(game, at, distances[at.recurrenceSetIndex], allowed);
+    if (distances[at.recurrenceSetIndex][at.node] == SolvedGame::Unreachable &&
+        at.recurrenceSetIndex < arena.problem.liveness.size())
+      abandoned.insert(at.recurrenceSetIndex);
     for (const Transition &edge : arena.edges(at.node))
       if (edge.action != TauAction && !game.lostNodes[edge.target] &&
-          (isPermissive || !arena.controllable[edge.action] || is_contained(allowed, edge.action)))
-        transitions.push_back({edge.action, situations.numberOf(edge.target, at.aim)});
+          (isPermissive || !arena.isActionControllable[edge.action] || is_contained(allowed, edge.action)))
+        transitions.push_back({edge.action, situations.numberOf(edge.target, at.recurrenceSetIndex)});
     rowStart.push_back(transitions.size());
   }
   Lts whole = LtsBuilder::fromRows(arena.problem.plant.name, arena.alphabet(), std::move(rowStart),
                                    std::move(transitions), std::nullopt, LtsBuilder::Keep::All);
   // Do not merge states if runs may end, because the controller must then show the end by having no move.
   std::optional<Lts> small;
-  if (whole.stateCount() > MaxReadableStates && !arena.problem.mayEndMarked)
-    small = followingFew(whole, arena, situations, budget);
-  if (!small && whole.stateCount() > MaxMinimizedStates)
+  if (whole.stateCount() > tuning::MaxReadableControllerStates && !arena.problem.mayStopInMarkedState)
+    small = projectOntoFewComponents(whole, arena, situations, budget);
+  if (!small && whole.stateCount() > tuning::MaxStatesToMinimizeController)
     result.controller = std::exchange(whole, {});
   else
     result.controller = expectedToStdOptional(minimized(small ? *small : whole, Equivalence::Strong, budget));
   if (!result.controller) {
-    result.limit = budget.exceeded() == Budget::Limit::None ? Budget::Limit::Memory : budget.exceeded();
+    result.exceededLimit = budget.exceeded() == Budget::Limit::None ? Budget::Limit::Memory : budget.exceeded();
     return;
   }
   result.isMostPermissive = isPermissive;
-  result.abandoned.assign(abandoned.begin(), abandoned.end());
-  // Map each state of the minimized controller to a state of `whole`. The minimized controller is numbered breadth first,
-  // so a joint traversal finds its states in order.
+  result.abandonedGoals.assign(abandoned.begin(), abandoned.end());
+  // Map each state of the minimized controller to a state of `whole`. The minimized controller is numbered breadth
+  // first, so a joint traversal finds its states in order.
   std::vector<StateId> origins{Lts::initial()};
-  for (StateId s = 0; !small && s < origins.size() && result.controller->stateCount() <= MaxNamedStates; ++s) {
-    result.plantStates.push_back(arena.plantState(situations.all[origins[s]].node));
+  for (StateId s = 0;
+       !small && s < origins.size() && result.controller->stateCount() <= tuning::MaxNamedControllerStates; ++s) {
+    result.plantStates.push_back(arena.plantState(situations.discoveredStates[origins[s]].node));
     for (auto [own, original] : zip(result.controller->successors(s), whole.successors(origins[s])))
       if (own.target == origins.size())
         origins.push_back(original.target);
   }
 }
 
-static CounterStrategy losingPlayOf(const SolvedGame &game) {
+static CounterStrategy counterStrategyOf(const SolvedGame &game) {
   using Turn = CounterStrategy::Turn;
   const Arena &arena = game.arena;
-  Situations situations(game, SolvedGame::Environment);
+  StrategyStates situations(game, SolvedGame::Environment);
   CounterStrategy play;
-  while (play.positions.size() < situations.all.size()) {
-    Situations::Situation at = situations.all[play.positions.size()];
-    auto rank = [&](Arena::Node node) { return game.rank(SolvedGame::Environment, at.aim, node); };
+  while (play.positions.size() < situations.discoveredStates.size()) {
+    StrategyStates::StrategyState at = situations.discoveredStates[play.positions.size()];
+    auto rank = [&](Arena::Node node) { return game.rank(SolvedGame::Environment, at.recurrenceSetIndex, node); };
     Arena::Node node = at.node;
     ArrayRef<Transition> edges = arena.edges(node);
-    if (!arena.isControllerNode[node] && !game.blockedNodes[node]) {
+    if (!arena.isControllerNode[node] && !game.nodesCutOffFromMarking[node]) {
       const Transition &best = *std::ranges::min_element(edges, {}, [&](const Transition &edge) {
-        return game.lostNodes[edge.target] && arena.isMove(node, edge.action) ? rank(edge.target) : UINT64_MAX;
+        return game.lostNodes[edge.target] && arena.ownerCanChoose(node, edge.action) ? rank(edge.target) : UINT64_MAX;
       });
-      edges = Arena::isDemand(node, best) ? arena.edges(node = best.target) : ArrayRef(best);
+      edges = Arena::isEdgeToForcedChoice(node, best) ? arena.edges(node = best.target) : ArrayRef(best);
     }
-    Turn turn = node == Arena::ErrorNode       ? Turn::Error
-                : game.blockedNodes[at.node]   ? Turn::Blocked
-                : arena.isControllerNode[node] ? Turn::Controller
-                                               : Turn::Environment;
+    Turn turn = node == Arena::ErrorNode               ? Turn::Error
+                : game.nodesCutOffFromMarking[at.node] ? Turn::Blocked
+                : arena.isControllerNode[node]         ? Turn::Controller
+                                                       : Turn::Environment;
     play.positions.push_back({turn, {}, node == Arena::ErrorNode ? 0 : rank(at.node), arena.plantState(at.node)});
     for (const Transition &edge : edges)
-      if (!Arena::isDemand(node, edge))
+      if (!Arena::isEdgeToForcedChoice(node, edge))
         play.positions.back().moves.push_back(
-            {arena.alphabet().label(edge.action), situations.numberOf(edge.target, at.aim)});
+            {arena.alphabet().label(edge.action), situations.numberOf(edge.target, at.recurrenceSetIndex)});
   }
   return play;
 }
 
 Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64_t firstStates) {
-  assert((!problem.marking || (problem.liveness.empty() && !problem.buchi)) && "there is one kind of goal");
+  assert((!problem.marking || (problem.liveness.empty() && !problem.buchiCondition)) && "there is one kind of goal");
   Arena arena(problem, budget);
   Synthesis result;
-  std::optional<SolvedGame> game = decideGame(arena, firstStates, budget, result.limit);
+  std::optional<SolvedGame> game = decideGame(arena, firstStates, budget, result.exceededLimit);
   // If the controller has won before the whole game was explored, it would forbid all actions into the unexplored part.
   // Spend a few more seconds on exploring, to make it more permissive.
-  constexpr uint64_t MaxPermissiveTransitions = 16'000'000;
   if (game && !game->lostNodes[arena.initial] && wantsMostPermissive(problem) && arena.isUnexplored.any()) {
     game.reset();
-    uint64_t affordable = MaxPermissiveTransitions * arena.statistics.states / (arena.statistics.transitions + 1);
-    if (std::optional<SolvedGame> larger = decideGame(arena, affordable, budget, result.limit))
+    uint64_t affordable =
+        tuning::MaxPermissiveGameTransitions * arena.statistics.states / (arena.statistics.transitions + 1);
+    if (std::optional<SolvedGame> larger = decideGame(arena, affordable, budget, result.exceededLimit))
       game.emplace(std::move(*larger));
   }
   result.statistics = arena.statistics;
@@ -254,15 +261,15 @@ Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64
                 [&, &wanted = goal](Arena::Node node) { return arena.holds(wanted, node); }))
       result.neverTrueGoals.push_back(number);
   if (game && game->lostNodes[arena.initial])
-    result.play = losingPlayOf(*game);
+    result.counterStrategy = counterStrategyOf(*game);
   else if (game)
-    setController(*game, budget, result);
+    buildController(*game, budget, result);
   return result;
 }
 
 std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budget &budget) {
   problem.liveness = {{"false", [](function_ref<bool(uint32_t)>) { return false; }}};
-  problem.buchi = problem.marking = std::nullopt;
+  problem.buchiCondition = problem.marking = std::nullopt;
   Arena arena(problem, budget);
   Budget::Limit limit = Budget::Limit::None;
   std::optional<SolvedGame> game = decideGame(arena, UINT64_MAX, budget, limit);
@@ -283,9 +290,8 @@ std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budge
 
 /// Returns a small subset of `names` for which `variant` has a controller. It first finds a minimal subset greedily,
 /// and then tries all smaller subsets until its work limit is reached.
-static Remedy fewestOf(const std::vector<std::string> &names, uint64_t states, const Budget &budget,
-                       function_ref<ControlProblem(const std::vector<bool> &)> variant) {
-  constexpr uint64_t MaxWork = 500'000, WorkOfStart = 200;
+static Remedy findSmallestRemedy(const std::vector<std::string> &names, uint64_t states, const Budget &budget,
+                                 function_ref<ControlProblem(const std::vector<bool> &)> variant) {
   uint64_t work = 4 * states; // Charge the cost of four variants up front, so that a large game gets no search at all.
   Budget::Limit limit = Budget::Limit::None;
   auto helps = [&](const std::vector<bool> &chosen) {
@@ -294,8 +300,9 @@ static Remedy fewestOf(const std::vector<std::string> &names, uint64_t states, c
     ControlProblem problem = variant(chosen);
     Arena arena(problem, budget);
     std::optional<SolvedGame> game =
-        decideGame(arena, 4 * WorkOfStart, budget, limit, MaxWork - std::min(work, MaxWork));
-    work += arena.statistics.states + WorkOfStart;
+        decideGame(arena, 4 * tuning::RemedyVariantSetupStates, budget, limit,
+                   tuning::MaxRemedySearchStates - std::min(work, tuning::MaxRemedySearchStates));
+    work += arena.statistics.states + tuning::RemedyVariantSetupStates;
     return game && !game->lostNodes[arena.initial];
   };
   std::vector<bool> best(names.size(), true);
@@ -329,7 +336,7 @@ Remedy goalsToDrop(const ControlProblem &problem, uint64_t states, const Budget 
     ControlProblem rest = problem;
     std::erase_if(rest.safety, [&](const Component &goal) { return drops(goal.name); });
     std::erase_if(rest.liveness, [&](const StateCondition &goal) { return drops(goal.name); });
-    for (std::optional<StateCondition> *goal : {&rest.buchi, &rest.marking})
+    for (std::optional<StateCondition> *goal : {&rest.buchiCondition, &rest.marking})
       if (*goal && drops((*goal)->name))
         goal->reset();
     return rest;
@@ -340,7 +347,7 @@ Remedy goalsToDrop(const ControlProblem &problem, uint64_t states, const Budget 
       names.push_back(name);
     return false;
   });
-  return fewestOf(names, states, budget, [&](const std::vector<bool> &chosen) {
+  return findSmallestRemedy(names, states, budget, [&](const std::vector<bool> &chosen) {
     return without([&](const std::string &name) { return chosen[find(names, name) - names.begin()]; });
   });
 }
@@ -350,7 +357,7 @@ Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Bu
   std::erase_if(labels, [&](LabelId label) { return problem.controllable.contains(label); });
   std::vector<std::string> names;
   transform(labels, std::back_inserter(names), [&](LabelId label) { return problem.plant.table->text(label).str(); });
-  return fewestOf(names, states, budget, [&](const std::vector<bool> &chosen) {
+  return findSmallestRemedy(names, states, budget, [&](const std::vector<bool> &chosen) {
     ControlProblem stronger = problem;
     for (size_t i = 0; i < labels.size(); ++i)
       if (chosen[i])

@@ -13,6 +13,7 @@
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Support/Characters.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/ScopeExit.h"
@@ -38,24 +39,24 @@ public:
   /// The graph, or null after an error or if the text has none.
   Agraph_t *graph() const { return hasError ? nullptr : root; }
   /// Returns the text after the graph.
-  llvm::StringRef rest() const { return text.substr(offset); }
+  llvm::StringRef remainingText() const { return text.substr(offset); }
   /// Reports why there is no graph.
   void reportError(DiagnosticEngine &diagnostics) const;
   DotGraph takeGraph();
 
 private:
-  int readPiece(llvm::MutableArrayRef<char> buffer);
-  void noteObject(int kind, void *object);
+  int readNextChunk(llvm::MutableArrayRef<char> buffer);
+  void recordCreatedObject(int kind, void *object);
   /// Finds the last occurrence of a name or an arrow in the text that has just been read.
-  llvm::SMRange placeOf(llvm::StringRef token) const;
+  llvm::SMRange findRecentToken(llvm::StringRef token) const;
 
-  static inline DotParse *current = nullptr;
+  static inline DotParse *activeParse = nullptr;
 
-  llvm::StringRef text, lastPiece;
+  llvm::StringRef text, lastChunk;
   size_t offset = 0, offsetOfLastObject = 0;
   // libcgraph keeps pointers to these three structures until the graph is closed.
-  Agiddisc_t names = AgIdDisc;
-  Agiodisc_t input = AgIoDisc;
+  Agiddisc_t idDiscipline = AgIdDisc;
+  Agiodisc_t ioDiscipline = AgIoDisc;
   Agdisc_t discipline = AgDefaultDisc;
   Agraph_t *root = nullptr;
   bool hasError = false;
@@ -74,16 +75,18 @@ static llvm::StringRef dotAttribute(void *object, llvm::StringLiteral name) {
   return agget(object, const_cast<char *>(name.data()));
 }
 
-DotParse::DotParse(llvm::StringRef text) : text(text), lastPiece(text.take_front(0)) {
-  current = this;
-  input.afread = [](void *, char *buffer, int size) { return current->readPiece({buffer, static_cast<size_t>(size)}); };
-  names.idregister = [](void *, int kind, void *object) { current->noteObject(kind, object); };
-  names.map = [](void *state, int kind, char *name, IDTYPE *id, int create) {
+DotParse::DotParse(llvm::StringRef text) : text(text), lastChunk(text.take_front(0)) {
+  activeParse = this;
+  ioDiscipline.afread = [](void *, char *buffer, int size) {
+    return activeParse->readNextChunk({buffer, static_cast<size_t>(size)});
+  };
+  idDiscipline.idregister = [](void *, int kind, void *object) { activeParse->recordCreatedObject(kind, object); };
+  idDiscipline.map = [](void *state, int kind, char *name, IDTYPE *id, int create) {
     std::string canonical = canonicalName(name);
     return AgIdDisc.map(state, kind, name ? canonical.data() : nullptr, id, create);
   };
-  discipline.id = &names;
-  discipline.io = &input;
+  discipline.id = &idDiscipline;
+  discipline.io = &ioDiscipline;
   agreseterrors();
   root = agread(this, &discipline);
   hasError = agerrors() >= AGERR;
@@ -102,28 +105,27 @@ DotParse::~DotParse() {
 /// Gives the parser its next chunk of text, and returns the length. A chunk ends at a closing brace, so that nothing
 /// after the graph is consumed, and after each statement, so that positions are exact. Unicode blanks become spaces,
 /// CRLF becomes LF, and invisible characters are dropped.
-int DotParse::readPiece(llvm::MutableArrayRef<char> buffer) {
+int DotParse::readNextChunk(llvm::MutableArrayRef<char> buffer) {
   if (agerrors() >= AGERR)
     return 0;
   // Use larger chunks within a very long statement. The scanner rescans an unfinished token for each chunk, which would
   // make a huge token slow.
-  constexpr size_t LongestExactStatement = 1 << 14;
-  llvm::StringRef ends = offset - offsetOfLastObject > LongestExactStatement ? "}" : "}-;\n";
+  llvm::StringRef ends = offset - offsetOfLastObject > tuning::MaxPreciseDotStatementBytes ? "}" : "}-;\n";
   size_t begin = offset, count = 0;
   while (count < buffer.size() && offset < text.size() && (count == 0 || !ends.contains(buffer[count - 1]))) {
-    auto [kind, bytes] = firstCharacter(rest());
-    if (kind != TextCharacter::Invisible && !rest().starts_with("\r\n"))
+    auto [kind, bytes] = firstCharacter(remainingText());
+    if (kind != TextCharacter::Invisible && !remainingText().starts_with("\r\n"))
       buffer[count++] = kind == TextCharacter::Blank ? ' ' : text[offset];
     offset += kind == TextCharacter::Other ? 1 : bytes.size();
   }
   if (llvm::StringRef piece = text.slice(begin, offset).trim(); !piece.empty())
-    lastPiece = piece;
+    lastChunk = piece;
   return static_cast<int>(count);
 }
 
-llvm::SMRange DotParse::placeOf(llvm::StringRef token) const {
-  constexpr size_t Reach = 1024;
-  llvm::StringRef recent = text.take_front(offset).take_back(Reach);
+llvm::SMRange DotParse::findRecentToken(llvm::StringRef token) const {
+  constexpr size_t MaxTokenLookBehind = 1024;
+  llvm::StringRef recent = text.take_front(offset).take_back(MaxTokenLookBehind);
   auto joins = [&](size_t at) {
     auto isNamePart = [](char c) { return llvm::isAlnum(c) || c == '_'; };
     return at > 0 && at < recent.size() && isNamePart(recent[at - 1]) && isNamePart(recent[at]);
@@ -131,32 +133,32 @@ llvm::SMRange DotParse::placeOf(llvm::StringRef token) const {
   for (size_t end = recent.size(); end >= token.size() && !token.empty(); --end)
     if (recent.take_front(end).ends_with(token) && !joins(end - token.size()) && !joins(end))
       return TextCursor::rangeOf(recent.slice(end - token.size(), end));
-  return TextCursor::rangeOf(lastPiece);
+  return TextCursor::rangeOf(lastChunk);
 }
 
 /// Records a graph, node or edge that the parser has just created. At this point a node has only its default
 /// attributes.
-void DotParse::noteObject(int kind, void *object) {
+void DotParse::recordCreatedObject(int kind, void *object) {
   offsetOfLastObject = offset;
   if (kind == AGRAPH) {
     if (graphs.empty())
-      result.where = TextCursor::rangeOf(lastPiece.take_until([](char c) { return c == '{'; }).rtrim());
+      result.sourceRange = TextCursor::rangeOf(lastChunk.take_until([](char c) { return c == '{'; }).rtrim());
     graphs.push_back(object);
   } else if (kind == AGNODE) {
     nodes.push_back(object);
     DotGraph::Node &node = result.nodes.emplace_back();
     node.shape = dotAttribute(object, "shape");
     node.hasDoubleOutline = dotAttribute(object, "peripheries") == "2";
-    node.where = placeOf(agnameof(object));
+    node.sourceRange = findRecentToken(agnameof(object));
   } else {
     edges.push_back(object);
-    result.edges.emplace_back().where = placeOf("->");
+    result.edges.emplace_back().sourceRange = findRecentToken("->");
   }
 }
 
 void DotParse::reportError(DiagnosticEngine &diagnostics) const {
   if (!hasError) {
-    diagnostics.error(TextCursor::rangeOf(lastPiece), "expected 'digraph'");
+    diagnostics.error(TextCursor::rangeOf(lastChunk), "expected 'digraph'");
     return;
   }
   // Drop the line number from the library's message, because it is wrong after a multi-line string.
@@ -165,9 +167,9 @@ void DotParse::reportError(DiagnosticEngine &diagnostics) const {
   detail = detail.ltrim("0123456789");
   llvm::StringRef token = detail;
   bool hasToken = token.consume_front(" near '") && token.consume_back("'");
-  constexpr size_t LongestDetail = 100;
-  diagnostics.error(hasToken ? placeOf(token) : TextCursor::rangeOf(lastPiece),
-                    "Graphviz cannot read the graph: " + cause + detail.take_front(LongestDetail));
+  constexpr size_t MaxErrorDetailLength = 100;
+  diagnostics.error(hasToken ? findRecentToken(token) : TextCursor::rangeOf(lastChunk),
+                    "Graphviz cannot read the graph: " + cause + detail.take_front(MaxErrorDetailLength));
 }
 
 //===----------------------------------------------------------------------===//
@@ -184,10 +186,10 @@ static DotGraph::Direction drawnDirection(void *edge) {
   llvm::StringRef head = arrowhead("arrowhead", dir != "back" && dir != "none");
   llvm::StringRef tail = arrowhead("arrowtail", dir == "back" || dir == "both");
   if (head == tail)
-    return head == "none" ? Unclear : Both;
+    return head == "none" ? Ambiguous : Both;
   if (tail == "none")
     return Forward;
-  return head == "none" ? Back : Unclear;
+  return head == "none" ? Back : Ambiguous;
 }
 
 DotGraph DotParse::takeGraph() {
@@ -212,17 +214,17 @@ DotGraph DotParse::takeGraph() {
     edge.direction = drawnDirection(object);
   }
   for (void *object : graphs)
-    if (llvm::StringRef labels = dotAttribute(object, DotUnusedLabels); !labels.empty())
+    if (llvm::StringRef labels = dotAttribute(object, DotUnusedLabelsAttribute); !labels.empty())
       result.unusedLabels.push_back(labels.str());
   return std::move(result);
 }
 
 /// Returns true if the text has only blanks and comments. The test parses it between the name and the body of a dummy
 /// graph.
-static bool isDotFiller(llvm::StringRef text) {
+static bool isOnlyBlanksAndComments(llvm::StringRef text) {
   std::string wrapped = ("digraph g\n" + text + "\n{}").str();
   DotParse parse(wrapped);
-  return parse.graph() && parse.rest().empty();
+  return parse.graph() && parse.remainingText().empty();
 }
 
 /// Parses the graph at the start of the text, and removes it from the text.
@@ -234,10 +236,11 @@ static std::optional<DotGraph> consumeDotGraph(llvm::StringRef &text, Diagnostic
   }
   DotGraph graph = parse.takeGraph();
   if (!agisdirected(parse.graph())) {
-    diagnostics.error(graph.where, "a graph without directions is no transition system; it has to be a 'digraph'");
+    diagnostics.error(graph.sourceRange,
+                      "a graph without directions is no transition system; it has to be a 'digraph'");
     return std::nullopt;
   }
-  text = parse.rest().ltrim();
+  text = parse.remainingText().ltrim();
   return graph;
 }
 
@@ -251,7 +254,7 @@ std::optional<DotGraph> parseDot(llvm::StringRef text, DiagnosticEngine &diagnos
   std::scoped_lock lock(library);
   llvm::scope_exit restoreMessages([level = agseterr(AGMAX)] { agseterr(level); }); // AGMAX silences libcgraph.
   std::optional<DotGraph> graph = consumeDotGraph(text, diagnostics);
-  if (graph && !isDotFiller(text)) {
+  if (graph && !isOnlyBlanksAndComments(text)) {
     diagnostics.error(TextCursor::rangeOf(text.take_front(1)), "unexpected text after the graph; a file has one");
     return std::nullopt;
   }

@@ -41,7 +41,7 @@ void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style, llvm::Arr
   writeDotText(lts.name(), os);
   os << "\" {\n  rankdir=LR;\n  node [shape=circle];\n  start [shape=point, label=\"\"];\n  start -> 0;\n";
   if (std::vector<std::string> idle = unusedLabels(lts, style); !idle.empty()) {
-    os << "  " << DotUnusedLabels << "=\"";
+    os << "  " << DotUnusedLabelsAttribute << "=\"";
     writeDotLines(idle, os);
     os << "\";\n";
   }

@@ -21,9 +21,9 @@ public:
   }
   std::optional<Lts> read(std::string name) {
     unsigned errors = diagnostics.errorCount();
-    if (!addEdges() || !addIdleLabels() || !findFirst() || !build())
+    if (!addEdges() || !addUnusedLabels() || !findInitialState() || !buildLts())
       return std::nullopt;
-    refuseAccepting();
+    reportAcceptingStates();
     if (diagnostics.errorCount() != errors)
       return std::nullopt;
     return builder.build(std::move(name), LtsBuilder::Keep::All);
@@ -31,25 +31,25 @@ public:
 
 private:
   struct Node : DotGraph::Node {
-    bool isRingedAsFirst = false;
+    bool isOutlinedAsInitial = false;
     bool hasIncoming = false, hasOutgoing = false, hasLabelledOutgoing = false;
-    bool isDrawn() const;
+    bool isVisible() const;
     bool looksAccepting() const;
     /// Returns true if this is the invisible source of the arrow that marks the initial state.
-    bool isEntry() const { return !isDrawn() && !hasIncoming && hasOutgoing && !hasLabelledOutgoing; }
-    bool isState() const { return isDrawn() || hasIncoming || hasLabelledOutgoing; }
-    bool isSinkCalled(const char *word) const { return !hasOutgoing && (name == word || label == word); }
-    bool isError() const { return isSinkCalled("ERROR"); }
-    bool isEnd() const { return isSinkCalled("END") && !isError(); }
+    bool isInitialArrowSource() const { return !isVisible() && !hasIncoming && hasOutgoing && !hasLabelledOutgoing; }
+    bool isState() const { return isVisible() || hasIncoming || hasLabelledOutgoing; }
+    bool isSinkNamed(const char *word) const { return !hasOutgoing && (name == word || label == word); }
+    bool isError() const { return isSinkNamed("ERROR"); }
+    bool isEnd() const { return isSinkNamed("END") && !isError(); }
   };
   /// One direction of an edge, as it is drawn.
   struct Edge {
     uint32_t from, to;
     const std::vector<LabelId> *actions;
-    llvm::SMRange where;
+    llvm::SMRange sourceRange;
   };
 
-  bool fail(llvm::SMRange where, const llvm::Twine &message) {
+  bool reportError(llvm::SMRange where, const llvm::Twine &message) {
     diagnostics.error(where, message);
     return false;
   }
@@ -57,11 +57,11 @@ private:
   const std::vector<LabelId> *actionsOf(llvm::StringRef label, llvm::SMRange where);
   void addEdge(const Edge &edge);
   bool addEdges();
-  bool addIdleLabels();
-  bool findFirst();
+  bool addUnusedLabels();
+  bool findInitialState();
   std::vector<uint32_t> orderedStates() const;
-  bool build();
-  void refuseAccepting();
+  bool buildLts();
+  void reportAcceptingStates();
 
   const DotGraph &graph;
   DiagnosticEngine &diagnostics;
@@ -70,7 +70,7 @@ private:
   std::vector<Node> nodes;
   std::vector<Edge> edges;
   llvm::StringMap<std::vector<LabelId>> actionsOfLabel;
-  uint32_t first = 0;
+  uint32_t initialNode = 0;
 };
 
 } // namespace
@@ -124,23 +124,24 @@ bool DotReader::addEdges() {
   using enum DotGraph::Direction;
   for (const DotGraph::Edge &edge : graph.edges) {
     if (edge.hasMarkup)
-      return fail(edge.where, "an HTML label cannot be the name of an action");
-    if (edge.direction == Unclear)
-      return fail(edge.where, "the direction of this edge is unclear; it needs one arrowhead, or two equal ones");
-    const std::vector<LabelId> *actions = actionsOf(edge.label, edge.where);
+      return reportError(edge.sourceRange, "an HTML label cannot be the name of an action");
+    if (edge.direction == Ambiguous)
+      return reportError(edge.sourceRange,
+                         "the direction of this edge is unclear; it needs one arrowhead, or two equal ones");
+    const std::vector<LabelId> *actions = actionsOf(edge.label, edge.sourceRange);
     if (!actions)
       return false;
     if (edge.direction != Back)
-      addEdge({edge.tail, edge.head, actions, edge.where});
+      addEdge({edge.tail, edge.head, actions, edge.sourceRange});
     if (edge.direction != Forward)
-      addEdge({edge.head, edge.tail, actions, edge.where});
+      addEdge({edge.head, edge.tail, actions, edge.sourceRange});
   }
   return true;
 }
 
-bool DotReader::addIdleLabels() {
+bool DotReader::addUnusedLabels() {
   for (const std::string &lines : graph.unusedLabels) {
-    const std::vector<LabelId> *actions = actionsOf(lines, graph.where);
+    const std::vector<LabelId> *actions = actionsOf(lines, graph.sourceRange);
     if (!actions)
       return false;
     for (LabelId label : *actions)
@@ -153,24 +154,24 @@ bool DotReader::addIdleLabels() {
 // From a graph to a transition system
 //===----------------------------------------------------------------------===//
 
-bool DotReader::Node::isDrawn() const {
+bool DotReader::Node::isVisible() const {
   static const std::string invisible[] = {"point", "none", "plaintext", "plain"};
   return !llvm::is_contained(invisible, shape) && !style.contains("invis");
 }
 
 /// Finds the initial state by the rules of readDot(), and removes the arrow that marks it. Returns false after an
 /// error.
-bool DotReader::findFirst() {
+bool DotReader::findInitialState() {
   const Edge *arrow = nullptr;
   for (const Edge &edge : edges) {
-    if (!nodes[edge.from].isEntry())
+    if (!nodes[edge.from].isInitialArrowSource())
       continue;
     if (arrow)
-      return fail(edge.where, "a second arrow to a first state; a transition system has one");
+      return reportError(edge.sourceRange, "a second arrow to a first state; a transition system has one");
     arrow = &edge;
   }
   if (arrow) {
-    first = arrow->to;
+    initialNode = arrow->to;
     edges.erase(edges.begin() + (arrow - edges.data()));
     return true;
   }
@@ -178,17 +179,18 @@ bool DotReader::findFirst() {
   auto marked = llvm::find_if(nodes, isMarked);
   bool hasMark = llvm::count_if(nodes, isMarked) == 1;
   if (hasMark)
-    marked->isRingedAsFirst = true;
+    marked->isOutlinedAsInitial = true;
   else
     marked = llvm::find_if(nodes, [](const Node &node) { return node.isState(); });
   if (nodes.empty())
-    return fail(graph.where, "the graph has no nodes");
-  first = marked == nodes.end() ? 0 : static_cast<uint32_t>(marked - nodes.begin());
+    return reportError(graph.sourceRange, "the graph has no nodes");
+  initialNode = marked == nodes.end() ? 0 : static_cast<uint32_t>(marked - nodes.begin());
   // Taking the first node is only a guess, because drawings of automata often list their accepting states first.
-  if (!hasMark && !edges.empty() && edges.front().from != first)
+  if (!hasMark && !edges.empty() && edges.front().from != initialNode)
     diagnostics
-        .refuse(Warning::GuessedStart, nodes[first].where,
-                "no first state is marked; '" + nodes[first].name + "' would be taken, because it is mentioned first")
+        .refuse(Warning::GuessedStart, nodes[initialNode].sourceRange,
+                "no first state is marked; '" + nodes[initialNode].name +
+                    "' would be taken, because it is mentioned first")
         .note("an arrow from a point marks it: __start [shape=point]; __start -> \"" + nodes[edges.front().from].name +
               "\";");
   return true;
@@ -201,19 +203,19 @@ std::vector<uint32_t> DotReader::orderedStates() const {
   bool areNumbers = true;
   std::vector<uint64_t> numbers(nodes.size());
   for (uint32_t n = 0; n < nodes.size(); ++n)
-    if (n == first || (nodes[n].isState() && !nodes[n].isError())) {
+    if (n == initialNode || (nodes[n].isState() && !nodes[n].isError())) {
       states.push_back(n);
       areNumbers &= !llvm::StringRef(nodes[n].name).getAsInteger(10, numbers[n]);
     }
   llvm::stable_sort(states, [&](uint32_t a, uint32_t b) {
-    if (a == first || b == first)
-      return a == first && b != first;
+    if (a == initialNode || b == initialNode)
+      return a == initialNode && b != initialNode;
     return areNumbers && numbers[a] < numbers[b];
   });
   return states;
 }
 
-bool DotReader::build() {
+bool DotReader::buildLts() {
   std::vector<StateId> stateOf(nodes.size(), ErrorState);
   std::optional<StateId> end;
   for (uint32_t node : orderedStates()) {
@@ -233,7 +235,7 @@ bool DotReader::build() {
     builder.setEnd(*end);
   for (const Edge &edge : edges) {
     if (edge.actions->empty())
-      return fail(edge.where, "an edge needs a label, which names the action; a silent step is 'tau'");
+      return reportError(edge.sourceRange, "an edge needs a label, which names the action; a silent step is 'tau'");
     for (LabelId action : *edge.actions)
       builder.add(stateOf[edge.from], action, stateOf[edge.to]);
   }
@@ -243,15 +245,15 @@ bool DotReader::build() {
 /// Returns true if the node is drawn as an accepting state. A double outline does not count on END, an idle state or
 /// the initial state, where it has another meaning.
 bool DotReader::Node::looksAccepting() const {
-  return ((hasDoubleOutline && !isRingedAsFirst) || shape.starts_with("double")) && !isEnd() && !isIdle;
+  return ((hasDoubleOutline && !isOutlinedAsInitial) || shape.starts_with("double")) && !isEnd() && !isIdle;
 }
 
-void DotReader::refuseAccepting() {
+void DotReader::reportAcceptingStates() {
   auto accepting = llvm::find_if(nodes, std::mem_fn(&Node::looksAccepting));
   if (accepting == nodes.end() || llvm::all_of(orderedStates(), [&](uint32_t n) { return nodes[n].looksAccepting(); }))
     return;
   diagnostics
-      .refuse(Warning::DroppedAcceptance, accepting->where,
+      .refuse(Warning::DroppedAcceptance, accepting->sourceRange,
               "'" + accepting->name + "' is drawn as an accepting state, but in a transition system all runs count")
       .note("a loop with an action of its own on each accepting state keeps the difference");
 }

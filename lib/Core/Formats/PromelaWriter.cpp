@@ -236,18 +236,18 @@ void PromelaWriter::addTau() {
 /// The states without steps that are no deadlock.
 std::optional<std::string> PromelaWriter::terminationGuard() const {
   RestRule rule = net.restRule();
-  if (!rule.isPossible())
+  if (!rule.isSatisfiable())
     return std::nullopt;
   std::vector<std::string> guard;
   // Idle components and servers go on as long as they can.
-  if (rule.hasIdle() || any_of(net.components, [](const Component &c) { return c.rest != nullptr; }))
+  if (rule.hasIdle() || any_of(net.components, [](const Component &c) { return c.restProfile != nullptr; }))
     guard.emplace_back("timeout");
-  for (const RestRule::Cover &cover : rule.covers()) {
+  for (const RestRule::StatusClause &cover : rule.clauses()) {
     std::vector<std::string> members;
     for (auto [c, standing] : cover) {
       std::vector<StateId> states;
       for (StateId s = 0; s < net.components[c].lts->stateCount(); ++s)
-        if (rule.standing(c, *net.components[c].lts, s) == standing)
+        if (rule.statusOf(c, *net.components[c].lts, s) == standing)
           states.push_back(s);
       members.push_back(isIn(c, states));
     }
@@ -258,7 +258,8 @@ std::optional<std::string> PromelaWriter::terminationGuard() const {
     const Lts &lts = *component.lts;
     std::vector<StateId> quiet;
     for (StateId s = 0; s < lts.stateCount(); ++s)
-      if (rule.constrains(c) ? (rule.allowed(c) & rule.standing(c, lts, s)) != 0 : lts.successors(s, TauAction).empty())
+      if (rule.restrictsStatusOf(c) ? (rule.allowedStatuses(c) & rule.statusOf(c, lts, s)) != 0
+                                    : lts.successors(s, TauAction).empty())
         quiet.push_back(s);
     std::string condition = isIn(c, quiet);
     if (!condition.empty())

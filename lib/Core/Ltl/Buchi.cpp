@@ -67,14 +67,14 @@ std::optional<GeneralizedAutomaton> wholeTableau(const LtlPool &pool, LtlId form
     for (Letter letter = 0; letter < pool.alphabet().size(); ++letter) {
       BitVector values = tableau.valuesAfter(s, letter);
       std::optional<std::vector<Tableau::Edge>> edges(std::in_place);
-      if (!possible || possible->admits(values, support))
+      if (!possible || possible->hasMatchingValuation(values, support))
         edges = tableau.edges(s, letter, values);
       else if (acceptsStrays)
         edges->push_back(tableau.edgeAcceptingAll());
       if (!edges)
         return std::nullopt;
       for (Tableau::Edge edge : *edges)
-        row.push_back({letter, edge.target, edge.pending});
+        row.push_back({letter, edge.target, edge.pendingSetId});
     }
     llvm::sort(row);
     row.erase(std::unique(row.begin(), row.end()), row.end());
@@ -107,9 +107,11 @@ private:
   bool isPending(const Edge &edge, LtlId until) const {
     return is_contained(automaton.pendingSets[edge.pending], until);
   }
-  bool staysInside(StateId from, const Edge &edge) const { return components.of[from] == components.of[edge.target]; }
-  bool isAccepting(StateId s) const { return acceptingComponent[components.of[s]]; }
-  unsigned topLevel(StateId s) const { return static_cast<unsigned>(untils[components.of[s]].size()); }
+  bool staysInside(StateId from, const Edge &edge) const {
+    return components.componentOfNode[from] == components.componentOfNode[edge.target];
+  }
+  bool isAccepting(StateId s) const { return acceptingComponent[components.componentOfNode[s]]; }
+  unsigned topLevel(StateId s) const { return static_cast<unsigned>(untils[components.componentOfNode[s]].size()); }
   unsigned nextLevel(StateId from, unsigned level, const Edge &edge) const;
   StateId number(StateId state, unsigned level);
 
@@ -131,7 +133,7 @@ void Degeneralization::findUntils() {
     for (const Edge &edge : automaton.rows[s]) {
       if (!staysInside(s, edge))
         continue;
-      uint32_t c = components.of[s];
+      uint32_t c = components.componentOfNode[s];
       const LtlClause &pending = automaton.pendingSets[edge.pending];
       LtlClause both, common;
       std::set_union(untils[c].begin(), untils[c].end(), pending.begin(), pending.end(), std::back_inserter(both));
@@ -167,7 +169,7 @@ unsigned Degeneralization::nextLevel(StateId from, unsigned level, const Edge &e
     return entersAtTop[edge.target] ? top : 0;
   if (level == top)
     level = 0;
-  const LtlClause &order = untils[components.of[from]];
+  const LtlClause &order = untils[components.componentOfNode[from]];
   while (level < top && !isPending(edge, order[level]))
     ++level;
   return level;
@@ -257,8 +259,8 @@ std::optional<bool> acceptAlike(const BuchiAutomaton &first, const BuchiAutomato
   std::vector<unsigned> accepted(components.count());
   for (auto [node, row] : llvm::enumerate(moves))
     for (const Move &move : row)
-      if (components.of[node] == components.of[move.target])
-        accepted[components.of[node]] |= move.accepted;
+      if (components.componentOfNode[node] == components.componentOfNode[move.target])
+        accepted[components.componentOfNode[node]] |= move.accepted;
   return llvm::is_contained(accepted, 3U);
 }
 

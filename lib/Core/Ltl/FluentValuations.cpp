@@ -6,12 +6,12 @@ using namespace llvm;
 
 namespace tenon {
 
-bool FluentValuations::admits(BitVector values, const BitVector &support) {
+bool FluentValuations::hasMatchingValuation(BitVector values, const BitVector &support) {
   if (support.none())
     return true;
   auto [entry, isNew] = projectionsBySupport.try_emplace(support);
   if (isNew)
-    for (BitVector combination : all)
+    for (BitVector combination : valuations)
       entry->second.insert(combination &= support);
   return entry->second.contains(values &= support);
 }

@@ -2,6 +2,8 @@
 
 #include "LetterBuchi.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <algorithm>
@@ -50,29 +52,30 @@ static void cleanMarks(LetterBuchi &automaton, const Components &components) {
   for (StateId s = 0; s < automaton.size(); ++s) {
     rejecting.addState(false);
     for (const LetterBuchi::Edge &e : automaton.rows[s])
-      if (!automaton.accepting[s] && !automaton.accepting[e.target] && components.of[s] == components.of[e.target])
+      if (!automaton.accepting[s] && !automaton.accepting[e.target] &&
+          components.componentOfNode[s] == components.componentOfNode[e.target])
         rejecting.rows[s].push_back(e);
   }
   Components cycles = rejecting.components();
   std::vector<bool> hasRejectingCycle(components.count(), false), hasAccepting(components.count(), false);
   for (StateId s = 0; s < automaton.size(); ++s) {
-    if (!cycles.trivial[cycles.of[s]])
-      hasRejectingCycle[components.of[s]] = true;
+    if (!cycles.isTrivial[cycles.componentOfNode[s]])
+      hasRejectingCycle[components.componentOfNode[s]] = true;
     if (automaton.accepting[s])
-      hasAccepting[components.of[s]] = true;
+      hasAccepting[components.componentOfNode[s]] = true;
   }
   std::map<std::vector<LetterBuchi::Edge>, bool> marks;
   for (StateId s = 0; s < automaton.size(); ++s) {
-    uint32_t component = components.of[s];
-    if (components.trivial[component])
+    uint32_t component = components.componentOfNode[s];
+    if (components.isTrivial[component])
       automaton.accepting[s] = false;
     else if (hasAccepting[component] && !hasRejectingCycle[component])
       automaton.accepting[s] = true;
-    if (!components.trivial[component])
+    if (!components.isTrivial[component])
       marks.try_emplace(automaton.rows[s], automaton.accepting[s]);
   }
   for (StateId s = 0; s < automaton.size(); ++s)
-    if (components.trivial[components.of[s]])
+    if (components.isTrivial[components.componentOfNode[s]])
       if (auto twin = marks.find(automaton.rows[s]); twin != marks.end())
         automaton.accepting[s] = twin->second;
 }
@@ -82,22 +85,22 @@ void trim(LetterBuchi &automaton) {
   // Components come in an order in which successors are first.
   std::vector<bool> useful(components.count(), false);
   for (StateId s = 0; s < automaton.size(); ++s)
-    if (automaton.accepting[s] && !components.trivial[components.of[s]])
-      useful[components.of[s]] = true;
+    if (automaton.accepting[s] && !components.isTrivial[components.componentOfNode[s]])
+      useful[components.componentOfNode[s]] = true;
   std::vector<std::vector<StateId>> members(components.count());
   for (StateId s = 0; s < automaton.size(); ++s)
-    members[components.of[s]].push_back(s);
+    members[components.componentOfNode[s]].push_back(s);
   for (uint32_t c = 0; c < components.count(); ++c)
     for (StateId s : members[c])
       for (const LetterBuchi::Edge &e : automaton.rows[s])
-        if (useful[components.of[e.target]])
+        if (useful[components.componentOfNode[e.target]])
           useful[c] = true;
   std::vector<StateId> order{0};
   std::vector<bool> seen(automaton.size(), false);
   seen[0] = true;
   for (size_t i = 0; i < order.size(); ++i)
     for (const LetterBuchi::Edge &e : automaton.rows[order[i]])
-      if (!seen[e.target] && useful[components.of[e.target]]) {
+      if (!seen[e.target] && useful[components.componentOfNode[e.target]]) {
         seen[e.target] = true;
         order.push_back(e.target);
       }
@@ -183,14 +186,13 @@ static std::optional<std::vector<BitVector>> directSimulation(const LetterBuchi 
 }
 
 bool reduceBySimulation(LetterBuchi &automaton, const Budget &budget) {
-  constexpr uint64_t MaxWork = uint64_t(1) << 22;
   for (StateId before = ~StateId(0); automaton.size() < before;) {
     reduceByBisimulation(automaton);
     before = automaton.size();
     uint64_t edges = 0;
     for (const auto &row : automaton.rows)
       edges += row.size();
-    if (edges * automaton.size() > MaxWork)
+    if (edges * automaton.size() > tuning::MaxBuchiSimulationSize)
       return true;
     std::optional<std::vector<BitVector>> simulatedBy = directSimulation(automaton, budget);
     if (!simulatedBy)

@@ -92,12 +92,12 @@ void LimitDeterminization::classify() {
   accepting.assign(components.count(), false);
   deterministic.assign(components.count(), true);
   for (StateId s = 0; s < automaton.size(); ++s) {
-    uint32_t c = components.of[s];
-    if (automaton.accepting[s] && !components.trivial[c])
+    uint32_t c = components.componentOfNode[s];
+    if (automaton.accepting[s] && !components.isTrivial[c])
       accepting[c] = true;
     std::optional<Letter> last;
     for (const LetterBuchi::Edge &e : automaton.rows[s]) {
-      if (components.of[e.target] != c)
+      if (components.componentOfNode[e.target] != c)
         continue;
       if (last == e.letter)
         deterministic[c] = false;
@@ -132,10 +132,10 @@ void LimitDeterminization::classify() {
 
 /// A deterministic component is followed from where it is entered, any other one from an accepting state.
 bool LimitDeterminization::jumpsTo(StateId from, StateId to) const {
-  uint32_t c = components.of[to];
+  uint32_t c = components.componentOfNode[to];
   if (settled[to] || !accepting[c])
     return false;
-  return deterministic[c] ? components.of[from] != c : bool(automaton.accepting[to]);
+  return deterministic[c] ? components.componentOfNode[from] != c : bool(automaton.accepting[to]);
 }
 
 LimitDeterminization::Set LimitDeterminization::step(const Set &from, Letter letter, uint32_t component) const {
@@ -143,7 +143,7 @@ LimitDeterminization::Set LimitDeterminization::step(const Set &from, Letter let
   for (StateId s : from) {
     auto edge = llvm::lower_bound(automaton.rows[s], LetterBuchi::Edge{letter, 0});
     for (; edge != automaton.rows[s].end() && edge->letter == letter; ++edge)
-      if (components.of[edge->target] == component)
+      if (components.componentOfNode[edge->target] == component)
         result.push_back(edge->target);
   }
   llvm::sort(result);
@@ -193,7 +193,7 @@ void LimitDeterminization::expandCopy(StateId from) {
 
 void LimitDeterminization::expandFollow(StateId from) {
   Breakpoint breakpoint = origins[from].breakpoint;
-  uint32_t component = components.of[breakpoint.set.front()];
+  uint32_t component = components.componentOfNode[breakpoint.set.front()];
   if (breakpoint.reached == breakpoint.set)
     breakpoint.reached.clear();
   for (Letter letter = 0; letter < automaton.letterCount; ++letter) {
@@ -212,7 +212,7 @@ void LimitDeterminization::expandFollow(StateId from) {
 
 std::optional<LetterBuchi> LimitDeterminization::run() {
   result.letterCount = automaton.letterCount;
-  uint32_t initialComponent = components.of[0];
+  uint32_t initialComponent = components.componentOfNode[0];
   bool startsInside = !settled[0] && accepting[initialComponent] && deterministic[initialComponent];
   if (startsInside && !copied[0]) {
     followFrom(0);

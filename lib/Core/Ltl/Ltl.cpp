@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Ltl/Ltl.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/Hashing.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -11,9 +13,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-static constexpr size_t MaxAbsorbed = 128;
-static constexpr size_t MaxContradicted = 16;
 
 LtlPool::LtlPool(const StepAlphabet &alphabet) : steps(alphabet) {
   trueId = letters(BitVector(steps.size(), true));
@@ -249,7 +248,7 @@ std::vector<LtlPool::Operands> LtlPool::groupByFluents(ArrayRef<LtlId> disjuncts
 }
 
 void LtlPool::absorbOperands(Kind kind, Operands &operands) {
-  if (operands.size() > MaxAbsorbed)
+  if (operands.size() > tuning::MaxLtlOperandsForAbsorption)
     return;
   llvm::sort(operands);
   for (size_t i = 0; i < operands.size();) {
@@ -262,7 +261,7 @@ void LtlPool::absorbOperands(Kind kind, Operands &operands) {
     else
       ++i;
   }
-  if (operands.size() > MaxContradicted || testingContradictions)
+  if (operands.size() > tuning::MaxLtlOperandsForContradiction || testingContradictions)
     return;
   testingContradictions = true;
   bool decided = false;
@@ -448,7 +447,7 @@ bool LtlPool::implies(LtlId lhs, LtlId rhs) {
 
 bool LtlPool::impliesBySyntax(LtlId lhs, LtlId rhs) {
   const Node &f = nodes[lhs], &g = nodes[rhs];
-  if (f.operands.size() * g.operands.size() > MaxAbsorbed * MaxAbsorbed)
+  if (f.operands.size() * g.operands.size() > tuning::MaxLtlOperandsForAbsorption * tuning::MaxLtlOperandsForAbsorption)
     return false;
   if (f.kind == Kind::Letters && g.kind == Kind::Letters)
     return !f.letters.test(g.letters);

@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Ltl/LtlProgression.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <algorithm>
@@ -28,9 +30,8 @@ static void dropDuplicates(LtlObligation &obligation) {
 }
 
 bool LtlProgression::withinBudget() {
-  constexpr Work Portion = 4096, WorkOfFormula = 250;
-  if (++work % Portion == 0 && limitReached == Budget::Limit::None)
-    limitReached = budget.spend(Portion * WorkOfFormula);
+  if (++work % tuning::LtlProgressionPollInterval == 0 && limitReached == Budget::Limit::None)
+    limitReached = budget.spend(tuning::LtlProgressionPollInterval * tuning::WorkOfLtlProgressionStep);
   return limitReached == Budget::Limit::None;
 }
 

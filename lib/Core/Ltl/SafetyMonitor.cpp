@@ -114,7 +114,7 @@ StateId ProgressionAutomaton::targetOf(StateId from, Letter letter, FluentValuat
   if (possible) {
     BitVector values = states[from].values;
     steps.step(values, letter);
-    if (!possible->admits(std::move(values), states[from].support))
+    if (!possible->hasMatchingValuation(std::move(values), states[from].support))
       return ErrorState;
   }
   std::optional<State> next = step(states[from], letter);

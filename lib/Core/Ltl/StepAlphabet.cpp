@@ -36,8 +36,8 @@ struct Mentioned {
           work.push_back(operand);
     }
     for (uint32_t fluent : fluents) {
-      sets.push_back(model.fluent(fluent).starting);
-      sets.push_back(model.fluent(fluent).ending);
+      sets.push_back(model.fluent(fluent).initiatingLabels);
+      sets.push_back(model.fluent(fluent).terminatingLabels);
     }
   }
 };
@@ -84,7 +84,7 @@ StepAlphabet::StepAlphabet(const FluentTable &model, const TemporalFormula &form
 
 void StepAlphabet::addFluent(const FluentTable &model, uint32_t fluent) {
   const ActionFluent &definition = model.fluent(fluent);
-  BitVector starts = lettersOf(definition.starting), ends = lettersOf(definition.ending);
+  BitVector starts = lettersOf(definition.initiatingLabels), ends = lettersOf(definition.terminatingLabels);
   FluentLiteral literal;
   // A fluent that nothing changes away from its initial value is a constant.
   if (definition.initially ? ends.none() : starts.none()) {

@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Lts/LabelSpelling.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -10,10 +12,10 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr size_t MaxLabels = 20000, MaxNames = 2000, MaxResembling = 100;
+static constexpr size_t MaxNamesForSuggestions = 2000, MaxSuggestedParts = 100;
 
 /// Returns true if the names differ only by a swap of two adjacent letters.
-static bool isSwapped(StringRef written, StringRef meant) {
+static bool differsByTransposition(StringRef written, StringRef meant) {
   size_t i = 0;
   while (i < std::min(written.size(), meant.size()) && written[i] == meant[i])
     ++i;
@@ -23,7 +25,7 @@ static bool isSwapped(StringRef written, StringRef meant) {
 
 /// Returns the name without digits and single-letter words. These distinguish instances and are not typos, as in
 /// `door1` and `door2`, `doorA` and `doorB`, or `door_a` and `door_b`.
-static std::string withoutTag(StringRef name) {
+static std::string withoutInstanceMarkers(StringRef name) {
   std::string rest;
   for (size_t i = 0; i < name.size(); ++i) {
     bool beginsWord = i == 0 || isUpper(name[i]) || name[i - 1] == '_';
@@ -33,9 +35,9 @@ static std::string withoutTag(StringRef name) {
   return rest;
 }
 
-LabelSpelling::NameSummary::NameSummary(StringRef name) : stem(withoutTag(name)) {
+LabelSpelling::NameSummary::NameSummary(StringRef name) : stem(withoutInstanceMarkers(name)) {
   for (char c : name)
-    letters |= uint64_t(1) << (static_cast<unsigned char>(toUpper(c)) % 64);
+    characterMask |= uint64_t(1) << (static_cast<unsigned char>(toUpper(c)) % 64);
 }
 
 LabelSpelling::Likeness LabelSpelling::likenessOf(StringRef shorter, StringRef longer, bool haveOneStem) {
@@ -47,7 +49,7 @@ LabelSpelling::Likeness LabelSpelling::likenessOf(StringRef shorter, StringRef l
     return Likeness::Typo;
   if (haveOneStem)
     return Likeness::None;
-  if (isSwapped(shorter, longer))
+  if (differsByTransposition(shorter, longer))
     return shorter.size() > 2 ? Likeness::Typo : Likeness::Faint;
   if (StringRef ending = longer; ending.consume_front(shorter)) {
     // One extra letter is a typo, unless it is a common English suffix: `use`, `uses`, `used`, `user`.
@@ -74,26 +76,26 @@ void LabelSpelling::add(const Alphabet &alphabet) {
 }
 
 void LabelSpelling::add(LabelPath label) {
-  similarNames.clear();
+  similarNameCache.clear();
   for (auto [i, part] : enumerate(label))
     if (prefixes.insert(dottedText(label.take_front(i + 1))).second && !part.isNumber())
       names.try_emplace(part.text(), part.text());
 }
 
-std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respellings(LabelPath path) const {
+std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::similarLabels(LabelPath path) const {
   std::vector<std::pair<Likeness, StringRef>> found;
-  if (names.size() > MaxNames)
+  if (names.size() > MaxNamesForSuggestions)
     return found;
   for (size_t at = 0; at < path.size(); ++at) {
     if (path[at].isNumber())
       continue;
     StringRef part = path[at].text();
-    auto [like, isNew] = similarNames.try_emplace(part);
-    if (isNew && similarPartCount < MaxResembling) {
+    auto [like, isNew] = similarNameCache.try_emplace(part);
+    if (isNew && similarPartCount < MaxSuggestedParts) {
       NameSummary own(part);
       for (const auto &[name, traits] : names)
         // Quick filter: similar names differ by at most two replaced or three added characters.
-        if (popcount(own.letters ^ traits.letters) <= 4)
+        if (popcount(own.characterMask ^ traits.characterMask) <= 4)
           if (Likeness likeness = likenessOf(part, name, own.stem == traits.stem); likeness != Likeness::None)
             like->second.emplace_back(likeness, name);
       similarPartCount += !like->second.empty();
@@ -109,24 +111,24 @@ std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respel
   return found;
 }
 
-StringRef LabelSpelling::nearest(LabelPath path) const {
-  std::vector<std::pair<Likeness, StringRef>> found = respellings(path);
+StringRef LabelSpelling::mostSimilarLabel(LabelPath path) const {
+  std::vector<std::pair<Likeness, StringRef>> found = similarLabels(path);
   return found.empty() || found.front().first == Likeness::Faint ? StringRef() : found.front().second;
 }
 
 std::string LabelSpelling::suggestion(LabelPath path) const {
-  StringRef meant = nearest(path);
+  StringRef meant = mostSimilarLabel(path);
   return meant.empty() ? "" : ("; did you mean '" + meant + "'?").str();
 }
 
 LabelId LabelSpelling::bestLabelToReport(ArrayRef<LabelId> labels, const LabelTable &table) const {
-  const auto *found = find_if(labels, [&](LabelId label) { return !nearest(table.path(label)).empty(); });
+  const auto *found = find_if(labels, [&](LabelId label) { return !mostSimilarLabel(table.path(label)).empty(); });
   return found == labels.end() ? labels.front() : *found;
 }
 
 std::vector<LabelTypo> findLabelTypos(ArrayRef<LabelId> written, const Alphabet &alphabet) {
   std::vector<LabelTypo> slips;
-  if (written.size() > MaxLabels || alphabet.size() > MaxLabels)
+  if (written.size() > tuning::MaxLabelsForTypoSearch || alphabet.size() > tuning::MaxLabelsForTypoSearch)
     return slips;
   LabelSpelling spelling(alphabet);
   DenseSet<StringRef> isWritten;
@@ -136,7 +138,7 @@ std::vector<LabelTypo> findLabelTypos(ArrayRef<LabelId> written, const Alphabet 
     LabelPath path = alphabet.table()->path(label);
     if (spelling.matches(path))
       continue;
-    if (StringRef meant = spelling.nearest(path); !meant.empty() && !isWritten.contains(meant))
+    if (StringRef meant = spelling.mostSimilarLabel(path); !meant.empty() && !isWritten.contains(meant))
       slips.push_back({index, meant.str()});
   }
   return slips;

@@ -5,6 +5,7 @@
 #include "Dangers.h"
 #include "tenon/Core/Lts/Refinement.h"
 #include "tenon/Core/Lts/Subsets.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/BitVector.h"
 
@@ -40,7 +41,7 @@ public:
   State initial() { return charged(subsets.initial()); }
   State after(State subset, Action letter) {
     meter.spend(3 * subsets[subset].size() + 4);
-    return charged(subsets.after(subset, actionOf[letter]));
+    return charged(subsets.successorSet(subset, actionOf[letter]));
   }
 
   bool sees(Action letter) const { return actionOf[letter] != TauAction; }
@@ -65,9 +66,9 @@ LegalLanguage::View::View(const Lts &source, const Alphabet &interface, llvm::Ar
       silent(actionsWithoutLetter(lts, actionOf)), dangers(findDangers(lts, silent)),
       subsets(lts, Subsets::OnError::Absorb, silent) {
   // What can never come to ERROR does not matter, and what can do so silently needs no closure.
-  subsets.leaveOut(llvm::BitVector(dangers.dangerous).flip());
+  subsets.excludeStates(llvm::BitVector(dangers.dangerous).flip());
   subsets.treatAsError(dangers.doomed);
-  subsets.close({}); // The empty set gets the number of Free.
+  subsets.closureOf({}); // The empty set gets the number of Free.
   meter.spend(3 * (lts.transitionCount() + lts.stateCount()) + 2 * visible.size() + 128);
 }
 
@@ -112,7 +113,6 @@ void LegalLanguage::addSubset() {
 }
 
 LegalLanguage::State LegalLanguage::explore(State s, Action letter) {
-  constexpr size_t ReportInterval = 1024;
   State &known = rows[size_t(s) * letterCount + positionOf[letter]];
   if (!view->sees(letter))
     return known = s;
@@ -125,7 +125,7 @@ LegalLanguage::State LegalLanguage::explore(State s, Action letter) {
     return target;
   addSubset(); // Invalidates `known`.
   view->meter.spend(letterCount / 8);
-  if (target % ReportInterval == 0)
+  if (target % tuning::LegalLanguageProgressInterval == 0)
     budget.progress({target, 0, 0});
   return target;
 }

@@ -21,11 +21,11 @@ Alphabet Network::alphabet() const {
 }
 
 Alphabet Network::visibleAlphabet() const {
-  return mappedRules(*this, [&](LabelId rule) { return visible(rule); });
+  return mappedRules(*this, [&](LabelId rule) { return visibleLabelOf(rule); });
 }
 
 std::string Network::hiddenName(LabelId rule) const {
-  if (rule == LabelTable::Tau || visible(rule) != LabelTable::Tau)
+  if (rule == LabelTable::Tau || visibleLabelOf(rule) != LabelTable::Tau)
     return {};
   return table->plain(rule) == LabelTable::Tau ? "" : table->plainText(rule).str();
 }
@@ -33,14 +33,14 @@ std::string Network::hiddenName(LabelId rule) const {
 RestRule Network::restRule() const {
   std::vector<RestProfile> profiles;
   for (const Component &component : components) {
-    profiles.push_back(component.rest ? *component.rest : restProfileOf(*component.lts));
-    profiles.back().endCounts = !ltsaEndRule || component.lts->end() != Lts::initial();
+    profiles.push_back(component.restProfile ? *component.restProfile : restProfileOf(*component.lts));
+    profiles.back().endIsTermination = !ltsaEndRule || component.lts->end() != Lts::initial();
   }
   return RestRule(profiles);
 }
 
-LtsRef Network::overRules(LtsRef lts) const {
-  if (seenAs.empty())
+LtsRef Network::relabelledToRules(LtsRef lts) const {
+  if (labelOfRenamedRule.empty())
     return lts;
   llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> rulesWith;
   for (LabelId rule : rules().labels())
@@ -53,12 +53,12 @@ LtsRef Network::overRules(LtsRef lts) const {
 LtsRef Network::restrictToVisible(const Lts &property) const {
   Alphabet occurring = rules();
   return std::make_shared<const Lts>(mapLabels(property, [&](LabelId rule, llvm::SmallVectorImpl<LabelId> &images) {
-    if (occurring.contains(rule) && visible(rule) != LabelTable::Tau)
+    if (occurring.contains(rule) && visibleLabelOf(rule) != LabelTable::Tau)
       images.push_back(rule);
   }));
 }
 
-Network networkOfOne(LtsRef lts) {
+Network singleComponentNetwork(LtsRef lts) {
   Network network;
   network.name = lts->name();
   network.table = lts->alphabet().table();

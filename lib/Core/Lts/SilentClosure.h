@@ -7,12 +7,15 @@
 
 namespace tenon {
 
-/// Computes the tau closure of a set of nodes, in time linear in the edges of the result. One object is reused for many searches. Weak bisimulation algorithms use it instead of saturating the graph with weak steps, which can have cubic size.
+/// Computes the tau closure of a set of nodes, in time linear in the edges of the result. One object is reused for many
+/// searches. Weak bisimulation algorithms use it instead of saturating the graph with weak steps, which can have cubic
+/// size.
 class SilentClosure {
 public:
   explicit SilentClosure(const TauGraph &graph) : graph(graph), isMember(graph.nodeCount()) {}
 
-  /// Sets the closure to the nodes that the seeds reach silently, skipping nodes numbered below `least`. No other node is lost that way, because silent edges never lead to a higher number once silent cycles are contracted.
+  /// Sets the closure to the nodes that the seeds reach silently, skipping nodes numbered below `least`. No other node
+  /// is lost that way, because silent edges never lead to a higher number once silent cycles are contracted.
   llvm::ArrayRef<uint32_t> forwardFrom(llvm::ArrayRef<uint32_t> seeds, uint32_t least = 0) {
     return search(seeds, least, [&](uint32_t node) { return graph.silentEdges(node); });
   }

@@ -7,13 +7,14 @@
 namespace tenon {
 
 Subsets::Subsets(const Lts &lts, OnError onError, llvm::BitVector silentActions)
-    : lts(lts), onError(onError), silent(std::move(silentActions)), status(lts.stateCount(), Status::Outside) {
-  silent.resize(silent.find_last() + 1);
+    : lts(lts), onError(onError), silentActionFlags(std::move(silentActions)),
+      status(lts.stateCount(), Status::NotMember) {
+  silentActionFlags.resize(silentActionFlags.find_last() + 1);
 }
 
-void Subsets::leaveOut(const llvm::BitVector &states) {
+void Subsets::excludeStates(const llvm::BitVector &states) {
   for (unsigned state : states.set_bits())
-    status[state] = Status::LeftOut;
+    status[state] = Status::Excluded;
 }
 
 void Subsets::treatAsError(const llvm::BitVector &states) {
@@ -24,12 +25,12 @@ void Subsets::treatAsError(const llvm::BitVector &states) {
 void Subsets::beginSet() {
   members.clear();
   reachesError = false;
-  effort = {};
+  latestClosureCost = {};
 }
 
 inline void Subsets::add(StateId state) {
   Status known = state == ErrorState ? Status::Error : status[state];
-  if (known == Status::Outside) {
+  if (known == Status::NotMember) {
     status[state] = Status::Member;
     members.push_back(state);
   } else if (known == Status::Error) {
@@ -38,48 +39,48 @@ inline void Subsets::add(StateId state) {
 }
 
 void Subsets::followSilentSteps() {
-  const Action visibleFrom = silent.size();
+  const Action visibleFrom = silentActionFlags.size();
   size_t followed = 0;
   for (size_t next = 0; next != members.size();)
     for (const Transition &t : lts.successors(members[next++])) {
       if (t.action >= visibleFrom)
         break;
-      if (silent[t.action]) {
+      if (silentActionFlags[t.action]) {
         followed += t.target != ErrorState;
         add(t.target);
       }
     }
-  effort = {members, followed};
+  latestClosureCost = {members, followed};
 }
 
 Subsets::Id Subsets::endSet() {
-  if (!isAbsorbed())
+  if (!collapsesToError())
     followSilentSteps();
   for (StateId state : members)
-    status[state] = Status::Outside;
-  if (isAbsorbed())
+    status[state] = Status::NotMember;
+  if (collapsesToError())
     return ErrorState;
   std::sort(members.begin(), members.end());
   if (reachesError && onError == OnError::Keep) {
     members.push_back(ErrorState);
-    effort.states = llvm::ArrayRef(members).drop_back(); // push_back() may have reallocated `members`.
+    latestClosureCost.states = llvm::ArrayRef(members).drop_back(); // push_back() may have reallocated `members`.
   }
   return sets.intern(members);
 }
 
-Subsets::Id Subsets::close(llvm::ArrayRef<StateId> states) {
+Subsets::Id Subsets::closureOf(llvm::ArrayRef<StateId> states) {
   beginSet();
   for (StateId state : states)
     add(state);
   return endSet();
 }
 
-Subsets::Id Subsets::after(Id set, Action action) {
+Subsets::Id Subsets::successorSet(Id set, Action action) {
   beginSet();
   for (StateId state : statesOf(set)) {
     for (const Transition &t : lts.successors(state, action))
       add(t.target);
-    if (isAbsorbed())
+    if (collapsesToError())
       break;
   }
   return endSet();

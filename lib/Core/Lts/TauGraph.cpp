@@ -33,7 +33,7 @@ uint32_t TauGraph::numberSilentComponents(const Lts &lts) {
     return row[i].target == ErrorState ? s : row[i].target;
   });
   nodeOfState.assign(lts.stateCount() + 1, 0);
-  std::ranges::transform(found.of, nodeOfState.begin(), [](uint32_t number) { return number + 1; });
+  std::ranges::transform(found.componentOfNode, nodeOfState.begin(), [](uint32_t number) { return number + 1; });
   return found.count() + 1;
 }
 

@@ -81,7 +81,7 @@ private:
   using Row = std::vector<std::pair<uint32_t, Id>>;
 
   Id close(llvm::ArrayRef<StateId> states) {
-    Id set = sets.close(states);
+    Id set = sets.closureOf(states);
     meter.spend(3 * (states.size() + sets.lastClosureCost().states.size()) + 12);
     return set;
   }
@@ -178,9 +178,9 @@ private:
         std::set<uint32_t> refused;
         for (const Offer &more : *other)
           std::ranges::set_difference(more, offer, std::inserter(refused, refused.end()));
-        result.refused.emplace();
+        result.refusalSet.emplace();
         for (uint32_t place : refused)
-          result.refused->push_back(place == None ? "END" : labels.texts[place]);
+          result.refusalSet->push_back(place == None ? "END" : labels.texts[place]);
         return;
       }
   }

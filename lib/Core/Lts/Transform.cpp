@@ -95,7 +95,8 @@ Lts completedProperty(const Lts &lts) {
   return builder.build(lts.name(), LtsBuilder::Keep::All);
 }
 
-/// Returns true if a state of the subset construction counts as idle: some member is idle, and every member without a silent step is a valid end state.
+/// Returns true if a state of the subset construction counts as idle: some member is idle, and every member without a
+/// silent step is a valid end state.
 static bool isIdleSubset(const Lts &lts, llvm::ArrayRef<StateId> subset) {
   return llvm::any_of(subset, [&](StateId s) { return lts.isIdle(s); }) &&
          llvm::all_of(subset, [&](StateId s) { return lts.mayRest(s) || !lts.successors(s, TauAction).empty(); });
@@ -105,7 +106,7 @@ static llvm::Expected<Lts> subsetAutomaton(const Lts &lts, const Budget &budget)
   WorkMeter meter(budget, LtsSteps);
   Subsets subsets(lts, Subsets::OnError::Absorb);
   auto close = [&](llvm::ArrayRef<StateId> states) {
-    Subsets::Id set = subsets.close(states);
+    Subsets::Id set = subsets.closureOf(states);
     if (size_t visited = subsets.lastClosureCost().states.size(); visited != 0)
       meter.spend(4 * visited + 12);
     return set;

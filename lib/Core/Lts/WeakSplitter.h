@@ -26,20 +26,22 @@ public:
   WeakSplitter(const TauGraph &graph, RoundPartition &partition, WorkMeter &meter);
 
   /// Records the parts into which a block was split, with the largest last.
-  void recordSplit(llvm::ArrayRef<uint32_t> parts) { splits.emplace_back(parts); }
-  /// Finds the nodes that differ in having a weak step into some block, and reports them to the partition, whose next split() separates them. The reports are incomplete if the work meter stops.
+  void recordSplit(llvm::ArrayRef<uint32_t> parts) { pendingSplits.emplace_back(parts); }
+  /// Finds the nodes that differ in having a weak step into some block, and reports them to the partition, whose next
+  /// split() separates them. The reports are incomplete if the work meter stops.
   void reportDifferences();
 
 private:
   /// Caches for each node whether it silently reaches a node with some property. Incrementing `epoch` clears the cache.
   struct ReachabilityCache {
-    std::vector<uint64_t> stamps; ///< For each node, 2 * (the epoch in which it was tested) + (1 if the answer was yes).
+    std::vector<uint64_t>
+        stampedAnswers; ///< For each node, 2 * (the epoch in which it was tested) + (1 if the answer was yes).
     uint64_t epoch = 1;
   };
   using Visitor = llvm::function_ref<void(Action, llvm::ArrayRef<uint32_t> seeds)>;
 
   void forEachActionInto(llvm::ArrayRef<uint32_t> targets, Visitor visit);
-  llvm::ArrayRef<uint32_t> sourcesOf(llvm::ArrayRef<uint32_t> seeds);
+  llvm::ArrayRef<uint32_t> silentPredecessorsOf(llvm::ArrayRef<uint32_t> seeds);
   void splitBy(llvm::ArrayRef<uint32_t> targets);
   void splitByLargest(llvm::ArrayRef<uint32_t> parts);
   template <typename Test> bool reachesSilently(uint32_t start, ReachabilityCache &known, Test isWanted);
@@ -49,14 +51,14 @@ private:
   RoundPartition &partition;
   WorkMeter &meter;
   SilentClosure closure;
-  std::vector<llvm::SmallVector<uint32_t, 2>> splits;
+  std::vector<llvm::SmallVector<uint32_t, 2>> pendingSplits;
   /// For each action, the start nodes of the current and of the previous backward search.
-  std::vector<std::vector<uint32_t>> seedsOf, lastSeedsOf;
-  ReachabilityCache reachesBlock, hasStepToBlock;
+  std::vector<std::vector<uint32_t>> seedsByAction, previousSeedsByAction;
+  ReachabilityCache reachesBlockCache, stepToBlockCache;
 
   /// A set of nodes that this iteration has not distinguished so far. Untouched nodes are in class 0.
   struct Class {
-    uint32_t size = 0, hits = 0, successor = 0;
+    uint32_t size = 0, markedCount = 0, classOfMarked = 0;
   };
   std::vector<Class> classes;
   std::vector<uint32_t> classOf, touchedNodes;

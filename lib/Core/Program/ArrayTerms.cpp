@@ -52,21 +52,22 @@ std::vector<Term> substituteAll(ArrayRef<Term> row, function_ref<Term(Term)> sub
   return results;
 }
 
-Term ArrayElements::of(Term array, Term index) {
-  if (Term found = known.lookup({array, index}))
+Term ArrayElements::elementAt(Term array, Term index) {
+  if (Term found = elementCache.lookup({array, index}))
     return found;
   Term element = terms.select(array, index);
-  // Do not rewrite `array[index]` if the index is not constant and the array term has binders (quantifiers or loops). An engine that supports binders can evaluate the select itself, with one copy of the array's code for all indices.
+  // Do not rewrite `array[index]` if the index is not constant and the array term has binders (quantifiers or loops).
+  // An engine that supports binders can evaluate the select itself, with one copy of the array's code for all indices.
   if (element->op() == TermOp::Select && (isConstant(index) || !array->hasBinders())) {
     Term rest = element->operand(0), at = element->operand(1);
     if (rest->op() == TermOp::Fill)
       element = rest->operand(0);
     else if (rest->op() == TermOp::Store)
-      element = terms.ifThenElse(terms.equal(at, rest->operand(1)), rest->operand(2), of(rest->operand(0), at));
+      element = terms.ifThenElse(terms.equal(at, rest->operand(1)), rest->operand(2), elementAt(rest->operand(0), at));
     else if (rest->op() == TermOp::IfThenElse)
-      element = terms.ifThenElse(rest->operand(0), of(rest->operand(1), at), of(rest->operand(2), at));
+      element = terms.ifThenElse(rest->operand(0), elementAt(rest->operand(1), at), elementAt(rest->operand(2), at));
   }
-  return known[{array, index}] = element;
+  return elementCache[{array, index}] = element;
 }
 
 } // namespace tenon

@@ -61,20 +61,21 @@ Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &ter
   return condition;
 }
 
-std::string chosenText(const StepChoice &choice, int64_t value, ValueWriter write) {
+std::string textOfChosenValue(const StepChoice &choice, int64_t value, ValueWriter write) {
   return choice.type == DataType() ? std::to_string(value)
                                    : write(choice.type, choice.type.valueAt(DynamicAPInt(value)));
 }
 
-ProgramTransition copyOf(const ProgramTransition &transition, ArrayRef<int64_t> values, ProgramAction action) {
+ProgramTransition copyForChosenValues(const ProgramTransition &transition, ArrayRef<int64_t> values,
+                                      ProgramAction action) {
   ProgramTransition copy = transition;
   copy.action = std::move(action);
-  copy.chosen = values;
+  copy.chosenValues = values;
   std::vector<std::string> shown, named;
   for (auto [choice, value] : zip_equal(transition.action.choices, values))
     if (!choice.name.empty()) {
-      shown.push_back(choice.name + " = " + chosenText(choice, value));
-      named.push_back(choice.name + " = " + chosenText(choice, value, namedTextOf));
+      shown.push_back(choice.name + " = " + textOfChosenValue(choice, value));
+      named.push_back(choice.name + " = " + textOfChosenValue(choice, value, namedTextOf));
     }
   if (shown.empty() || copy.action.communicates() || !copy.action.isCompound || copy.text.empty())
     return copy;

@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Support/Numbers.h"
+#include "tenon/Support/Tuning.h"
 
 #include <map>
 #include <set>
@@ -14,23 +15,24 @@ namespace tenon {
 
 namespace {
 
-/// One component's part in a move, in a form that does not depend on whether choices are expanded: the component, the index of its unexpanded transition, and the chosen values.
-struct ChosenPart {
-  uint32_t component, origin;
-  std::vector<int64_t> chosen;
+/// One component's part in a move, in a form that does not depend on whether choices are expanded: the component, the
+/// index of its unexpanded transition, and the chosen values.
+struct ComponentChoice {
+  uint32_t component, originalTransition;
+  std::vector<int64_t> chosenValues;
 };
 
 } // namespace
 
-static std::vector<ChosenPart> chosenPartsOf(const ProgramSystem &system, const ConcreteMove &move) {
-  std::vector<ChosenPart> parts;
+static std::vector<ComponentChoice> componentChoicesOf(const ProgramSystem &system, const ConcreteMove &move) {
+  std::vector<ComponentChoice> parts;
   size_t next = move.inputs.size() - choiceCountOf(system, move.movers);
   for (auto mover : move.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
-    parts.push_back({mover.first, transition.origin.value_or(mover.second), transition.chosen});
+    parts.push_back({mover.first, transition.originalIndex.value_or(mover.second), transition.chosenValues});
     for (size_t i = 0; i < transition.action.choices.size(); ++i) {
       Integer value = std::clamp(move.inputs[next++].scalar().numerator, Integer(INT64_MIN), Integer(INT64_MAX));
-      parts.back().chosen.push_back(static_cast<int64_t>(value));
+      parts.back().chosenValues.push_back(static_cast<int64_t>(value));
     }
   }
   return parts;
@@ -39,18 +41,19 @@ static std::vector<ChosenPart> chosenPartsOf(const ProgramSystem &system, const 
 std::optional<ConcreteMove> translateMove(const ProgramSystem &to, const ProgramSystem &from,
                                           const ConcreteMove &move) {
   ConcreteMove same{{}, ArrayRef(move.inputs).drop_back(choiceCountOf(from, move.movers))};
-  for (const ChosenPart &part : chosenPartsOf(from, move)) {
+  for (const ComponentChoice &part : componentChoicesOf(from, move)) {
     ArrayRef<ProgramTransition> all;
     if (part.component < to.components.size())
       all = to.components[part.component].transitions;
-    if (all.empty() || !all.front().origin) {
-      same.movers.emplace_back(part.component, part.origin);
-      for (int64_t value : part.chosen)
+    if (all.empty() || !all.front().originalIndex) {
+      same.movers.emplace_back(part.component, part.originalTransition);
+      for (int64_t value : part.chosenValues)
         same.inputs.push_back({Sort::integer(), {Integer(value)}});
       continue;
     }
-    const auto *copy =
-        find_if(all, [&](const ProgramTransition &t) { return t.origin == part.origin && t.chosen == part.chosen; });
+    const auto *copy = find_if(all, [&](const ProgramTransition &t) {
+      return t.originalIndex == part.originalTransition && t.chosenValues == part.chosenValues;
+    });
     if (copy == all.end())
       return std::nullopt;
     same.movers.emplace_back(part.component, copy - all.begin());
@@ -59,7 +62,6 @@ std::optional<ConcreteMove> translateMove(const ProgramSystem &to, const Program
 }
 
 ProgramRun translateRun(const ProgramSystem &to, const ProgramSystem &from, ProgramRun run) {
-  constexpr size_t KeptPlaces = 100;
   if (run.replay.problem || hasChoices(to) == hasChoices(from))
     return run;
   std::map<Place, std::vector<SystemStep>> stepsAt;
@@ -69,7 +71,7 @@ ProgramRun translateRun(const ProgramSystem &to, const ProgramSystem &from, Prog
   for (size_t i = 0; i < moves.size(); ++i) {
     if (i > 0)
       before = cantFail(replayMove(from, before, moves[i - 1]));
-    if (stepsAt.size() > KeptPlaces)
+    if (stepsAt.size() > tuning::MaxCachedPlacesInRunTranslation)
       stepsAt.clear();
     auto [known, isNew] = stepsAt.try_emplace(before.place);
     if (isNew)
@@ -94,15 +96,18 @@ ProgramRun translateRun(const ProgramSystem &to, const ProgramSystem &from, Prog
   return run;
 }
 
-/// The value in ProgramTransition::chosenValues that marks a placeholder transition. No search gives a real choice this value.
-static constexpr int64_t ValueOfStandIn = INT64_MIN + 1;
+/// The value in ProgramTransition::chosenValues that marks a placeholder transition. No search gives a real choice this
+/// value.
+static constexpr int64_t PlaceholderChoiceValue = INT64_MIN + 1;
 
 bool isPlaceholder(const ProgramTransition &transition) {
-  return is_contained(transition.chosen, ValueOfStandIn);
+  return is_contained(transition.chosenValues, PlaceholderChoiceValue);
 }
 
-/// Returns a placeholder for the omitted copies of a transition with choices, which is enabled whenever any copy is enabled or would fail. Without it, the failures of synchronization partners would be lost, because a blocked step cannot fail.
-static ProgramTransition standInFor(ProgramTransition transition, TermContext &terms) {
+/// Returns a placeholder for the omitted copies of a transition with choices, which is enabled whenever any copy is
+/// enabled or would fail. Without it, the failures of synchronization partners would be lost, because a blocked step
+/// cannot fail.
+static ProgramTransition placeholderTransitionFor(ProgramTransition transition, TermContext &terms) {
   ProgramAction &action = transition.action;
   if (action.choices.empty())
     return transition;
@@ -111,26 +116,26 @@ static ProgramTransition standInFor(ProgramTransition transition, TermContext &t
   action = withChoices(action, std::vector<int64_t>(action.choices.size()), terms);
   action.guard = isReady;
   action.defined = nullptr;
-  transition.chosen = {ValueOfStandIn};
+  transition.chosenValues = {PlaceholderChoiceValue};
   return transition;
 }
 
 ProgramSystem withCopiesFor(ProgramSystem system, const ProgramSystem &from, ArrayRef<ConcreteMove> moves) {
   std::map<std::pair<size_t, size_t>, std::set<std::vector<int64_t>>> taken;
   for (const ConcreteMove &move : moves)
-    for (ChosenPart &part : chosenPartsOf(from, move))
-      taken[{part.component, part.origin}].insert(std::move(part.chosen));
+    for (ComponentChoice &part : componentChoicesOf(from, move))
+      taken[{part.component, part.originalTransition}].insert(std::move(part.chosenValues));
   for (auto [component, program] : enumerate(system.components)) {
     if (!hasChoices(program))
       continue;
     std::vector<ProgramTransition> written = std::exchange(program.transitions, {});
     for (auto [position, transition] : enumerate(written)) {
-      transition.origin = position;
-      program.transitions.push_back(standInFor(transition, *system.terms));
+      transition.originalIndex = position;
+      program.transitions.push_back(placeholderTransitionFor(transition, *system.terms));
       for (ArrayRef<int64_t> values : taken[{component, position}])
         if (!values.empty())
           program.transitions.push_back(
-              copyOf(transition, values, withChoices(transition.action, values, *system.terms)));
+              copyForChosenValues(transition, values, withChoices(transition.action, values, *system.terms)));
     }
   }
   return system;

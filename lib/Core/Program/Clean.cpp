@@ -3,6 +3,7 @@
 #include "tenon/Core/Program/Clean.h"
 
 #include "tenon/Support/Numbers.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
@@ -316,8 +317,7 @@ bool RangeSimplifier::assume(Term number, const TermBounds &limits) {
     return false;
   if (number->op() != TermOp::Add || number->sort().kind != SortKind::Int)
     return true;
-  constexpr size_t FewSummands = 4;
-  for (auto [position, summand] : llvm::enumerate(number->operands().take_front(FewSummands))) {
+  for (auto [position, summand] : llvm::enumerate(number->operands().take_front(tuning::MaxSummandsNarrowedByBound))) {
     TermBounds rest = left;
     for (auto [otherPosition, other] : llvm::enumerate(number->operands()))
       if (otherPosition != position)
@@ -361,7 +361,7 @@ Term RangeSimplifier::simplified(Term term) {
   for (llvm::SmallVector<std::pair<Term, size_t>, 16> path{{term, 0}}; !path.empty();) {
     Term node = path.back().first;
     if (size_t next = path.back().second++; next < node->operands().size()) {
-      if (!results.contains(node->operand(next)))
+      if (!simplifiedTermCache.contains(node->operand(next)))
         path.emplace_back(node->operand(next), 0);
       continue;
     }
@@ -370,15 +370,15 @@ Term RangeSimplifier::simplified(Term term) {
     if (!node->operands().empty()) {
       operands.clear();
       for (Term operand : node->operands())
-        operands.push_back(results.lookup(operand));
+        operands.push_back(simplifiedTermCache.lookup(operand));
       if (node->operands() != llvm::ArrayRef<Term>(operands))
         result = terms.make(node->op(), operands, node->sort());
     }
     if (std::optional<bool> decided = decide(result, *analysis))
       result = terms.boolean(*decided);
-    results[node] = result;
+    simplifiedTermCache[node] = result;
   }
-  return results.lookup(term);
+  return simplifiedTermCache.lookup(term);
 }
 
 //===----------------------------------------------------------------------===//
@@ -403,11 +403,11 @@ static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables
       if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))
         *condition = nullptr;
     }
-    bool isClosed = action.general().guard == terms.boolean(false);
-    if (isClosed && !action.general().defined)
+    bool isClosed = action.secondHalfOrWhole().guard == terms.boolean(false);
+    if (isClosed && !action.secondHalfOrWhole().defined)
       continue;
     // A step that can only fail must not keep its target, or the END behind it, in the program.
-    if ((isClosed || action.general().guardAfter == terms.boolean(false)) && transition.to != ErrorLocation)
+    if ((isClosed || action.secondHalfOrWhole().guardAfter == terms.boolean(false)) && transition.to != ErrorLocation)
       transition.to = transition.from;
     llvm::SmallVector<size_t, 1> &earlier = alike[{transition.from, action.label, action.guard}];
     if (llvm::any_of(earlier, [&](size_t position) { return isSame(kept[position], transition); }))
@@ -430,7 +430,7 @@ Program tenon::cleaned(Program program, llvm::ArrayRef<ProgramVariable> variable
   while (!pending.empty()) {
     Location location = pending.back();
     pending.pop_back();
-    for (const ProgramTransition &transition : program.from(location))
+    for (const ProgramTransition &transition : program.transitionsFrom(location))
       if (transition.to != ErrorLocation && !isReached[transition.to]) {
         isReached[transition.to] = true;
         pending.push_back(transition.to);

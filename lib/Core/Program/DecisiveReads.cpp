@@ -13,42 +13,44 @@ namespace tenon {
 namespace {
 
 struct DecisiveReader {
-  void add(Term term);
-  void addRounds(Term binder);
+  void addReadsOf(Term term);
+  void addReadsOfBinder(Term binder);
 
-  TermInterpreter values;
+  TermInterpreter interpreter;
   std::set<VariableElement> reads = {};
 };
 
 } // namespace
 
-/// Records the variables that the iterations of a quantifier, sum or other binder read. For an Exists that holds, only the first witness counts.
-void DecisiveReader::addRounds(Term binder) {
+/// Records the variables that the iterations of a quantifier, sum or other binder read. For an Exists that holds, only
+/// the first witness counts.
+void DecisiveReader::addReadsOfBinder(Term binder) {
   if (binder->op() == TermOp::Tabulate)
-    return values.forEach(binder->operand(0), Integer(0), Integer(static_cast<int64_t>(binder->sort().length) - 1),
-                          [&] {
-                            add(binder->operand(1));
-                            return true;
-                          });
+    return interpreter.forEach(binder->operand(0), Integer(0), Integer(static_cast<int64_t>(binder->sort().length) - 1),
+                               [&] {
+                                 addReadsOf(binder->operand(1));
+                                 return true;
+                               });
   BinderParts parts(binder);
-  add(parts.low);
-  add(parts.high);
-  bool hasWitness = binder->op() == TermOp::Exists && values.holds(binder), isDecided = false;
-  values.forEach(parts.index, values.numberOf(parts.low).numerator, values.numberOf(parts.high).numerator, [&] {
-    bool counts = values.holds(parts.filter);
-    if (hasWitness && !(counts && values.holds(parts.body)))
-      return true;
-    add(parts.filter);
-    if (counts)
-      add(parts.body);
-    isDecided = counts && (hasWitness || binder->op() == TermOp::First);
-    return !isDecided;
-  });
+  addReadsOf(parts.low);
+  addReadsOf(parts.high);
+  bool hasWitness = binder->op() == TermOp::Exists && interpreter.holds(binder), isDecided = false;
+  interpreter.forEach(parts.index, interpreter.numberOf(parts.low).numerator,
+                      interpreter.numberOf(parts.high).numerator, [&] {
+                        bool counts = interpreter.holds(parts.filter);
+                        if (hasWitness && !(counts && interpreter.holds(parts.body)))
+                          return true;
+                        addReadsOf(parts.filter);
+                        if (counts)
+                          addReadsOf(parts.body);
+                        isDecided = counts && (hasWitness || binder->op() == TermOp::First);
+                        return !isDecided;
+                      });
   if (parts.otherwise && !isDecided)
-    add(parts.otherwise);
+    addReadsOf(parts.otherwise);
 }
 
-void DecisiveReader::add(Term term) {
+void DecisiveReader::addReadsOf(Term term) {
   SetVector<Term> needed;
   needed.insert(term);
   for (size_t next = 0; next < needed.size(); ++next) {
@@ -59,20 +61,20 @@ void DecisiveReader::add(Term term) {
         reads.emplace(part->variable(), i);
     } else if (op == TermOp::Select && part->operand(0)->op() == TermOp::Variable) {
       needed.insert(part->operand(1));
-      Integer index = values.numberOf(part->operand(1)).numerator;
+      Integer index = interpreter.numberOf(part->operand(1)).numerator;
       if (index >= 0 && index < static_cast<int64_t>(part->operand(0)->sort().length))
         reads.emplace(part->operand(0)->variable(), static_cast<size_t>(static_cast<int64_t>(index)));
     } else if (op == TermOp::IfThenElse) {
       needed.insert(part->operand(0));
-      needed.insert(part->operand(values.holds(part->operand(0)) ? 1 : 2));
-    } else if ((op == TermOp::And || op == TermOp::Or) && values.holds(part) == (op == TermOp::Or)) {
+      needed.insert(part->operand(interpreter.holds(part->operand(0)) ? 1 : 2));
+    } else if ((op == TermOp::And || op == TermOp::Or) && interpreter.holds(part) == (op == TermOp::Or)) {
       needed.insert(
-          *find_if(part->operands(), [&](Term operand) { return values.holds(operand) == (op == TermOp::Or); }));
+          *find_if(part->operands(), [&](Term operand) { return interpreter.holds(operand) == (op == TermOp::Or); }));
     } else if (op == TermOp::Loop) { // Any iteration may decide, so all variables count.
       for (Term variable : variableTermsOf(part))
         needed.insert(variable);
     } else if (isBinder(op)) {
-      addRounds(part);
+      addReadsOfBinder(part);
     } else {
       needed.insert(part->operands().begin(), part->operands().end());
     }
@@ -82,7 +84,7 @@ void DecisiveReader::add(Term term) {
 std::set<VariableElement> decisiveReadsOf(Term term, ArrayRef<DataValue> values) {
   auto valueOf = [&](VariableId id) { return values[id]; };
   DecisiveReader reader{TermInterpreter(valueOf)};
-  reader.add(term);
+  reader.addReadsOf(term);
   return std::move(reader.reads);
 }
 

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-ValueInterval ValueInterval::within(const TermBounds &bounds) {
+ValueInterval ValueInterval::fromBounds(const TermBounds &bounds) {
   auto integerOr = [](const std::optional<Rational> &bound, int64_t unbounded) {
     bool fits = bound && bound->denominator == 1 && bound->numerator > INT64_MIN && bound->numerator < INT64_MAX;
     return fits ? static_cast<int64_t>(bound->numerator) : unbounded;
@@ -21,7 +21,7 @@ TermBounds ValueInterval::bounds() const {
 
 ElementIntervals::ElementIntervals(const DataValue &value) {
   for (int64_t end = 0; const Rational &number : value.elements)
-    extendTo(++end, {ValueInterval::within({number, number})});
+    extendTo(++end, {ValueInterval::fromBounds({number, number})});
 }
 
 /// Appends copies of an element until the array has the length `end`.
@@ -42,7 +42,7 @@ ValueInterval ElementIntervals::hull(ValueInterval positions) const {
   return all;
 }
 
-bool ElementIntervals::isExact() const {
+bool ElementIntervals::hasOnlySingletons() const {
   return all_of(segments, [](const Segment &segment) { return segment.element.values.isSingleton(); });
 }
 
@@ -61,21 +61,23 @@ ElementIntervals ElementIntervals::emptyExcept(ValueInterval positions, ValueInt
 }
 
 void ElementIntervals::replace(int64_t position, ValueInterval values) {
-  combine(emptyExcept({position, position}, values), [](Element &element, ValueInterval stored) {
+  updateElementwise(emptyExcept({position, position}, values), [](Element &element, ValueInterval stored) {
     if (!stored.isEmpty())
       element.values = stored;
   });
 }
 
-void ElementIntervals::add(ValueInterval positions, ValueInterval values) {
+void ElementIntervals::joinAt(ValueInterval positions, ValueInterval values) {
   join(emptyExcept(positions, values));
 }
 
 bool ElementIntervals::join(const ElementIntervals &other) {
-  return combine(other, [](Element &element, ValueInterval more) { element.values = element.values.joined(more); });
+  return updateElementwise(other,
+                           [](Element &element, ValueInterval more) { element.values = element.values.joined(more); });
 }
 
-bool ElementIntervals::combine(const ElementIntervals &other, function_ref<void(Element &, ValueInterval)> update) {
+bool ElementIntervals::updateElementwise(const ElementIntervals &other,
+                                         function_ref<void(Element &, ValueInterval)> update) {
   assert(other.length() == length());
   ElementIntervals result;
   bool hasChanged = false;

@@ -2,41 +2,42 @@
 
 #include "tenon/Core/Program/Elements.h"
 
+#include "tenon/Support/Tuning.h"
+
 namespace tenon {
 
-static constexpr size_t LeastSharedLength = 16;
-
 Elements::Elements(std::vector<Rational> numbers) {
-  if (numbers.size() < LeastSharedLength)
-    own = std::move(numbers);
+  if (numbers.size() < tuning::MinSharedElementsLength)
+    unsharedNumbers = std::move(numbers);
   else
-    shared = std::make_shared<std::vector<Rational>>(std::move(numbers));
+    sharedNumbers = std::make_shared<std::vector<Rational>>(std::move(numbers));
 }
 
-/// If the unshared numbers of `other` have grown to tuning::MinSharedElementsLength, the copy puts them into shared storage.
-Elements::Elements(const Elements &other) : Elements(other.own) {
-  if (other.shared)
-    shared = other.shared;
+/// If the unshared numbers of `other` have grown to tuning::MinSharedElementsLength, the copy puts them into shared
+/// storage.
+Elements::Elements(const Elements &other) : Elements(other.unsharedNumbers) {
+  if (other.sharedNumbers)
+    sharedNumbers = other.sharedNumbers;
 }
 
 Elements &Elements::operator=(const Elements &other) {
-  if (other.own.size() >= LeastSharedLength)
+  if (other.unsharedNumbers.size() >= tuning::MinSharedElementsLength)
     return *this = Elements(other);
-  own = other.own;
-  shared = other.shared;
+  unsharedNumbers = other.unsharedNumbers;
+  sharedNumbers = other.sharedNumbers;
   return *this;
 }
 
 Elements::~Elements() = default;
 
 std::vector<Rational> &Elements::edit() {
-  if (shared.use_count() > 1)
-    shared = std::make_shared<std::vector<Rational>>(*shared);
-  return shared ? *shared : own;
+  if (sharedNumbers.use_count() > 1)
+    sharedNumbers = std::make_shared<std::vector<Rational>>(*sharedNumbers);
+  return sharedNumbers ? *sharedNumbers : unsharedNumbers;
 }
 
 bool Elements::operator==(const Elements &other) const {
-  return (shared && shared == other.shared) || all() == other.all();
+  return (sharedNumbers && sharedNumbers == other.sharedNumbers) || all() == other.all();
 }
 
 } // namespace tenon

@@ -5,6 +5,7 @@
 #include "TermExpander.h"
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SmallPtrSet.h"
@@ -26,7 +27,7 @@ std::string ExpansionFailure::describe(const SourceMgr *sources, const Budget &b
     return "an index" + place + " has to be written out for each value, and its type has no bounds";
   case Kind::TooMany:
     return "an index" + place + " has to be written out for each value, and there are too many";
-  case Kind::Arithmetic:
+  case Kind::OperandsTooWide:
     return "a power or an operator on bits" + place + " has operands without small bounds";
   case Kind::OutOfBudget:
     return "while an index" + place + " was written out for each value, " + budget.describe(limit);
@@ -48,52 +49,54 @@ private:
   void addCopies(const ProgramTransition &transition, ProgramAction action, std::vector<ProgramTransition> &list);
   void expandChoices(Program &program);
   bool isImpossible(const ProgramAction &whole) const {
-    const ProgramAction &action = whole.general();
+    const ProgramAction &action = whole.secondHalfOrWhole();
     return action.guard == terms.boolean(false) && (!action.defined || action.defined == terms.boolean(true));
   }
-  void blame(SMRange range) {
+  void setFailureLocation(SMRange range) {
     if (failure && !failure->range.isValid())
       failure->range = range;
   }
 
   uint64_t copiesLeft = options.maxCopies;
-  std::vector<int64_t> chosen;
+  std::vector<int64_t> chosenValues;
 };
 
 } // namespace
 
-/// Expands and simplifies the terms of an action. ProgramAction::failureCauses keep their binders, because they are only evaluated on concrete states.
+/// Expands and simplifies the terms of an action. ProgramAction::failureCauses keep their binders, because they are
+/// only evaluated on concrete states.
 void ProgramExpander::expandTerms(ProgramAction &action, bool isCopy) {
   if (!isCopy && none_of(action.terms(), [&](Term term) { return isToBeExpanded(term, options); }))
     return;
-  FailureCauses causes = std::exchange(action.causes, {});
+  FailureCauses causes = std::exchange(action.failureCauses, {});
   action.rewrite([&](Term term) {
     Term result = expanded(term);
     return failure ? term : ranges.simplified(result);
   });
-  action.causes = std::move(causes);
+  action.failureCauses = std::move(causes);
   for (Term *condition : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
     if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))
       *condition = nullptr;
 }
 
-/// Appends to `list` a copy of the transition for each combination of values of the choices left in `action`. The earlier choices have already been replaced by `chosenValues`.
+/// Appends to `list` a copy of the transition for each combination of values of the choices left in `action`. The
+/// earlier choices have already been replaced by `chosenValues`.
 void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramAction action,
                                 std::vector<ProgramTransition> &list) {
-  constexpr Work WorkOfCopy = 4000;
   if (action.choices.empty()) {
     expandTerms(action, /*isCopy=*/true);
-    if (!isImpossible(action.general()))
-      list.push_back(copyOf(transition, chosen, std::move(action)));
+    if (!isImpossible(action.secondHalfOrWhole()))
+      list.push_back(copyForChosenValues(transition, chosenValues, std::move(action)));
     return;
   }
-  const StepChoice &choice = action.general().choices.front();
+  const StepChoice &choice = action.secondHalfOrWhole().choices.front();
   SmallDomain values = valuesOf(choice.index, expanded(choice.low), expanded(choice.high), copiesLeft);
-  for (int64_t value = values.low; value <= values.high && spendWork(WorkOfCopy); ++value) {
-    chosen.push_back(value);
-    if (ProgramAction rest = withFirstChoice(action, terms.integer(value), terms); !isImpossible(rest.general()))
+  for (int64_t value = values.low; value <= values.high && spendWork(tuning::WorkOfTransitionCopy); ++value) {
+    chosenValues.push_back(value);
+    if (ProgramAction rest = withFirstChoice(action, terms.integer(value), terms);
+        !isImpossible(rest.secondHalfOrWhole()))
       addCopies(transition, std::move(rest), list);
-    chosen.pop_back();
+    chosenValues.pop_back();
   }
 }
 
@@ -103,7 +106,7 @@ void ProgramExpander::expandChoices(Program &program) {
   std::vector<ProgramTransition> written = std::exchange(program.transitions, {}), &list = program.transitions;
   ptrdiff_t statement = 0;
   for (auto [position, transition] : enumerate(written)) {
-    transition.origin = transition.origin.value_or(position);
+    transition.originalIndex = transition.originalIndex.value_or(position);
     if (transition.action.choices.empty()) {
       list.push_back(transition);
       continue;
@@ -113,18 +116,19 @@ void ProgramExpander::expandChoices(Program &program) {
         written[position - 1].action.choices != transition.action.choices)
       statement = own;
     addCopies(transition, transition.action, list);
-    blame(transition.range);
-    std::inplace_merge(list.begin() + statement, list.begin() + own, list.end(),
-                       [](const ProgramTransition &a, const ProgramTransition &b) { return a.chosen < b.chosen; });
+    setFailureLocation(transition.range);
+    std::inplace_merge(
+        list.begin() + statement, list.begin() + own, list.end(),
+        [](const ProgramTransition &a, const ProgramTransition &b) { return a.chosenValues < b.chosenValues; });
   }
 }
 
 void ProgramExpander::expand(Program &program) {
-  if (options.choices && hasChoices(program))
+  if (options.expandsChoices && hasChoices(program))
     expandChoices(program);
   for (ProgramTransition &transition : program.transitions) {
     expandTerms(transition.action, /*isCopy=*/false);
-    blame(transition.range);
+    setFailureLocation(transition.range);
   }
   expand(program.variables);
 }
@@ -132,30 +136,31 @@ void ProgramExpander::expand(Program &program) {
 void ProgramExpander::expand(MutableArrayRef<ProgramVariable> variables) {
   for (ProgramVariable &variable : variables) {
     variable.initial = expanded(variable.initial);
-    blame(variable.range);
+    setFailureLocation(variable.range);
   }
 }
 
-/// Each iteration is unrolled as if all earlier loop tests had held, so that loop counters stay constants. A chain of if-then-else terms then selects the values at the first test that fails.
+/// Each iteration is unrolled as if all earlier loop tests had held, so that loop counters stay constants. A chain of
+/// if-then-else terms then selects the values at the first test that fails.
 std::vector<Term> unrollLoop(Term loop, TermContext &terms, function_ref<Term(Term)> simplified,
-                             function_ref<bool()> allowsRound) {
+                             function_ref<bool()> allowsIteration) {
   LoopParts parts(loop);
-  std::vector<Term> indices, round;
+  std::vector<Term> indices, nextValues;
   std::vector<std::vector<Term>> rows(1); // The loop's values before each iteration.
   for (const CarriedValue &value : parts.values) {
     indices.push_back(value.index);
-    round.push_back(value.next);
+    nextValues.push_back(value.next);
     rows.back().push_back(simplified(value.first));
   }
   std::vector<Term> tests;
   while (std::ssize(tests) < parts.rounds) {
-    std::vector<Term> next = round;
+    std::vector<Term> next = nextValues;
     Term test = parts.test;
     terms.instantiate(test, indices, rows.back());
     test = simplified(test);
     if (test == terms.boolean(false))
       break;
-    if (!allowsRound())
+    if (!allowsIteration())
       return rows.front();
     terms.instantiate(next, indices, rows.back());
     for (Term &value : next)
@@ -199,7 +204,7 @@ std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budge
   TermExpander overSteps(variables, *system.terms, budget, options);
   if (system.monitor)
     for (ProgramTransition &transition : system.monitor->program.transitions)
-      transition.breach = overSteps.expanded(transition.breach);
+      transition.stepViolation = overSteps.expanded(transition.stepViolation);
   if (overSteps.failure || !system.bound)
     return overSteps.failure;
   return expandBinders(system.bound, withoutRanges(system.variables), *system.terms, budget, options);
@@ -209,7 +214,7 @@ namespace {
 
 /// Computes an upper bound on the copies and instances that an expansion would create.
 struct ExpansionCounter {
-  double valuesOf(Term index, Term low, Term high) {
+  double countIndexValues(Term index, Term low, Term high) {
     uint64_t allowance = UINT64_MAX;
     auto count = double(expander.valuesOf(index, low, high, allowance).size());
     return std::exchange(expander.failure, {}) ? double(UINT64_MAX) : count;
@@ -217,29 +222,30 @@ struct ExpansionCounter {
 
   /// Returns the number of instances that the term's outermost operator expands to, and records how many values its
   /// indices take.
-  double instancesOf(Term term) {
+  double countInstances(Term term) {
     if (term->op() == TermOp::Loop) {
       LoopParts parts(term);
       for (const CarriedValue &value : parts.values)
-        rounds[value.index] = {parts.values.front().index, double(parts.rounds)};
+        loopOfIndex[value.index] = {parts.values.front().index, double(parts.rounds)};
       return double(parts.rounds) * double(parts.values.size());
     }
     if (term->op() == TermOp::Copy)
       return double(term->sort().length);
     if (!isBinder(term->op()))
       return 0;
-    return widths[term->operand(0)] = term->op() == TermOp::Tabulate
-                                          ? double(term->sort().length)
-                                          : valuesOf(term->operand(0), term->operand(1), term->operand(2));
+    return valueCountOfIndex[term->operand(0)] =
+               term->op() == TermOp::Tabulate ? double(term->sort().length)
+                                              : countIndexValues(term->operand(0), term->operand(1), term->operand(2));
   }
 
-  /// Returns the number of combinations of values of the bound variables that are free in the term. The loop-carried variables of one loop change together, so they count as one.
-  double copiesOf(Term term) const {
+  /// Returns the number of combinations of values of the bound variables that are free in the term. The loop-carried
+  /// variables of one loop change together, so they count as one.
+  double countFreeIndexValues(Term term) const {
     double count = 1;
     SmallPtrSet<Term, 2> loops;
     for (Term index : term->freeIndices())
-      if (auto found = rounds.find(index); found == rounds.end())
-        count *= widths.lookup(index);
+      if (auto found = loopOfIndex.find(index); found == loopOfIndex.end())
+        count *= valueCountOfIndex.lookup(index);
       else if (loops.insert(found->second.first).second)
         count *= found->second.second;
     return count;
@@ -250,7 +256,7 @@ struct ExpansionCounter {
   void add(Term term) {
     if (!term->hasBinders() || !seen.insert(term).second)
       return;
-    size.instances += instancesOf(term) * copiesOf(term);
+    size.binderInstances += countInstances(term) * countFreeIndexValues(term);
     for (Term operand : term->operands())
       add(operand);
   }
@@ -258,20 +264,20 @@ struct ExpansionCounter {
   void add(const Program &program) {
     for (const ProgramTransition &transition : program.transitions) {
       double copies = transition.action.choices.empty() ? 0 : 1;
-      for (const StepChoice &choice : transition.action.general().choices)
-        copies *= widths[choice.index] = valuesOf(choice.index, choice.low, choice.high);
-      size.copies += copies;
-      if (transition.breach)
-        add(transition.breach);
+      for (const StepChoice &choice : transition.action.secondHalfOrWhole().choices)
+        copies *= valueCountOfIndex[choice.index] = countIndexValues(choice.index, choice.low, choice.high);
+      size.transitionCopies += copies;
+      if (transition.stepViolation)
+        add(transition.stepViolation);
       for (Term term : transition.action.terms())
         add(term);
     }
   }
 
   TermExpander expander;
-  DenseMap<Term, double> widths{};
+  DenseMap<Term, double> valueCountOfIndex{};
   /// Maps each index of a loop to the loop's first index, which identifies it, and to its number of iterations.
-  DenseMap<Term, std::pair<Term, double>> rounds{};
+  DenseMap<Term, std::pair<Term, double>> loopOfIndex{};
   DenseSet<Term> seen{};
   ExpansionSize size = {};
 };
@@ -297,7 +303,7 @@ double countCopies(const ProgramSystem &system, ArrayRef<ProgramVariable> narrow
   double copies = 0;
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions) {
-      const ProgramAction &action = transition.action.general();
+      const ProgramAction &action = transition.action.secondHalfOrWhole();
       if (action.choices.empty())
         continue;
       RangeSimplifier ranges(narrowed, *system.terms);
@@ -315,17 +321,19 @@ double countCopies(const ProgramSystem &system, ArrayRef<ProgramVariable> narrow
 }
 
 std::optional<ExpansionFailure> expandForSolver(ProgramSystem &system, const Budget &budget) {
-  constexpr double FewCopies = 4096;
-  return expandBinders(system, budget, {.choices = sizeOfExpansion(system).copies <= FewCopies, .arithmetic = true});
+  return expandBinders(system, budget,
+                       {.expandsChoices = sizeOfExpansion(system).transitionCopies <= tuning::MaxChoiceCopiesForSolver,
+                        .expandsArithmetic = true});
 }
 
 bool needsExpansion(const ProgramSystem &system, const ExpansionOptions &options) {
   auto changes = [&](Term term) { return isToBeExpanded(term, options); };
   auto hasSuchTerms = [&](const Program &program) {
-    return any_of(program.transitions,
-                  [&](const ProgramTransition &t) { return changes(t.breach) || any_of(t.action.terms(), changes); });
+    return any_of(program.transitions, [&](const ProgramTransition &t) {
+      return changes(t.stepViolation) || any_of(t.action.terms(), changes);
+    });
   };
-  return (options.choices && hasChoices(system)) || changes(system.bound) || changes(system.initially) ||
+  return (options.expandsChoices && hasChoices(system)) || changes(system.bound) || changes(system.initially) ||
          any_of(system.components, hasSuchTerms) || (system.monitor && hasSuchTerms(system.monitor->program)) ||
          any_of(system.variables, [&](const ProgramVariable &variable) { return changes(variable.initial); });
 }

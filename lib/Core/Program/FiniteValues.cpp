@@ -53,7 +53,7 @@ static std::optional<SmallDomain> domainOfInput(const StepInput &input) {
     return SmallDomain{1, 0};
   if (input.low && word.contains(*input.low) && word.contains(*input.high))
     return SmallDomain{static_cast<int64_t>(input.low->numerator), static_cast<int64_t>(input.high->numerator)};
-  return smallDomainOf(input.type());
+  return smallDomainOf(input.asVariable());
 }
 
 uint64_t tenon::countValues(llvm::ArrayRef<StepInput> inputs) {
@@ -108,16 +108,17 @@ static std::string textOfElement(const DataValue &value, const Rational &element
   return printValue({value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort, {element}}, type);
 }
 
-/// Returns the label parts for a message whose long lists are passed as arrays (MessageColumns.h). The unused elements of a list are all equal, so their text is formatted only once, and an array may omit all but the first of them.
+/// Returns the label parts for a message whose long lists are passed as arrays (MessageColumns.h). The unused elements
+/// of a list are all equal, so their text is formatted only once, and an array may omit all but the first of them.
 static PathBuffer pathOfColumns(const MessageType &type, llvm::ArrayRef<DataValue> message,
                                 llvm::function_ref<PathPart(llvm::StringRef)> partOf) {
   PathBuffer path;
-  path.reserve(type.scalars.size());
+  path.reserve(type.scalarTypes.size());
   std::vector<std::optional<PathPart>> latest(message.size());
-  for (auto [value, position] : placesOfScalars(message, partsOfMessage(type))) {
+  for (auto [value, position] : sourcesOfScalars(message, partsOfMessage(type))) {
     llvm::ArrayRef<Rational> column = message[value].elements;
     if (position == 0 || (position < column.size() && column[position] != column[position - 1]))
-      latest[value] = partOf(textOfElement(message[value], column[position], type.scalars[path.size()]));
+      latest[value] = partOf(textOfElement(message[value], column[position], type.scalarTypes[path.size()]));
     path.push_back(*latest[value]);
   }
   return path;
@@ -135,10 +136,11 @@ LabelId tenon::valueLabel(LabelTable &labels, const ProgramAction &action, llvm:
   } else {
     for (auto [i, value] : llvm::enumerate(message))
       for (const Rational &number : value.elements)
-        path.push_back(partOf(textOfElement(value, number, action.message ? action.message->scalars[i] : DataType())));
+        path.push_back(
+            partOf(textOfElement(value, number, action.message ? action.message->scalarTypes[i] : DataType())));
   }
-  if (delivery != Delivery::Whole)
-    path.push_back(partOf(failureName(action.message.get(), delivery)));
+  if (delivery != Delivery::Complete)
+    path.push_back(partOf(failedValuePlaceholder(action.message.get(), delivery)));
   return labels.withValues(action.label, path);
 }
 

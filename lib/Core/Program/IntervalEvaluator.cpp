@@ -9,12 +9,12 @@ using namespace llvm;
 namespace tenon {
 
 bool IntervalEvaluator::assume(Term number, const TermBounds &bounds) {
-  return ranges.assume(folded(number), bounds);
+  return simplifier.assume(folded(number), bounds);
 }
 
 bool IntervalEvaluator::assume(Term condition) {
-  condition = ranges.simplified(folded(condition));
-  return condition != terms.boolean(false) && ranges.assume(condition);
+  condition = simplifier.simplified(folded(condition));
+  return condition != terms.boolean(false) && simplifier.assume(condition);
 }
 
 //===----------------------------------------------------------------------===//
@@ -33,7 +33,7 @@ Term IntervalEvaluator::folded(Term term) {
 }
 
 Term IntervalEvaluator::foldedVariable(Term variable) {
-  const ElementIntervals *elements = read(variable->variable());
+  const ElementIntervals *elements = readVariable(variable->variable());
   if (!elements)
     return variable;
   ValueInterval values = elements->hull();
@@ -47,9 +47,10 @@ Term IntervalEvaluator::foldedVariable(Term variable) {
                                       : terms.number(sort, *bounds.low);
 }
 
-/// Stores the current interval of each variable of `term` in `variables`, where the RangeSimplifier reads it. This is for terms that are not constant-folded.
+/// Stores the current interval of each variable of `term` in `variables`, where the RangeSimplifier reads it. This is
+/// for terms that are not constant-folded.
 void IntervalEvaluator::recordRanges(Term term) {
-  if (!term->hasVariables() || !recorded.insert(term).second)
+  if (!term->hasVariables() || !termsWithRecordedRanges.insert(term).second)
     return;
   if (term->op() == TermOp::Variable)
     folded(term);
@@ -60,31 +61,34 @@ void IntervalEvaluator::recordRanges(Term term) {
 Term IntervalEvaluator::foldedOperator(Term term) {
   TermOp op = term->op();
   if (!unrolling && (isBinder(op) || op == TermOp::Loop)) {
-    // Do not substitute constants into a binder or loop, because rebuilding the term would then execute all its iterations.
+    // Do not substitute constants into a binder or loop, because rebuilding the term would then execute all its
+    // iterations.
     recordRanges(term);
     return term;
   }
   SmallVector<Term, 4> operands;
   for (Term operand : term->operands())
     operands.push_back(folded(operand));
-  // Fold a rebuilt term again, because rebuilding may create new subterms, for example by replacing a quantifier over one value by its body.
+  // Fold a rebuilt term again, because rebuilding may create new subterms, for example by replacing a quantifier over
+  // one value by its body.
   if (term->operands() != ArrayRef<Term>(operands))
     return folded(terms.make(op, operands, term->sort()));
 
   if (op == TermOp::Equal && term->operand(0)->sort().kind == SortKind::Array) {
     ElementIntervals both = valuesOf(term->operand(0));
     both.join(valuesOf(term->operand(1)));
-    return both.isExact() ? terms.boolean(true) : term;
+    return both.hasOnlySingletons() ? terms.boolean(true) : term;
   }
   bool unrolls = unrolling && (isBinder(op) || op == TermOp::Result) && term->freeIndices().empty();
   if (op != TermOp::Select && !unrolls)
     return term;
-  if (Term simpler = ranges.simplified(term); simpler != term)
+  if (Term simpler = simplifier.simplified(term); simpler != term)
     return folded(simpler);
   return unrolls ? unrolled(term) : foldedElement(term);
 }
 
-/// Evaluates `array[index]` to the hull of the elements that the index can select. Returns a constant if that is one value, and otherwise makes the simplifier assume the interval. Does nothing if the index may be out of bounds.
+/// Evaluates `array[index]` to the hull of the elements that the index can select. Returns a constant if that is one
+/// value, and otherwise makes the simplifier assume the interval. Does nothing if the index may be out of bounds.
 Term IntervalEvaluator::foldedElement(Term select) {
   Term array = select->operand(0);
   ValueInterval positions = intervalOf(select->operand(1));
@@ -94,7 +98,7 @@ Term IntervalEvaluator::foldedElement(Term select) {
   ValueInterval values = elementsOf(array).hull(positions);
   if (values.isSingleton())
     return terms.number(select->sort(), DynamicAPInt(values.low));
-  ranges.assume(select, values.bounds());
+  simplifier.assume(select, values.bounds());
   return select;
 }
 
@@ -114,22 +118,22 @@ ValueInterval IntervalEvaluator::intervalOf(Term term) {
   // The interval arithmetic is valid only for integers.
   const Sort &sort = term->sort();
   bool isReal = (sort.kind == SortKind::Array ? sort.element : sort.kind) == SortKind::Real;
-  return isReal && !isConstant(term) ? ValueInterval() : ValueInterval::within(ranges.bounds(term));
+  return isReal && !isConstant(term) ? ValueInterval() : ValueInterval::fromBounds(simplifier.bounds(term));
 }
 
 ElementIntervals IntervalEvaluator::elementsOf(Term term) {
   if (term->sort().kind != SortKind::Array)
     return ElementIntervals(intervalOf(term));
-  if (auto known = arrays.find(term); known != arrays.end())
+  if (auto known = arrayIntervalCache.find(term); known != arrayIntervalCache.end())
     return known->second;
   ElementIntervals elements = elementsOfArray(term);
-  arrays.try_emplace(term, elements);
+  arrayIntervalCache.try_emplace(term, elements);
   return elements;
 }
 
 ElementIntervals IntervalEvaluator::elementsOfArray(Term array) {
   auto length = static_cast<int64_t>(array->sort().length);
-  if (const ElementIntervals *elements = array->op() == TermOp::Variable ? read(array->variable()) : nullptr)
+  if (const ElementIntervals *elements = array->op() == TermOp::Variable ? readVariable(array->variable()) : nullptr)
     return elements->resized(length);
   switch (array->op()) {
   case TermOp::Store:
@@ -149,7 +153,7 @@ ElementIntervals IntervalEvaluator::elementsOfArray(Term array) {
 /// Evaluates a chain of stores, which may be too long for recursion.
 ElementIntervals IntervalEvaluator::elementsOfStores(Term array) {
   SmallVector<Term, 4> stores;
-  for (; array->op() == TermOp::Store && !arrays.contains(array); array = array->operand(0))
+  for (; array->op() == TermOp::Store && !arrayIntervalCache.contains(array); array = array->operand(0))
     stores.push_back(array);
   ElementIntervals elements = elementsOf(array);
   for (Term store : reverse(stores)) {
@@ -157,7 +161,7 @@ ElementIntervals IntervalEvaluator::elementsOfStores(Term array) {
     if (positions.isSingleton())
       elements.replace(positions.low, values);
     else
-      elements.add(positions, values);
+      elements.joinAt(positions, values);
   }
   return elements;
 }
@@ -175,7 +179,7 @@ ElementIntervals IntervalEvaluator::elementsOfCopy(const CopyParts &copy) {
     for (int64_t i = 0; i < count; ++i)
       elements.replace(to.low + i, source.hull({from.low + i, from.low + i}));
   } else {
-    elements.add(to, source.hull(from));
+    elements.joinAt(to, source.hull(from));
   }
   return elements;
 }

@@ -22,12 +22,13 @@ public:
   /// The evaluator overwrites the range in `variables` of each variable for which `read` returns intervals.
   IntervalEvaluator(llvm::MutableArrayRef<ProgramVariable> variables, VariableReader read, TermContext &terms,
                     std::optional<IntervalUnrolling> unrolling)
-      : variables(variables), read(read), terms(terms), unrolling(unrolling), ranges(variables, terms) {}
+      : variables(variables), readVariable(read), terms(terms), unrolling(unrolling), simplifier(variables, terms) {}
 
-  /// Makes later evaluations assume that `number` lies within `bounds`, or that `condition` holds. Both overloads return false if the assumption is unsatisfiable.
+  /// Makes later evaluations assume that `number` lies within `bounds`, or that `condition` holds. Both overloads
+  /// return false if the assumption is unsatisfiable.
   bool assume(Term number, const TermBounds &bounds);
   bool assume(Term condition);
-  ElementIntervals valuesOf(Term term) { return elementsOf(ranges.simplified(folded(term))); }
+  ElementIntervals valuesOf(Term term) { return elementsOf(simplifier.simplified(folded(term))); }
 
 private:
   Term folded(Term term);
@@ -45,13 +46,13 @@ private:
   ElementIntervals elementsOfCopy(const CopyParts &copy);
 
   llvm::MutableArrayRef<ProgramVariable> variables;
-  VariableReader read;
+  VariableReader readVariable;
   TermContext &terms;
   std::optional<IntervalUnrolling> unrolling;
-  RangeSimplifier ranges;
+  RangeSimplifier simplifier;
   llvm::SmallDenseMap<Term, Term, 16> foldedTerms;
-  llvm::DenseSet<Term> recorded;
-  llvm::SmallDenseMap<Term, ElementIntervals, 4> arrays;
+  llvm::DenseSet<Term> termsWithRecordedRanges;
+  llvm::SmallDenseMap<Term, ElementIntervals, 4> arrayIntervalCache;
 };
 
 } // namespace tenon

@@ -18,7 +18,7 @@ static bool hasInAlphabet(const Program &program, LabelId label) {
   return binary_search(program.events, label) || binary_search(program.channels, label);
 }
 
-bool onlyWatches(const Monitor &monitor, const ProgramSystem &system) {
+bool isPassiveMonitor(const Monitor &monitor, const ProgramSystem &system) {
   const Program &program = monitor.program;
   bool allAccept = all_of(system.components, [](const Program &component) {
     return all_of(component.locations, std::mem_fn(&ProgramLocation::accepting));
@@ -27,7 +27,7 @@ bool onlyWatches(const Monitor &monitor, const ProgramSystem &system) {
   // thread an extra step (Lower/Properties/UnstartedThreads.h).
   auto rejectsUnstarted = [](const Program &one) { return one.isSpawned && !one.locations[one.initial].accepting; };
   return monitor.role != Monitor::Role::Target && none_of(system.components, rejectsUnstarted) &&
-         (!monitor.partial || (program.events.empty() && program.channels.empty())) &&
+         (!monitor.isObserver || (program.events.empty() && program.channels.empty())) &&
          all_of(program.transitions, [&](const ProgramTransition &t) {
            bool isUrgent = system.reading == ConstraintReading::Urgent && t.from != program.initial;
            return t.action.kind != ActionKind::Constraint || (allAccept && !isUrgent && rejectsAt(program, t.to));
@@ -55,13 +55,13 @@ private:
   Location locationOf(const Place &tuple);
   void addConstraints(Location from);
   bool addEvents(Location from, LabelId label, size_t maxTransitions);
-  Term both(Term a, Term b) const { return a && b ? terms.andOf({a, b}) : a ? a : b; }
+  Term conjunction(Term a, Term b) const { return a && b ? terms.andOf({a, b}) : a ? a : b; }
 
   ArrayRef<Monitor> monitors;
   TermContext &terms;
   Program product;
   std::vector<Place> tuples;
-  std::map<Place, Location> numbers;
+  std::map<Place, Location> locationOfTuple;
 };
 
 } // namespace
@@ -69,7 +69,7 @@ private:
 Location MonitorProduct::locationOf(const Place &tuple) {
   if (is_contained(tuple, ErrorLocation))
     return ErrorLocation;
-  auto [known, isNew] = numbers.try_emplace(tuple, tuples.size());
+  auto [known, isNew] = locationOfTuple.try_emplace(tuple, tuples.size());
   if (isNew) {
     ProgramLocation &location = product.locations.emplace_back();
     location.name = "Q" + std::to_string(tuples.size());
@@ -82,7 +82,7 @@ Location MonitorProduct::locationOf(const Place &tuple) {
 
 void MonitorProduct::addConstraints(Location from) {
   for (auto [monitor, at] : zip(monitors, tuples[from]))
-    for (const ProgramTransition &transition : monitor.program.from(at))
+    for (const ProgramTransition &transition : monitor.program.transitionsFrom(at))
       if (transition.action.kind == ActionKind::Constraint) {
         ProgramTransition &test = product.transitions.emplace_back(transition);
         test.from = from;
@@ -93,28 +93,29 @@ void MonitorProduct::addConstraints(Location from) {
 /// Adds the product's transitions for a label, and returns false if there are too many. If one monitor has no
 /// transition for the label, the product has none either, and so goes to ERROR like that monitor.
 bool MonitorProduct::addEvents(Location from, LabelId label, size_t maxTransitions) {
-  std::vector<std::pair<ProgramAction, Place>> ways{{ProgramAction(), tuples[from]}};
-  ways.front().first.label = label;
+  std::vector<std::pair<ProgramAction, Place>> combinations{{ProgramAction(), tuples[from]}};
+  combinations.front().first.label = label;
   for (auto [number, monitor] : enumerate(monitors)) {
     if (!hasInAlphabet(monitor.program, label))
       continue;
-    for (const auto &[action, tuple] : std::exchange(ways, {}))
-      for (const ProgramTransition &transition : monitor.program.from(tuple[number])) {
+    for (const auto &[action, tuple] : std::exchange(combinations, {}))
+      for (const ProgramTransition &transition : monitor.program.transitionsFrom(tuple[number])) {
         const ProgramAction &own = transition.action;
         if (own.kind != ActionKind::Event || own.label != label)
           continue;
-        auto &[joint, target] = ways.emplace_back(action, tuple);
-        joint.guard = both(joint.guard, own.defined && own.guard ? terms.implies(own.defined, own.guard) : own.guard);
-        joint.guardAfter = both(joint.guardAfter, own.guardAfter);
+        auto &[joint, target] = combinations.emplace_back(action, tuple);
+        joint.guard =
+            conjunction(joint.guard, own.defined && own.guard ? terms.implies(own.defined, own.guard) : own.guard);
+        joint.guardAfter = conjunction(joint.guardAfter, own.guardAfter);
         joint.acceptsUndefined &= own.acceptsUndefined;
         if (joint.inputs.empty())
           joint.inputs = own.inputs;
         target[number] = transition.to;
       }
-    if (product.transitions.size() + ways.size() > maxTransitions)
+    if (product.transitions.size() + combinations.size() > maxTransitions)
       return false;
   }
-  for (const auto &[action, tuple] : ways)
+  for (const auto &[action, tuple] : combinations)
     product.transitions.push_back({from, action, locationOf(tuple), {}, {}});
   return true;
 }

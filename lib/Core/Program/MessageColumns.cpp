@@ -24,28 +24,28 @@ std::vector<DataType> partsOfMessage(const MessageType &message) {
 }
 
 bool isLongMessage(const MessageType *message) {
-  return message && (any_of(message->parameters, ir::holdsLongSequence) ||
-                     (message->result && ir::holdsLongSequence(*message->result)));
+  return message && (any_of(message->parameters, ir::containsLongSequence) ||
+                     (message->result && ir::containsLongSequence(*message->result)));
 }
 
 bool passesColumns(const ProgramAction &action) {
-  bool hasArrays = any_of(action.sent, [](Term value) { return isColumn(value); }) ||
+  bool hasArrays = any_of(action.sentValues, [](Term value) { return isColumn(value); }) ||
                    any_of(action.inputs, [](const StepInput &input) { return isColumn(input.name); });
   return hasArrays && isLongMessage(action.message.get());
 }
 
-std::vector<DataType> typesOfRow(ArrayRef<DataType> parts, bool inColumns) {
+std::vector<DataType> typesOfMessageValues(ArrayRef<DataType> parts, bool inColumns) {
   std::vector<DataType> types;
   for (DataType part : parts)
-    if (inColumns && ir::holdsLongSequence(part))
+    if (inColumns && ir::containsLongSequence(part))
       append_range(types, map_range(part.columns(), std::mem_fn(&Column::type)));
     else
-      append_range(types, part.scalars());
+      append_range(types, part.scalarTypes());
   return types;
 }
 
 template <typename Scalar, typename Value, typename ElementOf>
-static std::vector<Scalar> spreadRow(ArrayRef<Value> row, ArrayRef<DataType> parts, ElementOf elementOf) {
+static std::vector<Scalar> flattenColumns(ArrayRef<Value> row, ArrayRef<DataType> parts, ElementOf elementOf) {
   std::vector<Scalar> scalars;
   for (; !row.empty(); parts = parts.drop_front()) {
     DataType part = parts.front();
@@ -66,25 +66,25 @@ static std::vector<Scalar> spreadRow(ArrayRef<Value> row, ArrayRef<DataType> par
   return scalars;
 }
 
-std::vector<Term> scalarsOfRow(ArrayRef<Term> row, ArrayRef<DataType> parts, TermContext &terms) {
-  return spreadRow<Term>(row, parts, [&](Term value, size_t position) {
+std::vector<Term> flattenMessage(ArrayRef<Term> row, ArrayRef<DataType> parts, TermContext &terms) {
+  return flattenColumns<Term>(row, parts, [&](Term value, size_t position) {
     return isColumn(value) ? terms.select(value, terms.integer(static_cast<int64_t>(position))) : value;
   });
 }
 
-std::vector<Rational> scalarsOfRow(ArrayRef<DataValue> row, ArrayRef<DataType> parts) {
-  return spreadRow<Rational>(
+std::vector<Rational> flattenMessage(ArrayRef<DataValue> row, ArrayRef<DataType> parts) {
+  return flattenColumns<Rational>(
       row, parts, [](const DataValue &value, size_t position) -> const Rational & { return value.elements[position]; });
 }
 
-std::vector<std::pair<size_t, size_t>> placesOfScalars(ArrayRef<DataValue> row, ArrayRef<DataType> parts) {
-  return spreadRow<std::pair<size_t, size_t>>(row, parts, [&](const DataValue &value, size_t position) {
+std::vector<std::pair<size_t, size_t>> sourcesOfScalars(ArrayRef<DataValue> row, ArrayRef<DataType> parts) {
+  return flattenColumns<std::pair<size_t, size_t>>(row, parts, [&](const DataValue &value, size_t position) {
     return std::pair(static_cast<size_t>(&value - row.data()), position);
   });
 }
 
 std::vector<Term> withoutColumns(const ProgramAction &action, ArrayRef<Term> message, TermContext &terms) {
-  return passesColumns(action) ? scalarsOfRow(message, partsOfMessage(*action.message), terms) : message.vec();
+  return passesColumns(action) ? flattenMessage(message, partsOfMessage(*action.message), terms) : message.vec();
 }
 
 } // namespace tenon

@@ -22,9 +22,9 @@ public:
       });
       for (Term condition : {half.guard, half.defined})
         if (condition)
-          read(condition);
+          recordReads(condition);
       for (const ProgramAction::Store &store : half.stores)
-        write(store, &half == &halves.front() ? store.variable : FirstResumed + store.variable);
+        recordStore(store, &half == &halves.front() ? store.variable : FirstResumed + store.variable);
     }
   }
 
@@ -45,7 +45,7 @@ private:
     return false;
   }
 
-  void read(Term term) {
+  void recordReads(Term term) {
     auto note = [&](Term part, Term index) {
       if (part->op() == TermOp::Variable)
         reads.emplace(declaredVariable(part->variable()), index);
@@ -57,16 +57,16 @@ private:
   }
 
   /// Records the writes and reads of a store. `old` is the id of the variable's value before the store.
-  void write(const ProgramAction::Store &store, VariableId old) {
+  void recordStore(const ProgramAction::Store &store, VariableId old) {
     Term rest = store.value;
     for (; rest->op() == TermOp::Store && isConstant(rest->operand(1)); rest = rest->operand(0)) {
       writes.emplace(store.variable, rest->operand(1));
-      read(rest->operand(2));
+      recordReads(rest->operand(2));
     }
     if (rest->op() == TermOp::Variable && rest->variable() == old)
       return;
     writes.emplace(store.variable, nullptr);
-    read(rest);
+    recordReads(rest);
   }
 
   std::vector<ProgramAction> halves;
@@ -91,20 +91,20 @@ public:
   }
 
   std::vector<StepMovers> run() {
-    extend(llvm::BitVector(events.size(), true), llvm::BitVector(events.size()));
-    return std::move(found);
+    enumerateOrders(llvm::BitVector(events.size(), true), llvm::BitVector(events.size()));
+    return std::move(completeOrders);
   }
 
 private:
   /// Enumerates the orders of the events in `rest`. An event in `asleep` is not taken next, because that would repeat
   /// an equivalent order (Godefroid's sleep sets).
-  void extend(const llvm::BitVector &rest, llvm::BitVector asleep) {
+  void enumerateOrders(const llvm::BitVector &rest, llvm::BitVector asleep) {
     if (rest.none())
-      found.push_back(order);
+      completeOrders.push_back(order);
     for (unsigned next : rest.set_bits()) {
       if (!asleep[next]) {
         order.push_back(events[next]);
-        extend(llvm::BitVector(rest).reset(next), llvm::BitVector(asleep).reset(conflicts[next]));
+        enumerateOrders(llvm::BitVector(rest).reset(next), llvm::BitVector(asleep).reset(conflicts[next]));
         order.pop_back();
         asleep.set(next);
       }
@@ -115,12 +115,12 @@ private:
 
   StepMovers order, events;
   std::vector<llvm::BitVector> conflicts;
-  std::vector<StepMovers> found;
+  std::vector<StepMovers> completeOrders;
 };
 
 } // namespace
 
-std::vector<StepMovers> ordersOf(const ProgramSystem &system, const StepMovers &movers) {
+std::vector<StepMovers> distinctExecutionOrders(const ProgramSystem &system, const StepMovers &movers) {
   return OrderFinder(system, movers).run();
 }
 

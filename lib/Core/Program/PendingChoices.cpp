@@ -10,9 +10,9 @@ using namespace llvm;
 namespace tenon {
 
 Term PendingChoices::indexOf(uint32_t component, size_t position, const StepChoice &choice) const {
-  constexpr uint32_t FirstOwnIndex = uint32_t(1) << 31;
+  constexpr uint32_t FirstPerComponentIndex = uint32_t(1) << 31;
   const auto &[least, most] = choice.index->range();
-  return system.terms->index(FirstOwnIndex + position * system.components.size() + component, least, most);
+  return system.terms->index(FirstPerComponentIndex + position * system.components.size() + component, least, most);
 }
 
 const ProgramAction &PendingChoices::actionOf(uint32_t component, const ProgramTransition &transition) {
@@ -21,7 +21,7 @@ const ProgramAction &PendingChoices::actionOf(uint32_t component, const ProgramT
   auto [entry, isNew] = actions.try_emplace(&transition, transition.action);
   if (!isNew)
     return entry->second;
-  entry->second.causes = {};
+  entry->second.failureCauses = {};
   for (auto [position, choice] : enumerate(transition.action.choices))
     entry->second = withFirstChoice(std::move(entry->second), indexOf(component, position, choice), *system.terms);
   return entry->second;
@@ -39,7 +39,7 @@ static StepInput inputFor(const StepChoice &choice, Term name, ArrayRef<ProgramV
 void PendingChoices::turnIntoInputs(SystemStep &step) const {
   TermContext &terms = *system.terms;
   for (auto mover : step.movers)
-    for (auto [position, choice] : enumerate(transitionAt(system, mover).action.general().choices)) {
+    for (auto [position, choice] : enumerate(transitionAt(system, mover).action.secondHalfOrWhole().choices)) {
       Term index = indexOf(mover.first, position, choice);
       Term name = terms.variable(FirstInput + step.inputs.size(), Sort::integer());
       step.inputs.push_back(inputFor(choice, name, system.variables));

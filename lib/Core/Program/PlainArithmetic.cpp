@@ -12,7 +12,7 @@ namespace tenon {
 static constexpr int64_t MaxArithmeticCases = 256;
 
 /// Returns `value >> distance`, which rounds down, expressed by a truncating division.
-static Term halvedDown(Term value, unsigned distance, TermContext &terms) {
+static Term shiftRightByDivision(Term value, unsigned distance, TermContext &terms) {
   Term factor = terms.number(Sort::integer(), powerOfTwo(distance));
   Term lowered = terms.ifThenElse(terms.less(value, terms.integer(0)),
                                   terms.subtract(value, terms.subtract(factor, terms.integer(1))), value);
@@ -21,20 +21,21 @@ static Term halvedDown(Term value, unsigned distance, TermContext &terms) {
 
 /// Returns how many low bits of a number within the bounds may differ from its sign bit, or INT64_MAX if it is
 /// unbounded.
-static int64_t digitsWithin(const TermBounds &bounds) {
+static int64_t significantBitCount(const TermBounds &bounds) {
   return bounds.low && bounds.high ? std::max(digitCountOf(bounds.low->numerator), digitCountOf(bounds.high->numerator))
                                    : INT64_MAX;
 }
 
 /// Returns `value & mask` as a sum over the bits. Only the low `digits` bits of the mask may differ from its sign bit.
-static Term commonDigits(Term value, Term mask, unsigned digits, TermContext &terms) {
+static Term bitAndAsSum(Term value, Term mask, unsigned digits, TermContext &terms) {
   Term zero = terms.integer(0);
   auto weightOf = [&](unsigned digit) { return terms.number(Sort::integer(), powerOfTwo(digit)); };
   auto hasDigit = [&](Term number, unsigned digit) {
     return terms.notEqual(
-        terms.make(TermOp::Remainder, {halvedDown(number, digit, terms), terms.integer(2)}, Sort::integer()), zero);
+        terms.make(TermOp::Remainder, {shiftRightByDivision(number, digit, terms), terms.integer(2)}, Sort::integer()),
+        zero);
   };
-  Term upper = halvedDown(value, digits, terms);
+  Term upper = shiftRightByDivision(value, digits, terms);
   upper = terms.multiply(weightOf(digits), upper);
   std::vector<Term> parts{terms.ifThenElse(terms.less(mask, zero), upper, zero)};
   for (unsigned digit = 0; digit < digits; ++digit) {
@@ -44,14 +45,14 @@ static Term commonDigits(Term value, Term mask, unsigned digits, TermContext &te
   return terms.make(TermOp::Add, parts, Sort::integer());
 }
 
-static Term plainDigitwise(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms) {
+static Term bitwiseAsArithmetic(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms) {
   Term value = term->operand(0), mask = term->operand(1);
-  int64_t digits = std::min(digitsWithin(left), digitsWithin(right));
+  int64_t digits = std::min(significantBitCount(left), significantBitCount(right));
   if (digits > MaxArithmeticCases)
     return nullptr;
-  if (digits < digitsWithin(right))
+  if (digits < significantBitCount(right))
     std::swap(value, mask);
-  Term common = commonDigits(value, mask, digits, terms);
+  Term common = bitAndAsSum(value, mask, digits, terms);
   if (term->op() == TermOp::BitAnd)
     return common;
   Term excess = terms.multiply(terms.integer(term->op() == TermOp::BitOr ? 1 : 2), common);
@@ -59,7 +60,7 @@ static Term plainDigitwise(Term term, const TermBounds &left, const TermBounds &
 }
 
 /// Returns a shift or a power with the constant `count` as its second operand, in plain arithmetic.
-static Term plainCase(Term term, unsigned count, TermContext &terms) {
+static Term shiftOrPowerByConstant(Term term, unsigned count, TermContext &terms) {
   Term base = term->operand(0);
   const Sort &sort = term->sort();
   if (term->op() == TermOp::Power) {
@@ -71,17 +72,17 @@ static Term plainCase(Term term, unsigned count, TermContext &terms) {
   if (sort.kind == SortKind::Bits)
     return terms.make(term->op(), {base, terms.number(sort, Integer(count))}, sort);
   return term->op() == TermOp::ShiftLeft ? terms.multiply(terms.number(sort, powerOfTwo(count)), base)
-                                         : halvedDown(base, count, terms);
+                                         : shiftRightByDivision(base, count, terms);
 }
 
 /// Rewrites a shift or a power as a case split on its second operand, up to the value beyond which the result no longer
 /// changes. Returns null if there are too many cases.
-static Term plainCases(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms) {
+static Term shiftOrPowerAsCases(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms) {
   Integer last(INT64_MAX);
   if (term->op() != TermOp::Power && term->sort().kind == SortKind::Bits)
     last = Integer(term->sort().width);
   else if (term->op() == TermOp::ShiftRight)
-    last = Integer(digitsWithin(left)); // Without the conversion, the assignment would truncate to 32 bits.
+    last = Integer(significantBitCount(left)); // Without the conversion, the assignment would truncate to 32 bits.
   if (right.high)
     last = std::min(last, right.high->numerator);
   if (last > MaxArithmeticCases)
@@ -92,7 +93,7 @@ static Term plainCases(Term term, const TermBounds &left, const TermBounds &righ
   for (int64_t value = 0; value <= last; ++value) {
     Term isReached =
         right.low && value <= right.low->numerator ? terms.boolean(true) : terms.lessEqual(terms.integer(value), count);
-    result = terms.ifThenElse(isReached, plainCase(term, value, terms), result);
+    result = terms.ifThenElse(isReached, shiftOrPowerByConstant(term, value, terms), result);
   }
   return result;
 }
@@ -104,9 +105,9 @@ Term withoutWideArithmetic(Term term, const TermBounds &left, const TermBounds &
   case TermOp::BitAnd:
   case TermOp::BitOr:
   case TermOp::BitXor:
-    return plainDigitwise(term, left, right, terms);
+    return bitwiseAsArithmetic(term, left, right, terms);
   default:
-    return plainCases(term, left, right, terms);
+    return shiftOrPowerAsCases(term, left, right, terms);
   }
 }
 

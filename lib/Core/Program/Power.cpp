@@ -88,7 +88,7 @@ void PowerBuilder::addTogether(Location from, ArrayRef<Location> tuple, const Pr
   for (Location location : tuple) {
     std::vector<std::vector<Location>> longer;
     for (const std::vector<Location> &before : targets)
-      for (const ProgramTransition &transition : program.from(location)) {
+      for (const ProgramTransition &transition : program.transitionsFrom(location)) {
         if (transition.action != first.action)
           continue;
         longer.push_back(before);
@@ -106,13 +106,13 @@ void PowerBuilder::addTogether(Location from, ArrayRef<Location> tuple, const Pr
 void PowerBuilder::addTransitions(Location from, ArrayRef<Location> tuple) {
   size_t begin = result.transitions.size();
   std::vector<ProgramAction> done;
-  for (const ProgramTransition &transition : program.from(tuple.front()))
+  for (const ProgramTransition &transition : program.transitionsFrom(tuple.front()))
     if (isCommunication(transition.action) && !is_contained(done, transition.action)) {
       done.push_back(transition.action);
       addTogether(from, tuple, transition);
     }
   for (auto [copy, location] : enumerate(tuple))
-    for (const ProgramTransition &transition : program.from(location)) {
+    for (const ProgramTransition &transition : program.transitionsFrom(location)) {
       if (isCommunication(transition.action))
         continue;
       Location to = target(tuple.vec(), copy, transition.to);

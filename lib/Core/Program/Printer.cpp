@@ -159,12 +159,12 @@ private:
       return receiveVariant(type, place);
     std::vector<DataType> parts = type.parts();
     for (auto [i, part] : llvm::enumerate(parts))
-      receive(part, place + (type.isArray() ? "[" + indexText(type.index(), i) + "]" : "." + type.members()[i]));
+      receive(part, place + (type.isArray() ? "[" + indexText(type.index(), i) + "]" : "." + type.memberNames()[i]));
     if (!parts.empty())
       return;
     std::string number;
-    for (size_t i = 1; type.isEnum() && i < type.members().size(); ++i)
-      number += place + " == '" + type.members()[i] + " ? " + std::to_string(i) + " : ";
+    for (size_t i = 1; type.isEnum() && i < type.memberNames().size(); ++i)
+      number += place + " == '" + type.memberNames()[i] + " ? " + std::to_string(i) + " : ";
     inputs.push_back(type.isEnum() ? "(" + number + "0)" : place);
   }
 
@@ -190,7 +190,7 @@ private:
       else if (type.isSequence())
         copyIf(llvm::Twine(variant) + " > " + at, llvm::Twine(list) + "[" + at + "]");
       for (auto [tag, record] : llvm::enumerate(type.alternatives()))
-        for (auto [member, field] : llvm::zip(record.members(), type.fieldsOf(tag)))
+        for (auto [member, field] : llvm::zip(record.memberNames(), type.fieldsOfAlternative(tag)))
           if (field == slot + 1)
             copyIf(llvm::Twine(place) + " is " + record.name(), llvm::Twine(place) + "." + member);
       receive(type.slot(slot), name);
@@ -198,7 +198,7 @@ private:
   }
 
   std::string nextSentVariant(const DataType &type) {
-    std::string variant = "int(" + print(action.sent[sent++]) + ")", name = names.unique("value");
+    std::string variant = "int(" + print(action.sentValues[sent++]) + ")", name = names.unique("value");
     std::vector<std::string> slots(type.slotCount());
     for (auto [slot, value] : llvm::enumerate(slots))
       value = nextSent(type.slot(slot));
@@ -209,7 +209,8 @@ private:
     for (auto [tag, record] : llvm::enumerate(type.alternatives()))
       add(llvm::join_items(
           "", "if (", variant, " == ", std::to_string(tag), ") ", name, " = ", record.name(), "{",
-          llvm::join(llvm::map_range(type.fieldsOf(tag), [&](uint32_t field) { return slots[field - 1]; }), ", "),
+          llvm::join(llvm::map_range(type.fieldsOfAlternative(tag), [&](uint32_t field) { return slots[field - 1]; }),
+                     ", "),
           "}"));
     return name;
   }
@@ -226,22 +227,22 @@ private:
       std::string name = names.unique("members");
       add(toString(type) + " " + name + " = {}");
       for (const std::string &member : candidateTexts(type))
-        add(llvm::join_items("", "if (", print(action.sent[sent++]), ") ", name, " += ", member));
+        add(llvm::join_items("", "if (", print(action.sentValues[sent++]), ") ", name, " += ", member));
       return name;
     }
     if (type.hasVariants())
       return nextSentVariant(type);
     if (std::vector<DataType> parts = type.parts(); !parts.empty())
       return "{" + nextSent(parts) + "}";
-    Term value = action.sent[sent++];
+    Term value = action.sentValues[sent++];
     if (!type.isEnum())
       return print(value);
     if (isConstant(value))
       return "'" + printValue({value->sort(), {value->constant()}}, type);
     std::string member;
-    for (size_t i = 1; i < type.members().size(); ++i)
-      member += "(" + print(value) + ") == " + std::to_string(i) + " ? '" + type.members()[i] + " : ";
-    return "(" + member + "'" + type.members().front() + ")";
+    for (size_t i = 1; i < type.memberNames().size(); ++i)
+      member += "(" + print(value) + ") == " + std::to_string(i) + " ? '" + type.memberNames()[i] + " : ";
+    return "(" + member + "'" + type.memberNames().front() + ")";
   }
 
   void communicate(const std::string &label) {
@@ -252,7 +253,7 @@ private:
       add(toString(type) + " " + name);
       receive(type, name);
     } else if (!action.inputs.empty()) {
-      add(printDeclarator(action.inputs.front().type(), inputs.emplace_back(name)));
+      add(printDeclarator(action.inputs.front().asVariable(), inputs.emplace_back(name)));
     }
     if (action.kind == ActionKind::Read)
       return add(label + "?" + name);
@@ -260,9 +261,10 @@ private:
       return add((message->result ? name + " = " : "") + label + "(" + nextSent(message->parameters) + ")");
     if (message)
       return add(label + "!" + nextSent(message->parameters));
-    Term value = action.sent.front();
+    Term value = action.sentValues.front();
     add(label + "!" +
-        (value->sort().kind == SortKind::Array ? computed(StepInput{value, {}, {}}.type(), value) : print(value)));
+        (value->sort().kind == SortKind::Array ? computed(StepInput{value, {}, {}}.asVariable(), value)
+                                               : print(value)));
   }
 
   /// The array that one is made from, or null.
@@ -406,7 +408,7 @@ private:
                        std::string(program.locations[location].idle ? "idle " : "") + names[location];
     std::vector<std::string> alternatives;
     size_t width = head.size() + 5;
-    for (const ProgramTransition &transition : program.from(location)) {
+    for (const ProgramTransition &transition : program.transitionsFrom(location)) {
       if (isOffer(transition) || isCrash(transition) || transition.onlyPassesValue)
         continue;
       alternatives.push_back(actionText(transition) + " -> " + nameOfLocation(transition.to));
@@ -473,7 +475,7 @@ std::string tenon::printProgram(const Program &program, llvm::ArrayRef<ProgramVa
   }
   auto nameOf = [&](VariableId id) { return names[id]; };
   std::map<std::string, std::vector<std::string>> operations;
-  for (const ProgramTransition &offer : llvm::make_filter_range(program.from(program.initial), isOffer)) {
+  for (const ProgramTransition &offer : llvm::make_filter_range(program.transitionsFrom(program.initial), isOffer)) {
     auto [head, way] = StepPrinter(offer.action, variables, nameOf).operation(labels.text(offer.action.label).str());
     operations[head].push_back(way);
   }
@@ -498,7 +500,7 @@ std::string tenon::printMonitor(const Monitor &monitor, llvm::ArrayRef<ProgramVa
                                 const LabelTable &labels) {
   std::string text;
   llvm::raw_string_ostream out(text);
-  out << (monitor.partial ? "observer " : "property ") << SourceNames().choose(monitor.program.name, true) << " = ";
+  out << (monitor.isObserver ? "observer " : "property ") << SourceNames().choose(monitor.program.name, true) << " = ";
   auto nameOf = [&](VariableId id) { return variables[id].name; };
   AutomatonPrinter(monitor.program, variables, labels, nameOf, out).print();
   return text;

@@ -13,7 +13,7 @@
 
 using namespace tenon;
 
-llvm::ArrayRef<ProgramTransition> Program::from(Location location) const {
+llvm::ArrayRef<ProgramTransition> Program::transitionsFrom(Location location) const {
   auto first = llvm::partition_point(transitions, [&](const ProgramTransition &t) { return t.from < location; });
   auto last = llvm::partition_point(transitions, [&](const ProgramTransition &t) { return t.from <= location; });
   return llvm::ArrayRef(transitions)
@@ -35,7 +35,7 @@ Term tenon::withinRange(TermContext &terms, const ProgramVariable &variable, Ter
                       terms.lessEqual(value, terms.number(value->sort(), *variable.high))});
 }
 
-DataValue tenon::leastValue(const ProgramVariable &variable) {
+DataValue tenon::valueNearestZero(const ProgramVariable &variable) {
   Rational value = variable.low ? std::max(*variable.low, std::min(Rational(), *variable.high)) : Rational();
   return {variable.sort, std::vector<Rational>(std::max<uint64_t>(variable.sort.length, 1), value)};
 }
@@ -62,7 +62,7 @@ void StepInput::narrowTo(const ProgramVariable &variable) {
   high = std::min(high.value_or(*variable.high), *variable.high);
 }
 
-ProgramVariable StepInput::type() const {
+ProgramVariable StepInput::asVariable() const {
   ProgramVariable variable;
   variable.sort = name->sort();
   variable.low = low;
@@ -70,10 +70,10 @@ ProgramVariable StepInput::type() const {
   return variable;
 }
 
-Term StepInput::admits(TermContext &terms, Term value) const {
+Term StepInput::boundsCondition(TermContext &terms, Term value) const {
   if (low && *high < *low)
     return terms.boolean(false);
-  return withinRange(terms, type(), value, value->sort().kind != SortKind::Array);
+  return withinRange(terms, asVariable(), value, value->sort().kind != SortKind::Array);
 }
 
 Term tenon::withInputs(TermContext &terms, Term term, llvm::ArrayRef<Term> values) {
@@ -109,7 +109,7 @@ ProgramAction ProgramAction::write(LabelId channel, Term value) {
   ProgramAction action;
   action.kind = ActionKind::Write;
   action.label = channel;
-  action.sent.push_back(value);
+  action.sentValues.push_back(value);
   return action;
 }
 
@@ -136,11 +136,11 @@ template <typename Action, typename Visit> static void forEachTerm(Action &actio
     unlessNull(store.index);
     visit(store.value);
   }
-  llvm::for_each(action.sent, visit);
+  llvm::for_each(action.sentValues, visit);
   for (auto &duty : action.duties)
     llvm::for_each(duty.values, visit);
-  for (auto *term :
-       {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.fits, &action.overwrites})
+  for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.hasSortAndRange,
+                     &action.overwrites})
     unlessNull(*term);
   for (auto &choice : action.choices) {
     visit(choice.low);
@@ -192,7 +192,7 @@ void ProgramAction::rewrite(llvm::function_ref<Term(Term)> replacement) {
   forEachTerm(*this, [&](Term &term) { term = replacement(term); });
   for (Term &argument : arguments)
     argument = replacement(argument);
-  for (FailureCauses::Cause &cause : causes.all) {
+  for (FailureCauses::Cause &cause : failureCauses.causes) {
     cause.condition = replacement(cause.condition);
     if (cause.value)
       cause.value = replacement(cause.value);
@@ -270,7 +270,7 @@ std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef t
   case ActionKind::Read:
     return label + "?" + (hasText ? text.str() : target());
   case ActionKind::Write:
-    return label + "!" + (hasText ? text.str() : print(action.sent.front()));
+    return label + "!" + (hasText ? text.str() : print(action.sentValues.front()));
   case ActionKind::Assign:
     return hasText ? text.str() : target() + " := " + print(action.stores.front().value);
   case ActionKind::Constraint:

@@ -22,7 +22,7 @@
 
 using namespace tenon;
 
-static bool has(llvm::ArrayRef<LabelId> sorted, LabelId label) {
+static bool containsLabel(llvm::ArrayRef<LabelId> sorted, LabelId label) {
   return llvm::binary_search(sorted, label);
 }
 
@@ -55,7 +55,7 @@ Place tenon::initialPlace(const ProgramSystem &system) {
 
 LabelId ProgramSystem::visible(LabelId rule) const {
   auto other = seenAs.find(rule);
-  return other != seenAs.end() ? other->second : has(hidden, rule) ? LabelTable::Tau : rule;
+  return other != seenAs.end() ? other->second : containsLabel(hidden, rule) ? LabelTable::Tau : rule;
 }
 
 void ProgramSystem::addOutsider(Program program) {
@@ -79,16 +79,17 @@ RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component
   RestProfile profile = system.servers.lookup(component);
   profile.hasEnd = llvm::any_of(program.locations, [](const ProgramLocation &l) { return l.end; });
   profile.hasIdle = llvm::any_of(program.locations, [](const ProgramLocation &l) { return l.idle; });
-  profile.labels = profile.awaited = program.events;
+  profile.labels = profile.awaitedLabels = program.events;
   llvm::append_range(profile.labels, program.channels);
   for (const ProgramTransition &transition : program.transitions)
     if (const ProgramAction &action = transition.action; action.communicates()) {
-      profile.awaited.push_back(action.label);
+      profile.awaitedLabels.push_back(action.label);
       profile.needsIdleState |= action.isOperation() || system.buffered.contains(action.label);
     }
-  // A component that waits for a shared variable is deadlocked even if all other components have ended. To express that, make it await tau, which is in no alphabet.
-  if (llvm::any_of(program.transitions, std::mem_fn(&ProgramTransition::isAccess)))
-    profile.awaited.push_back(LabelTable::Tau);
+  // A component that waits for a shared variable is deadlocked even if all other components have ended. To express
+  // that, make it await tau, which is in no alphabet.
+  if (llvm::any_of(program.transitions, std::mem_fn(&ProgramTransition::isSilentSharedAccess)))
+    profile.awaitedLabels.push_back(LabelTable::Tau);
   return profile;
 }
 
@@ -106,7 +107,7 @@ bool PlacesOfRest::contains(const Place &place) const {
     if (place[i] == ErrorLocation)
       return RestRule::Busy;
     const ProgramLocation &location = system.components[i].locations[place[i]];
-    return rule.standing(i, place[i], location.end, location.idle);
+    return rule.statusOf(i, place[i], location.end, location.idle);
   });
 }
 
@@ -115,7 +116,7 @@ bool PlacesOfRest::contains(const Place &place) const {
 //===----------------------------------------------------------------------===//
 
 static bool isSharedChannel(const ProgramSystem &system, LabelId channel) {
-  return llvm::count_if(system.components, [&](const Program &p) { return has(p.channels, channel); }) > 1;
+  return llvm::count_if(system.components, [&](const Program &p) { return containsLabel(p.channels, channel); }) > 1;
 }
 
 Term tenon::monitorAllowsMoves(const ProgramSystem &system, Location location) {
@@ -124,9 +125,9 @@ Term tenon::monitorAllowsMoves(const ProgramSystem &system, Location location) {
   if (system.reading != ConstraintReading::Urgent || location == ErrorLocation || location == monitor.initial)
     return terms.boolean(true);
   std::vector<Term> fails;
-  for (const ProgramTransition &transition : monitor.from(location))
+  for (const ProgramTransition &transition : monitor.transitionsFrom(location))
     if (const ProgramAction &action = transition.action; action.kind == ActionKind::Constraint) {
-      if (!system.monitor->partial) // A property always has an enabled constraint.
+      if (!system.monitor->isObserver) // A property always has an enabled constraint.
         return terms.boolean(false);
       fails.push_back(terms.notOf(action.guard));
       if (action.defined)
@@ -142,9 +143,10 @@ bool tenon::leadsSteps(const ProgramSystem &system, uint32_t component, const Pr
     return !isSharedChannel(system, action.label);
   if (action.kind != ActionKind::Event || action.label == LabelTable::Tau)
     return true;
-  // Attribute an event's step to the first component with that label, so that the step is generated once. If the label is a channel, the step is attributed to the communication instead.
+  // Attribute an event's step to the first component with that label, so that the step is generated once. If the label
+  // is a channel, the step is attributed to the communication instead.
   for (auto [i, other] : llvm::enumerate(system.components))
-    if (has(other.channels, action.label) || (i < component && has(other.events, action.label)))
+    if (containsLabel(other.channels, action.label) || (i < component && containsLabel(other.events, action.label)))
       return false;
   return true;
 }
@@ -160,12 +162,13 @@ struct Part {
 class StepCollector {
 public:
   StepCollector(const ProgramSystem &system, const Place &place)
-      : system(system), place(place), terms(*system.terms), truth(terms.boolean(true)), never(terms.boolean(false)),
-        mayMove(system.monitor ? monitorAllowsMoves(system, place.back()) : truth) {}
+      : system(system), place(place), terms(*system.terms), trueTerm(terms.boolean(true)),
+        falseTerm(terms.boolean(false)),
+        componentsMayMove(system.monitor ? monitorAllowsMoves(system, place.back()) : trueTerm) {}
 
   std::vector<SystemStep> run() {
     for (uint32_t i = 0; i < system.components.size(); ++i)
-      for (const ProgramTransition &transition : system.components[i].from(place[i]))
+      for (const ProgramTransition &transition : system.components[i].transitionsFrom(place[i]))
         addSteps({i, &transition});
     for (const ProgramTransition &transition : monitorTransitions())
       addSteps({monitorPosition(), &transition});
@@ -175,7 +178,7 @@ public:
   std::vector<SystemStep> run(const Part &part, std::optional<uint32_t> reader,
                               llvm::ArrayRef<const ProgramTransition *> reads) {
     onlyReader = reader;
-    knownReads = reads;
+    readerTransitions = reads;
     addSteps(part);
     return std::move(steps);
   }
@@ -191,72 +194,74 @@ private:
   llvm::ArrayRef<ProgramTransition> monitorTransitions() const {
     if (!system.monitor || monitorLocation() == ErrorLocation)
       return {};
-    return system.monitor->program.from(monitorLocation());
+    return system.monitor->program.transitionsFrom(monitorLocation());
   }
 
   bool isWatched(LabelId label) const {
-    return system.monitor &&
-           (has(system.monitor->program.events, label) || has(system.monitor->program.channels, label));
+    return system.monitor && (containsLabel(system.monitor->program.events, label) ||
+                              containsLabel(system.monitor->program.channels, label));
   }
 
   /// Adds a copy of the step for each monitor transition that can synchronize with it. A property goes to ERROR where
   /// there is none.
-  void addWatched(LabelId label, SystemStep step) {
+  void addWithMonitor(LabelId label, SystemStep step) {
     if (!isWatched(label))
-      return add(std::move(step));
+      return addWithStepChecks(std::move(step));
     for (const ProgramTransition &transition : monitorTransitions())
       if (isEvent(transition, label)) {
         SystemStep watched = step;
-        watched.guard = both(step.guard, joins(transition.action, step));
-        move(watched, {monitorPosition(), &transition});
-        add(std::move(watched));
+        watched.guard = conjunction(step.guard, joinCondition(transition.action, step));
+        addMover(watched, {monitorPosition(), &transition});
+        addWithStepChecks(std::move(watched));
       }
-    if (system.monitor->partial)
+    if (system.monitor->isObserver)
       return;
-    step.guard = both(step.guard, negated(anyJoins(monitorTransitions(), label, step)));
+    step.guard = conjunction(step.guard, negated(anyJoinCondition(monitorTransitions(), label, step)));
     step.target.back() = ErrorLocation;
-    add(std::move(step));
+    addWithStepChecks(std::move(step));
   }
 
   //===--------------------------------------------------------------------===//
   // Conditions. Most are constants, so these helpers avoid calling the TermContext.
   //===--------------------------------------------------------------------===//
 
-  Term orTrue(Term condition) const { return condition ? condition : truth; }
-  Term both(Term a, Term b) const {
-    return a == truth || b == never ? b : b == truth || a == never ? a : terms.andOf({a, b});
+  Term orTrue(Term condition) const { return condition ? condition : trueTerm; }
+  Term conjunction(Term a, Term b) const {
+    return a == trueTerm || b == falseTerm ? b : b == trueTerm || a == falseTerm ? a : terms.andOf({a, b});
   }
-  Term either(Term a, Term b) const {
-    return a == never || b == truth ? b : b == never || a == truth ? a : terms.orOf({a, b});
+  Term disjunction(Term a, Term b) const {
+    return a == falseTerm || b == trueTerm ? b : b == falseTerm || a == trueTerm ? a : terms.orOf({a, b});
   }
-  Term negated(Term a) const { return a == truth ? never : a == never ? truth : terms.notOf(a); }
+  Term negated(Term a) const { return a == trueTerm ? falseTerm : a == falseTerm ? trueTerm : terms.notOf(a); }
 
-  /// canBegin() is the condition that the action reaches its communication. isReady() also holds if the action fails before that.
-  Term begins(const ProgramAction &action) const { return both(orTrue(action.defined), orTrue(action.guard)); }
+  /// canBegin() is the condition that the action reaches its communication. isReady() also holds if the action fails
+  /// before that.
+  Term canBegin(const ProgramAction &action) const { return conjunction(orTrue(action.defined), orTrue(action.guard)); }
   Term isReady(const ProgramAction &action) const {
-    return either(negated(orTrue(action.defined)), orTrue(action.guard));
+    return disjunction(negated(orTrue(action.defined)), orTrue(action.guard));
   }
 
-  Term given(Term condition, llvm::ArrayRef<Term> inputs) const {
-    return condition ? simplifiedByRanges(withInputs(terms, condition, inputs), system.variables, terms) : truth;
+  Term conditionWithInputs(Term condition, llvm::ArrayRef<Term> inputs) const {
+    return condition ? simplifiedByRanges(withInputs(terms, condition, inputs), system.variables, terms) : trueTerm;
   }
 
   static bool isEvent(const ProgramTransition &transition, LabelId label) {
     return transition.action.kind == ActionKind::Event && transition.action.label == label;
   }
 
-  /// Returns the condition under which a component's event does not block the step: the event is enabled or fails, and accepts the step's message.
-  Term joins(const ProgramAction &event, const SystemStep &step) const {
-    if (step.delivery != Delivery::Whole)
-      return event.acceptsUndefined ? isReady(event) : never;
-    return both(isReady(event), given(event.guardAfter, step.message));
+  /// Returns the condition under which a component's event does not block the step: the event is enabled or fails, and
+  /// accepts the step's message.
+  Term joinCondition(const ProgramAction &event, const SystemStep &step) const {
+    if (step.delivery != Delivery::Complete)
+      return event.acceptsUndefined ? isReady(event) : falseTerm;
+    return conjunction(isReady(event), conditionWithInputs(event.guardAfter, step.message));
   }
 
-  Term anyJoins(llvm::ArrayRef<ProgramTransition> transitions, LabelId label, const SystemStep &step) const {
-    Term any = never;
+  Term anyJoinCondition(llvm::ArrayRef<ProgramTransition> transitions, LabelId label, const SystemStep &step) const {
+    Term any = falseTerm;
     for (const ProgramTransition &transition : transitions)
       if (isEvent(transition, label))
-        any = either(any, forSomeChoice(transition.action, joins(transition.action, step), terms));
+        any = disjunction(any, forSomeChoice(transition.action, joinCondition(transition.action, step), terms));
     return any;
   }
 
@@ -275,69 +280,69 @@ private:
     return static_cast<uint32_t>(part.transition - program.transitions.data());
   }
 
-  void move(SystemStep &step, const Part &part) const {
+  void addMover(SystemStep &step, const Part &part) const {
     step.target[part.component] = part.transition->to;
     step.movers.emplace_back(part.component, positionOf(part));
   }
 
   SystemStep stepOf(const Part &part) const {
     SystemStep step;
-    step.guard = truth;
+    step.guard = trueTerm;
     step.target = place;
-    move(step, part);
+    addMover(step, part);
     return step;
   }
 
-  void add(SystemStep step) {
+  void addWithStepChecks(SystemStep step) {
     if (step.movers.front().first != monitorPosition())
-      step.guard = both(mayMove, step.guard);
-    if (step.guard == never)
+      step.guard = conjunction(componentsMayMove, step.guard);
+    if (step.guard == falseTerm)
       return;
     for (auto mover : step.movers)
       if (const ProgramAction &written = transitionAt(system, mover).action;
-          written.signature || !written.duties.empty()) {
+          written.signature || !written.fairnessDuties.empty()) {
         const ProgramAction &action = actionOf(mover);
-        llvm::append_range(step.duties, action.duties);
+        llvm::append_range(step.duties, action.fairnessDuties);
         if (action.signature && !action.communicates())
           step.message.assign(action.arguments.begin(), action.arguments.end());
       }
-    if ((!system.bound && !hasBreaches) || step.movers.front().first == monitorPosition())
-      return keep(std::move(step));
+    if ((!system.bound && !checksStepInvariant) || step.movers.front().first == monitorPosition())
+      return emitStep(std::move(step));
     if (system.bound && !hasFailedComponent(system, step.target))
       applyBound(step);
     if (leadsToError(step))
-      return keepFailure(std::move(step));
+      return emitFailingStep(std::move(step));
     for (const ProgramTransition &transition : monitorTransitions())
-      if (transition.breach) {
-        Term breaks = conditionAfter(transition.breach, step, system);
-        SystemStep broken = unwatched(step, breaks);
-        step.guard = both(step.guard, negated(breaks));
-        move(broken, {monitorPosition(), &transition});
-        keep(std::move(broken));
+      if (transition.stepViolation) {
+        Term breaks = conditionAfter(transition.stepViolation, step, system);
+        SystemStep broken = withoutMonitorMove(step, breaks);
+        step.guard = conjunction(step.guard, negated(breaks));
+        addMover(broken, {monitorPosition(), &transition});
+        emitStep(std::move(broken));
       }
-    keep(std::move(step));
+    emitStep(std::move(step));
   }
 
   bool leadsToError(const SystemStep &step) const {
     return llvm::is_contained(llvm::ArrayRef(step.target).take_front(monitorPosition()), ErrorLocation);
   }
 
-  void keep(SystemStep step) {
-    if (step.guard == never)
+  void emitStep(SystemStep step) {
+    if (step.guard == falseTerm)
       return;
-    if (transitionAt(system, step.movers.front()).action.overwrites && !leadsToError(step))
-      step.overwrites = actionOf(step.movers.front()).overwrites;
+    if (transitionAt(system, step.movers.front()).action.blindWriteCondition && !leadsToError(step))
+      step.overwrites = actionOf(step.movers.front()).blindWriteCondition;
     choices.turnIntoInputs(steps.emplace_back(std::move(step)));
   }
 
-  void keepFailure(SystemStep step) {
+  void emitFailingStep(SystemStep step) {
     if (system.cuts != CutSteps::FailAlone)
-      keep(std::move(step));
+      emitStep(std::move(step));
   }
 
   /// Returns the step without the monitor's move, and restricted to `condition`.
-  SystemStep unwatched(SystemStep step, Term condition) const {
-    step.guard = both(step.guard, condition);
+  SystemStep withoutMonitorMove(SystemStep step, Term condition) const {
+    step.guard = conjunction(step.guard, condition);
     if (step.movers.back().first == monitorPosition())
       step.movers.pop_back();
     return step;
@@ -354,21 +359,23 @@ private:
     return conditionAfter(terms.andOf(ranges), step, system);
   }
 
-  /// Adds the steps in which the monitor detects a violation in the result of a step that the `bound` prunes. The added steps store nothing, since a state outside the bound may have no encoding.
+  /// Adds the steps in which the monitor detects a violation in the result of a step that the `bound` prunes. The added
+  /// steps store nothing, since a state outside the bound may have no encoding.
   void testCutStep(const SystemStep &step, Term isCut) {
-    if (isCut == never || leadsToError(step))
+    if (isCut == falseTerm || leadsToError(step))
       return;
-    bool mayLeaveRanges = llvm::any_of(step.movers, [&](auto mover) { return actionOf(mover).fits != nullptr; });
+    bool mayLeaveRanges =
+        llvm::any_of(step.movers, [&](auto mover) { return actionOf(mover).staysInRange != nullptr; });
     for (const ProgramTransition &transition : monitorTransitions()) {
       Term test = testAfterCut(transition, terms);
       if (!test)
         continue;
-      Term isTested = both(isCut, mayLeaveRanges ? keepsRangesOf(test, step) : truth);
-      SystemStep failing = unwatched(step, both(isTested, conditionAfter(test, step, system)));
+      Term isTested = conjunction(isCut, mayLeaveRanges ? keepsRangesOf(test, step) : trueTerm);
+      SystemStep failing = withoutMonitorMove(step, conjunction(isTested, conditionAfter(test, step, system)));
       failing.updates.clear();
       failing.target = place;
-      move(failing, {monitorPosition(), &transition});
-      keep(std::move(failing));
+      addMover(failing, {monitorPosition(), &transition});
+      emitStep(std::move(failing));
     }
   }
 
@@ -376,7 +383,7 @@ private:
   /// other cases.
   void applyBound(SystemStep &step) {
     auto instead = [&](Term condition, std::optional<uint32_t> failing) {
-      SystemStep other = unwatched(step, condition);
+      SystemStep other = withoutMonitorMove(step, condition);
       other.updates.clear();
       other.target = place;
       if (failing)
@@ -388,26 +395,27 @@ private:
       SystemStep cut = instead(negated(stays),
                                system.cuts == CutSteps::Stay ? std::nullopt : std::optional(step.movers.front().first));
       cut.isCut = true;
-      keep(std::move(cut));
+      emitStep(std::move(cut));
     }
     testCutStep(step, negated(stays));
-    step.guard = both(step.guard, stays);
+    step.guard = conjunction(step.guard, stays);
     for (auto mover : step.movers)
-      if (const ProgramAction &action = actionOf(mover); action.fits) {
-        size_t sent = action.kind == ActionKind::Write ? action.sent.size() : 0;
-        Term fits =
-            withoutKnownConjuncts(given(action.fits, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
+      if (const ProgramAction &action = actionOf(mover); action.staysInRange) {
+        size_t sent = action.kind == ActionKind::Write ? action.sentValues.size() : 0;
+        Term fits = withoutKnownConjuncts(
+            conditionWithInputs(action.staysInRange, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
         if (!system.monitor || system.monitor->role != Monitor::Role::Target) // Targets ignore failures.
-          keepFailure(instead(negated(fits), mover.first));
-        step.guard = both(step.guard, fits);
+          emitFailingStep(instead(negated(fits), mover.first));
+        step.guard = conjunction(step.guard, fits);
       }
   }
 
   /// Records a failing variant of the step built so far: where `condition` holds, the component goes to ERROR and
   /// nothing else changes.
-  void mayFail(const SystemStep &step, Term condition, uint32_t component, Delivery delivery = Delivery::Whole) {
-    Term guard = both(step.guard, condition);
-    if (guard == never)
+  void addFailingVariant(const SystemStep &step, Term condition, uint32_t component,
+                         Delivery delivery = Delivery::Complete) {
+    Term guard = conjunction(step.guard, condition);
+    if (guard == falseTerm)
       return;
     SystemStep &failure = failures.emplace_back(step);
     failure.guard = guard;
@@ -417,46 +425,49 @@ private:
     failure.target[component] = ErrorLocation;
   }
 
-  /// Adds one component's conditions and stores to the step, given the values that the component receives. With `hasBegun`, its conditions before the communication are already in the guard.
-  void finish(SystemStep &step, const Part &part, llvm::ArrayRef<Term> inputs, bool hasBegun = false) {
+  /// Adds one component's conditions and stores to the step, given the values that the component receives. With
+  /// `hasBegun`, its conditions before the communication are already in the guard.
+  void addConditionsAndStores(SystemStep &step, const Part &part, llvm::ArrayRef<Term> inputs, bool hasBegun = false) {
     const ProgramAction &action = actionOf(part);
-    Term defined = given(action.definedAfter, inputs);
+    Term defined = conditionWithInputs(action.definedAfter, inputs);
     for (const ProgramAction::Store &store : action.stores) {
       const ProgramVariable &target = system.variables[store.variable];
       Term value = withInputs(terms, store.value, inputs);
       if (target.low && !action.isCompound && step.inputs.empty() && !isKnownWithin(target, value))
-        defined = both(defined, withinRange(terms, target, value, store.index != nullptr));
+        defined = conjunction(defined, withinRange(terms, target, value, store.index != nullptr));
       if (store.index)
         value = terms.store(terms.variable(store.variable, target.sort), store.index, value);
       step.updates.push_back({store.variable, value});
     }
-    Term succeeds = both(defined, given(action.guardAfter, inputs));
+    Term succeeds = conjunction(defined, conditionWithInputs(action.guardAfter, inputs));
     if (!hasBegun) {
-      succeeds = both(begins(action), succeeds);
-      defined = both(orTrue(action.defined), defined == truth ? truth : either(negated(orTrue(action.guard)), defined));
+      succeeds = conjunction(canBegin(action), succeeds);
+      defined = conjunction(orTrue(action.defined),
+                            defined == trueTerm ? trueTerm : disjunction(negated(orTrue(action.guard)), defined));
     }
-    bool owesResult = action.kind == ActionKind::Read && !action.sent.empty();
-    mayFail(step, negated(defined), part.component, owesResult ? Delivery::Failed : Delivery::Whole);
-    step.guard = both(step.guard, succeeds);
+    bool owesResult = action.kind == ActionKind::Read && !action.sentValues.empty();
+    addFailingVariant(step, negated(defined), part.component, owesResult ? Delivery::ResultFailed : Delivery::Complete);
+    step.guard = conjunction(step.guard, succeeds);
   }
 
   void addSteps(const Part &part) {
     const ProgramAction &action = part.transition->action;
-    if ((mayMove == never && part.component != monitorPosition()) || !leadsSteps(system, part.component, action))
+    if ((componentsMayMove == falseTerm && part.component != monitorPosition()) ||
+        !leadsSteps(system, part.component, action))
       return;
     if (action.kind == ActionKind::Read)
       return communicate(nullptr, &part);
     if (action.kind == ActionKind::Write)
-      return write(part);
+      return addStepsOfWrite(part);
     SystemStep step = stepOf(part);
-    if (action.label != LabelTable::Tau && needsOrder(action.label, step))
-      return addOrdered(action.label, step);
-    finish(step, part, {});
+    if (action.label != LabelTable::Tau && dependsOnPartnerOrder(action.label, step))
+      return addStepsForEachOrder(action.label, step);
+    addConditionsAndStores(step, part, {});
     if (action.label != LabelTable::Tau)
-      return addJoint(action.label, step);
+      return addSynchronizedSteps(action.label, step);
     for (SystemStep &failure : std::exchange(failures, {}))
-      add(std::move(failure));
-    add(std::move(step));
+      addWithStepChecks(std::move(failure));
+    addWithStepChecks(std::move(step));
   }
 
   bool isKnownWithin(const ProgramVariable &target, Term value) const {
@@ -468,15 +479,15 @@ private:
     return source.low && target.low && !(*source.low < *target.low) && !(*target.high < *source.high);
   }
 
-  void write(const Part &writer) {
+  void addStepsOfWrite(const Part &writer) {
     LabelId label = writer.transition->action.label;
     if (!isSharedChannel(system, label))
       return communicate(&writer, nullptr);
-    for (const ProgramTransition *transition : knownReads)
+    for (const ProgramTransition *transition : readerTransitions)
       if (Part reader{*onlyReader, transition}; transition->from == place[reader.component])
         communicate(&writer, &reader);
-    for (uint32_t i = 0; knownReads.empty() && i < system.components.size(); ++i)
-      for (const ProgramTransition &transition : system.components[i].from(place[i]))
+    for (uint32_t i = 0; readerTransitions.empty() && i < system.components.size(); ++i)
+      for (const ProgramTransition &transition : system.components[i].transitionsFrom(place[i]))
         if (Part reader{i, &transition}; i != writer.component && onlyReader.value_or(i) == i &&
                                          transition.action.kind == ActionKind::Read && transition.action.label == label)
           communicate(&writer, &reader);
@@ -489,14 +500,15 @@ private:
     const ProgramAction &action = actionOf(first);
     SystemStep step = stepOf(first);
     if (writer && reader)
-      move(step, *reader);
-    if (needsOrder(action.label, step))
-      return addOrdered(action.label, step);
+      addMover(step, *reader);
+    if (dependsOnPartnerOrder(action.label, step))
+      return addStepsForEachOrder(action.label, step);
     if (writer) {
-      Term awaited = reader ? isReady(actionOf(*reader)) : truth;
-      mayFail(step, both(negated(orTrue(action.defined)), awaited), writer->component, Delivery::Undefined);
-      step.guard = begins(action);
-      llvm::append_range(step.message, action.sent);
+      Term awaited = reader ? isReady(actionOf(*reader)) : trueTerm;
+      addFailingVariant(step, conjunction(negated(orTrue(action.defined)), awaited), writer->component,
+                        Delivery::ArgumentsFailed);
+      step.guard = canBegin(action);
+      llvm::append_range(step.message, action.sentValues);
     }
     if (!writer || !reader) {
       step.inputs = action.inputs;
@@ -504,51 +516,54 @@ private:
         step.message.push_back(input.name);
     }
     if (reader) {
-      finish(step, *reader, step.message);
+      addConditionsAndStores(step, *reader, step.message);
       auto withArguments = [&](Term result) { return withInputs(terms, result, step.message); };
-      llvm::append_range(step.message, substituteAll(actionOf(*reader).sent, withArguments, terms));
+      llvm::append_range(step.message, substituteAll(actionOf(*reader).sentValues, withArguments, terms));
     }
     if (writer)
-      finish(step, *writer, llvm::ArrayRef(step.message).drop_front(action.sent.size()), /*hasBegun=*/true);
-    addJoint(action.label, step);
+      addConditionsAndStores(step, *writer, llvm::ArrayRef(step.message).drop_front(action.sentValues.size()),
+                             /*hasBegun=*/true);
+    addSynchronizedSteps(action.label, step);
   }
 
-  bool follows(uint32_t component, LabelId label, const SystemStep &step) const {
-    return has(system.components[component].events, label) &&
+  bool mustStillJoin(uint32_t component, LabelId label, const SystemStep &step) const {
+    return containsLabel(system.components[component].events, label) &&
            !llvm::is_contained(llvm::make_first_range(step.movers), component);
   }
 
-  /// Adds a copy of the step for each combination of transitions by which the monitor and the other components synchronize on `label`. Then adds the step's failing variants.
-  void addJoint(LabelId label, const SystemStep &step) {
+  /// Adds a copy of the step for each combination of transitions by which the monitor and the other components
+  /// synchronize on `label`. Then adds the step's failing variants.
+  void addSynchronizedSteps(LabelId label, const SystemStep &step) {
     std::vector<SystemStep> joint{step};
     for (uint32_t i = 0; i < system.components.size() && !joint.empty(); ++i) {
-      if (!follows(i, label, step))
+      if (!mustStillJoin(i, label, step))
         continue;
       std::vector<SystemStep> next;
       for (const SystemStep &partial : joint)
-        for (const ProgramTransition &transition : system.components[i].from(place[i])) {
+        for (const ProgramTransition &transition : system.components[i].transitionsFrom(place[i])) {
           if (!isEvent(transition, label))
             continue;
           const ProgramAction &event = actionOf({i, &transition});
           if (event.defined && &partial == &joint.front()) {
             SystemStep failing = step;
-            move(failing, {i, &transition});
-            mayFail(failing, negated(event.defined), i);
+            addMover(failing, {i, &transition});
+            addFailingVariant(failing, negated(event.defined), i);
           }
           SystemStep &longer = next.emplace_back(partial);
-          move(longer, {i, &transition});
-          longer.guard = both(longer.guard, both(begins(event), given(event.guardAfter, step.message)));
+          addMover(longer, {i, &transition});
+          longer.guard = conjunction(longer.guard,
+                                     conjunction(canBegin(event), conditionWithInputs(event.guardAfter, step.message)));
           for (const ProgramAction::Store &store : event.stores)
             longer.updates.push_back({store.variable, store.value});
           // Drop contradictory combinations early, or processes that accept different values would multiply the steps.
           // The first one is kept, so that failures of later components are still found.
-          if (event.guardAfter && next.size() > 1 && (longer.guard == never || isContradictory(longer.guard)))
+          if (event.guardAfter && next.size() > 1 && (longer.guard == falseTerm || isContradictory(longer.guard)))
             next.pop_back();
         }
       joint = std::move(next);
     }
     for (SystemStep &complete : joint)
-      addWatched(system.visible(label), std::move(complete));
+      addWithMonitor(system.visible(label), std::move(complete));
     addFailures(label);
   }
 
@@ -556,40 +571,43 @@ private:
     LabelId seen = system.visible(label);
     for (SystemStep &failure : std::exchange(failures, {})) { // A blocked step cannot fail.
       for (uint32_t i = 0; i < system.components.size(); ++i)
-        if (follows(i, label, failure))
-          failure.guard = both(failure.guard, anyJoins(system.components[i].from(place[i]), label, failure));
-      if (isWatched(seen) && system.monitor->partial)
-        failure.guard = both(failure.guard, anyJoins(monitorTransitions(), seen, failure));
-      add(std::move(failure));
+        if (mustStillJoin(i, label, failure))
+          failure.guard = conjunction(failure.guard,
+                                      anyJoinCondition(system.components[i].transitionsFrom(place[i]), label, failure));
+      if (isWatched(seen) && system.monitor->isObserver)
+        failure.guard = conjunction(failure.guard, anyJoinCondition(monitorTransitions(), seen, failure));
+      addWithStepChecks(std::move(failure));
     }
   }
 
-  /// Returns true if the execution order of the synchronizing components may matter, because one of their actions uses shared variables and is split into ProgramAction::halves.
-  bool needsOrder(LabelId label, const SystemStep &step) const {
+  /// Returns true if the execution order of the synchronizing components may matter, because one of their actions uses
+  /// shared variables and is split into ProgramAction::halves.
+  bool dependsOnPartnerOrder(LabelId label, const SystemStep &step) const {
     auto hasHalves = [&](const ProgramTransition &t) { return isEvent(t, label) && !t.action.halves.empty(); };
     for (uint32_t i = 0; i < system.components.size(); ++i)
-      if (follows(i, label, step) && llvm::any_of(system.components[i].from(place[i]), hasHalves))
+      if (mustStillJoin(i, label, step) && llvm::any_of(system.components[i].transitionsFrom(place[i]), hasHalves))
         return true;
     return llvm::any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).action.halves.empty(); });
   }
 
-  /// Adds a copy of the step for each combination of transitions by which the other components synchronize on `label`, and for each distinct execution order of the components.
-  void addOrdered(LabelId label, const SystemStep &step) {
+  /// Adds a copy of the step for each combination of transitions by which the other components synchronize on `label`,
+  /// and for each distinct execution order of the components.
+  void addStepsForEachOrder(LabelId label, const SystemStep &step) {
     for (uint32_t i = 0; i < system.components.size(); ++i) {
-      if (!follows(i, label, step))
+      if (!mustStillJoin(i, label, step))
         continue;
-      for (const ProgramTransition &transition : system.components[i].from(place[i]))
+      for (const ProgramTransition &transition : system.components[i].transitionsFrom(place[i]))
         if (isEvent(transition, label)) {
           SystemStep longer = step;
-          move(longer, {i, &transition});
-          addOrdered(label, longer);
+          addMover(longer, {i, &transition});
+          addStepsForEachOrder(label, longer);
         }
       return;
     }
-    for (const StepMovers &order : ordersOf(system, step.movers)) {
+    for (const StepMovers &order : distinctExecutionOrders(system, step.movers)) {
       std::vector<SystemStep> outcomes = stepsInOrder(system, place, order);
       failures.assign(outcomes.begin() + 1, outcomes.end());
-      addWatched(system.visible(label), std::move(outcomes.front()));
+      addWithMonitor(system.visible(label), std::move(outcomes.front()));
       addFailures(label);
     }
   }
@@ -607,11 +625,12 @@ private:
   const Place &place;
   TermContext &terms;
   PendingChoices choices{system};
-  Term truth, never;
-  Term mayMove; ///< The condition under which the monitor lets the components move.
-  bool hasBreaches = llvm::any_of(monitorTransitions(), [](const ProgramTransition &t) { return t.breach != nullptr; });
+  Term trueTerm, falseTerm;
+  Term componentsMayMove; ///< The condition under which the monitor lets the components move.
+  bool checksStepInvariant =
+      llvm::any_of(monitorTransitions(), [](const ProgramTransition &t) { return t.stepViolation != nullptr; });
   std::optional<uint32_t> onlyReader;
-  llvm::ArrayRef<const ProgramTransition *> knownReads;
+  llvm::ArrayRef<const ProgramTransition *> readerTransitions;
   std::vector<SystemStep> steps;
   std::vector<SystemStep> failures; ///< The failing variants of the step under construction.
 };
@@ -632,7 +651,7 @@ std::vector<SystemStep> tenon::stepsLedBy(const ProgramSystem &system, const Pla
 // Description
 //===----------------------------------------------------------------------===//
 
-static const char *asideOf(const SystemStep &step) {
+static const char *boundRemarkOf(const SystemStep &step) {
   return step.isCut ? " (left out by the bound)" : "";
 }
 
@@ -642,7 +661,7 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
   const Program &program = isMonitor ? system.monitor->program : system.components[component];
   const ProgramTransition &transition = program.transitions[position];
   ProgramAction action = transition.action;
-  if (has(system.hidden, action.label))
+  if (containsLabel(system.hidden, action.label))
     return "tau";
   action.label = system.visible(action.label);
   std::string prefix = program.name + ".";
@@ -653,7 +672,7 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
                             name.consume_front(prefix);
                           return name.str();
                         }) +
-         asideOf(step);
+         boundRemarkOf(step);
 }
 
 /// Removes the scalars of one value of this type from the front of `rest`, and returns the value's text.
@@ -664,7 +683,7 @@ static std::string takeValue(const DataType &type, llvm::ArrayRef<Rational> &res
 MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message, ValueWriter write) {
   if (!action.message)
     return {message.empty() ? "" : printValue(message.front()), {}};
-  std::vector<Rational> scalars = scalarsOfRow(message, partsOfMessage(*action.message));
+  std::vector<Rational> scalars = flattenMessage(message, partsOfMessage(*action.message));
   llvm::ArrayRef<Rational> rest = scalars;
   std::vector<std::string> values;
   for (const DataType &type : action.message->parameters)
@@ -674,9 +693,9 @@ MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<Dat
 }
 
 /// Formats a named step with its arguments, such as `n.0.gossip(1)`. A step that fails may lack its arguments.
-static std::string describeNamed(const ProgramSystem &system, const ProgramAction &action,
-                                 llvm::ArrayRef<DataValue> message, ValueWriter write = textOf) {
-  std::vector<Rational> scalars = scalarsOfRow(message, action.signature->parameters);
+static std::string describeNamedStep(const ProgramSystem &system, const ProgramAction &action,
+                                     llvm::ArrayRef<DataValue> message, ValueWriter write = textOf) {
+  std::vector<Rational> scalars = flattenMessage(message, action.signature->parameters);
   llvm::ArrayRef<Rational> rest = scalars;
   std::vector<std::string> values;
   for (const DataType &type : action.signature->parameters)
@@ -684,23 +703,23 @@ static std::string describeNamed(const ProgramSystem &system, const ProgramActio
       values.push_back(takeValue(type, rest, write));
   std::string text =
       system.labels->plainText(action.label).str() + (values.empty() ? "" : "(" + llvm::join(values, ", ") + ")");
-  return has(system.hidden, action.label) ? "tau (" + text + ")" : text;
+  return containsLabel(system.hidden, action.label) ? "tau (" + text + ")" : text;
 }
 
 std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep &step,
                                    llvm::ArrayRef<DataValue> message, ValueWriter write) {
   const ProgramAction &action = transitionAt(system, step.movers.front()).action;
   bool isCompound = false;
-  std::string remarks = asideOf(step);
+  std::string remarks = boundRemarkOf(step);
   for (auto mover : step.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     if (transition.action.signature)
-      return describeNamed(system, transition.action, message, write) + remarks;
+      return describeNamedStep(system, transition.action, message, write) + remarks;
     isCompound |= transition.action.isCompound;
     if (!transition.remark.empty())
       remarks += " (" + transition.remark.str() + ")";
   }
-  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined ||
+  if (!action.communicates() || !isCompound || step.delivery == Delivery::ArgumentsFailed ||
       isRendezvous(action.message.get()))
     return {};
   auto [values, result] = messageTextOf(action, message, write);
@@ -709,5 +728,5 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
     text += "(" + values + ")" + (result.empty() ? "" : " = " + result);
   else if (!values.empty())
     text += (action.kind == ActionKind::Read ? "?" : "!") + values;
-  return (has(system.hidden, action.label) ? "tau (" + text + ")" : text) + remarks;
+  return (containsLabel(system.hidden, action.label) ? "tau (" + text + ")" : text) + remarks;
 }

@@ -46,7 +46,7 @@ bool isBetween(const std::optional<Rational> &low, const std::optional<Rational>
 
 /// Returns true if the value has the variable's sort and lies within its range. With `element`, it must have the sort
 /// of one element.
-bool fits(const ProgramVariable &variable, bool element, const DataValue &value) {
+bool hasSortAndRange(const ProgramVariable &variable, bool element, const DataValue &value) {
   Sort sort = element ? variable.sort.elementSort() : variable.sort;
   bool isArray = sort.kind == SortKind::Array;
   if (value.sort != sort || value.elements.size() != (isArray ? sort.length : 1))
@@ -77,30 +77,31 @@ public:
   llvm::Error run(ConcreteMove move) {
     if (move.movers.size() > 1 && system.monitor && move.movers.back().first == monitorNumber() &&
         move.movers.back().second < system.monitor->program.transitions.size() &&
-        (transitionOf(move.movers.back()).breach || transitionOf(move.movers.back()).testsCutSteps))
-      breach = &transitionOf(move.movers.pop_back_val());
+        (transitionOf(move.movers.back()).stepViolation || transitionOf(move.movers.back()).testsCutSteps))
+      stepViolationTest = &transitionOf(move.movers.pop_back_val());
     bool isWatched = !move.movers.empty() && move.movers.back().first == monitorNumber();
-    // The monitor takes no part in a step that exceeds the bound or a range. That is known only after executing the step, so execute it without the monitor first.
-    if (system.bound && !isWatched && !breach) {
+    // The monitor takes no part in a step that exceeds the bound or a range. That is known only after executing the
+    // step, so execute it without the monitor first.
+    if (system.bound && !isWatched && !stepViolationTest) {
       Interpreter unseen(system, state, next);
       unseen.ignoresMonitor = true;
-      if (unseen.attempt(move).empty() && unseen.isTurnedAway(move)) {
-        if (unseen.isCut && system.cuts == CutSteps::Vanish)
+      if (unseen.executeMove(move).empty() && unseen.undoIfOutOfBounds(move)) {
+        if (unseen.isPrunedByBound && system.cuts == CutSteps::Vanish)
           return llvm::createStringError("the bound leaves this step out");
-        if (!unseen.isCut && system.monitor && system.monitor->role == Monitor::Role::Target)
+        if (!unseen.isPrunedByBound && system.monitor && system.monitor->role == Monitor::Role::Target)
           return llvm::createStringError("a step that leaves a range reaches no target");
         return llvm::Error::success();
       }
       next = state;
     }
-    ignoresMonitor = breach != nullptr;
-    Reason reason = attempt(move);
-    if (reason.empty() && breach && system.bound && !holdsAfter(system.bound))
+    ignoresMonitor = stepViolationTest != nullptr;
+    Reason reason = executeMove(move);
+    if (reason.empty() && stepViolationTest && system.bound && !holdsAfter(system.bound))
       reason = takeTestAfterCut();
-    else if (reason.empty() && system.bound && isTurnedAway(move))
+    else if (reason.empty() && system.bound && undoIfOutOfBounds(move))
       reason = "nobody else sees a step that passes the bound or a range";
-    else if (reason.empty() && breach)
-      reason = takeBreach();
+    else if (reason.empty() && stepViolationTest)
+      reason = takeStepViolation();
     if (!reason.empty())
       return llvm::createStringError(reason);
     return llvm::Error::success();
@@ -119,8 +120,8 @@ private:
     return programOf(mover.first).transitions[mover.second];
   }
   const ProgramAction &actionOf(const Mover &mover) const {
-    auto copy = chosen.find(mover.first);
-    return copy != chosen.end() ? copy->second : transitionOf(mover).action;
+    auto copy = instantiatedActions.find(mover.first);
+    return copy != instantiatedActions.end() ? copy->second : transitionOf(mover).action;
   }
 
   DataValue valueOf(Term term, llvm::ArrayRef<DataValue> inputs = {}) const {
@@ -147,32 +148,33 @@ private:
   LabelId labelFor(uint32_t number) const { return number == monitorNumber() ? system.visible(label) : label; }
 
   /// Returns true if the action is an event that accepts the label and the message of the current move.
-  bool joins(uint32_t number, const ProgramAction &action) const {
+  bool eventAcceptsMove(uint32_t number, const ProgramAction &action) const {
     return action.kind == ActionKind::Event && action.label == labelFor(number) && isReady(action) &&
-           (isWhole ? holds(action.guardAfter, message) : action.acceptsUndefined);
+           (isMessageComplete ? holds(action.guardAfter, message) : action.acceptsUndefined);
   }
-  bool joinsSomehow(uint32_t number, const ProgramAction &action) const {
+  bool acceptsMoveForSomeChoice(uint32_t number, const ProgramAction &action) const {
     if (action.choices.empty() || action.label != labelFor(number))
-      return joins(number, action);
+      return eventAcceptsMove(number, action);
     llvm::DynamicAPInt high = valueOf(action.choices.front().high).scalar().numerator;
     for (Rational value = valueOf(action.choices.front().low).scalar(); value.numerator <= high; ++value.numerator)
-      if (joinsSomehow(number, withFirstChoice(action, system.terms->number(Sort::integer(), value), *system.terms)))
+      if (acceptsMoveForSomeChoice(
+              number, withFirstChoice(action, system.terms->number(Sort::integer(), value), *system.terms)))
         return true;
     return false;
   }
 
   bool canJoin(uint32_t number) const {
     return llvm::any_of(programOf(number).transitions, [&](const ProgramTransition &t) {
-      return t.from == state.place[number] && joinsSomehow(number, t.action);
+      return t.from == state.place[number] && acceptsMoveForSomeChoice(number, t.action);
     });
   }
 
-  bool isMonitorFirst() const {
+  bool hasUrgentMonitorStep() const {
     return system.monitor && system.reading == ConstraintReading::Urgent &&
            state.place.back() != system.monitor->program.initial &&
            llvm::any_of(system.monitor->program.transitions, [&](const ProgramTransition &t) {
              return t.from == state.place.back() && t.action.kind == ActionKind::Constraint &&
-                    (!system.monitor->partial || isReady(t.action));
+                    (!system.monitor->isObserver || isReady(t.action));
            });
   }
 
@@ -180,17 +182,18 @@ private:
   // The move
   //===--------------------------------------------------------------------===//
 
-  /// Substitutes the last inputs of the move for the nondeterministic choices of its transitions, and removes these inputs.
-  Reason choose(ConcreteMove &move) {
+  /// Substitutes the last inputs of the move for the nondeterministic choices of its transitions, and removes these
+  /// inputs.
+  Reason substituteChoices(ConcreteMove &move) {
     size_t count = choiceCountOf(system, move.movers);
     if (move.inputs.size() < count)
       return "a choice has no value";
     size_t position = move.inputs.size() - count;
     for (const Mover &mover : move.movers)
       for (; !actionOf(mover).choices.empty(); ++position) {
-        if (!fits(ProgramVariable(), false, move.inputs[position]))
+        if (!hasSortAndRange(ProgramVariable(), false, move.inputs[position]))
           return "only integers can be chosen";
-        chosen.insert_or_assign(
+        instantiatedActions.insert_or_assign(
             mover.first,
             withFirstChoice(actionOf(mover), constantOf(*system.terms, move.inputs[position]), *system.terms));
       }
@@ -198,7 +201,7 @@ private:
     return {};
   }
 
-  Reason attempt(ConcreteMove move) {
+  Reason executeMove(ConcreteMove move) {
     if (move.movers.empty())
       return "nobody moves";
     for (size_t i = 0; i < move.movers.size(); ++i) {
@@ -211,21 +214,21 @@ private:
       if (llvm::is_contained(llvm::make_first_range(llvm::ArrayRef(move.movers).take_front(i)), number))
         return programOf(number).name + " moves twice";
     }
-    if (Reason reason = choose(move); !reason.empty())
+    if (Reason reason = substituteChoices(move); !reason.empty())
       return reason;
     llvm::ArrayRef<Mover> parts = move.movers;
     const ProgramAction &first = actionOf(parts.front());
     label = first.label;
     if (parts.front().first == monitorNumber() && first.kind != ActionKind::Constraint)
       return "the monitor has to come last";
-    if (parts.front().first != monitorNumber() && isMonitorFirst())
+    if (parts.front().first != monitorNumber() && hasUrgentMonitorStep())
       return "a constraint of the property comes first";
     bool isPair = first.communicates() && usersOf(label).size() > 1;
     if (Reason reason = checkInputs(isPair ? llvm::ArrayRef<StepInput>() : llvm::ArrayRef(first.inputs), move.inputs);
         !reason.empty())
       return reason;
     if (label == LabelTable::Tau)
-      return parts.size() > 1 ? "this action is of one component alone" : perform(parts.front());
+      return parts.size() > 1 ? "this action is of one component alone" : executeTransition(parts.front());
     if (first.communicates() == usersOf(label).empty())
       return first.communicates() ? "no channel" : "this happens with a communication only";
     if (isPair && (parts.size() < 2 || first.kind != ActionKind::Write || actionOf(parts[1]).kind != ActionKind::Read ||
@@ -234,8 +237,9 @@ private:
     size_t count = isPair ? 2 : 1;
     if (hasHalves(parts.take_front(count)))
       return runInOrder(parts, first.communicates() ? count : 0, move.inputs);
-    Reason reason = first.communicates() ? communicate(parts.take_front(count), move.inputs) : perform(parts.front());
-    return reason.empty() ? follow(parts, count) : reason;
+    Reason reason =
+        first.communicates() ? communicate(parts.take_front(count), move.inputs) : executeTransition(parts.front());
+    return reason.empty() ? executeJoiningEvents(parts, count) : reason;
   }
 
   bool holdsAfter(Term condition) const {
@@ -245,16 +249,17 @@ private:
                   }).scalar());
   }
 
-  bool hasErred() const {
+  bool hasComponentInError() const {
     return llvm::is_contained(llvm::ArrayRef(next.place).take_front(monitorNumber()), ErrorLocation);
   }
 
-  /// Returns true if the move just executed violates the `bound`, or else takes a value out of its range. The move is then undone, and may send a component to ERROR instead.
-  bool isTurnedAway(const ConcreteMove &move) {
+  /// Returns true if the move just executed violates the `bound`, or else takes a value out of its range. The move is
+  /// then undone, and may send a component to ERROR instead.
+  bool undoIfOutOfBounds(const ConcreteMove &move) {
     if (hasFailedComponent(system, next.place))
       return false;
-    isCut = !holdsAfter(system.bound);
-    if (isCut) {
+    isPrunedByBound = !holdsAfter(system.bound);
+    if (isPrunedByBound) {
       next = state;
       if (system.cuts != CutSteps::Stay)
         fail(move.movers.front());
@@ -262,32 +267,34 @@ private:
     }
     for (const Mover &mover : move.movers)
       if (const ProgramAction &action = actionOf(mover);
-          !holds(action.fits,
-                 llvm::ArrayRef(message).drop_front(action.kind == ActionKind::Write ? action.sent.size() : 0))) {
+          !holds(action.staysInRange,
+                 llvm::ArrayRef(message).drop_front(action.kind == ActionKind::Write ? action.sentValues.size() : 0))) {
         fail(mover);
         return true;
       }
     return false;
   }
 
-  Reason takeBreach() {
-    if (breach->from != state.place.back() || hasErred() || !breach->breach || !holdsAfter(breach->breach))
+  Reason takeStepViolation() {
+    if (stepViolationTest->from != state.place.back() || hasComponentInError() || !stepViolationTest->stepViolation ||
+        !holdsAfter(stepViolationTest->stepViolation))
       return "this step does not break the invariant";
-    next.place.back() = breach->to;
+    next.place.back() = stepViolationTest->to;
     return {};
   }
 
-  /// Lets the monitor test the result of a step that the `bound` prunes. The step itself is undone, so only the monitor moves.
+  /// Lets the monitor test the result of a step that the `bound` prunes. The step itself is undone, so only the monitor
+  /// moves.
   Reason takeTestAfterCut() {
-    Term test = testAfterCut(*breach, *system.terms);
+    Term test = testAfterCut(*stepViolationTest, *system.terms);
     auto isInRange = [&](VariableId id) {
-      return id >= next.values.size() || fits(system.variables[id], /*element=*/false, next.values[id]);
+      return id >= next.values.size() || hasSortAndRange(system.variables[id], /*element=*/false, next.values[id]);
     };
-    if (!test || breach->from != state.place.back() || hasErred() || !llvm::all_of(variablesOf(test), isInRange) ||
-        !holdsAfter(test))
+    if (!test || stepViolationTest->from != state.place.back() || hasComponentInError() ||
+        !llvm::all_of(variablesOf(test), isInRange) || !holdsAfter(test))
       return "the monitor does not fail after this step, which the bound leaves out";
     next = state;
-    next.place.back() = breach->to;
+    next.place.back() = stepViolationTest->to;
     return {};
   }
 
@@ -295,7 +302,7 @@ private:
     if (wanted.size() != given.size())
       return wanted.empty() ? "nothing is read from the environment" : "the environment has to send a value";
     for (auto [input, value] : llvm::zip(wanted, given))
-      if (!fits(input.type(), false, value))
+      if (!hasSortAndRange(input.asVariable(), false, value))
         return "the environment sends only values that the variable can have and the channel has";
     return {};
   }
@@ -309,7 +316,7 @@ private:
   }
 
   /// Executes one transition, given the values that it receives.
-  Reason perform(const Mover &mover, llvm::ArrayRef<DataValue> inputs = {}) {
+  Reason executeTransition(const Mover &mover, llvm::ArrayRef<DataValue> inputs = {}) {
     const ProgramAction &action = actionOf(mover);
     for (auto [defined, guard] :
          {std::pair(action.defined, action.guard), std::pair(action.definedAfter, action.guardAfter)}) {
@@ -325,9 +332,10 @@ private:
     return {};
   }
 
-  /// Executes a store, and returns false if the value is out of range. In a system with a `bound`, ProgramAction::staysInRange checks the range instead.
+  /// Executes a store, and returns false if the value is out of range. In a system with a `bound`,
+  /// ProgramAction::staysInRange checks the range instead.
   bool store(const ProgramAction::Store &where, DataValue value, DataValue &target) const {
-    if (!system.bound && !fits(system.variables[where.variable], where.index != nullptr, value))
+    if (!system.bound && !hasSortAndRange(system.variables[where.variable], where.index != nullptr, value))
       return false;
     if (!where.index)
       target = std::move(value);
@@ -344,41 +352,43 @@ private:
     if (!isReady(writer) || !isReady(reader))
       return "the constraint does not hold";
     if (writer.kind == ActionKind::Write) {
-      isWhole = holds(writer.defined);
-      if (!isWhole)
+      isMessageComplete = holds(writer.defined);
+      if (!isMessageComplete)
         return fail(parts.front());
-      llvm::append_range(message, valuesOf(writer.sent));
+      llvm::append_range(message, valuesOf(writer.sentValues));
     }
     llvm::append_range(message, inputs);
     if (reader.kind == ActionKind::Read) {
-      Reason reason = perform(parts.back(), message);
-      isWhole = !failed || reader.sent.empty();
+      Reason reason = executeTransition(parts.back(), message);
+      isMessageComplete = !failed || reader.sentValues.empty();
       if (failed || !reason.empty())
         return reason;
-      llvm::append_range(message, valuesOf(reader.sent, message));
+      llvm::append_range(message, valuesOf(reader.sentValues, message));
     }
     return writer.kind == ActionKind::Write
-               ? perform(parts.front(), llvm::ArrayRef(message).drop_front(writer.sent.size()))
+               ? executeTransition(parts.front(), llvm::ArrayRef(message).drop_front(writer.sentValues.size()))
                : "";
   }
 
-  /// Executes the transitions in `parts` after the first `count`, which synchronize on the move's label by events. Checks that every component with that label takes part, and the monitor too (Definition 9 of the paper cited in Program.h).
-  Reason follow(llvm::ArrayRef<Mover> parts, size_t count) {
+  /// Executes the transitions in `parts` after the first `count`, which synchronize on the move's label by events.
+  /// Checks that every component with that label takes part, and the monitor too (Definition 9 of the paper cited in
+  /// Program.h).
+  Reason executeJoiningEvents(llvm::ArrayRef<Mover> parts, size_t count) {
     for (const Mover &mover : parts.drop_front(count)) {
       if (!hasEvent(mover.first))
         return programOf(mover.first).name + " does not know this label";
-      if (!joins(mover.first, actionOf(mover)))
+      if (!eventAcceptsMove(mover.first, actionOf(mover)))
         return programOf(mover.first).name + " waits for something else";
       bool hadFailed = failed;
       if (!hadFailed)
-        perform(mover, message);
+        executeTransition(mover, message);
       if (hadFailed || (failed && parts.size() > count + 1))
         return "nobody else sees a step that fails";
     }
     for (uint32_t number = 0; number < state.place.size(); ++number) {
       if (!hasEvent(number) || llvm::is_contained(llvm::make_first_range(parts), number))
         continue;
-      if (!canJoin(number) && (number != monitorNumber() || system.monitor->partial))
+      if (!canJoin(number) && (number != monitorNumber() || system.monitor->isObserver))
         return programOf(number).name + " blocks this";
       if (!failed && canJoin(number))
         return programOf(number).name + " has to take part";
@@ -402,71 +412,72 @@ private:
   // Partners that use the same shared variables
   //===--------------------------------------------------------------------===//
 
-  struct Turn {
+  struct PartnerExecution {
     Mover mover;
-    std::vector<DataValue> atStart = {};
+    std::vector<DataValue> valuesAtStart = {};
     bool hasFailed = false;
   };
 
   bool hasHalves(llvm::ArrayRef<Mover> leaders) const {
     for (uint32_t number = 0; number < monitorNumber(); ++number)
-      for (const ProgramTransition &t : programOf(number).from(state.place[number]))
+      for (const ProgramTransition &t : programOf(number).transitionsFrom(state.place[number]))
         if (!t.action.halves.empty() && t.action.kind == ActionKind::Event && t.action.label == label)
           return true;
     return llvm::any_of(leaders, [&](const Mover &mover) { return !actionOf(mover).halves.empty(); });
   }
 
-  std::vector<DataValue> valuesFor(const Turn &turn, llvm::ArrayRef<Term> row) const {
+  std::vector<DataValue> valuesFor(const PartnerExecution &turn, llvm::ArrayRef<Term> row) const {
     const ProgramAction &action = actionOf(turn.mover);
-    size_t firstReceived = action.kind == ActionKind::Write ? action.sent.size() : 0;
+    size_t firstReceived = action.kind == ActionKind::Write ? action.sentValues.size() : 0;
     return evaluateAll(row, [&](VariableId id) {
       return id >= FirstInput ? message[firstReceived + (id - FirstInput)]
              : isResumed(id)  ? next.values[declaredVariable(id)]
-                              : turn.atStart[id];
+                              : turn.valuesAtStart[id];
     });
   }
-  DataValue valueFor(const Turn &turn, Term term) const { return std::move(valuesFor(turn, term).front()); }
+  DataValue valueFor(const PartnerExecution &turn, Term term) const { return std::move(valuesFor(turn, term).front()); }
 
-  void dropOut(Turn &turn) {
+  void markPartnerFailed(PartnerExecution &turn) {
     turn.hasFailed = true;
-    culprit = culprit.value_or(turn.mover);
+    firstFailedPartner = firstFailedPartner.value_or(turn.mover);
   }
 
-  bool passes(Turn &turn, Term defined, Term guard) {
+  bool checkConditions(PartnerExecution &turn, Term defined, Term guard) {
     auto isFalse = [&](Term condition) { return condition && valueFor(turn, condition).scalar().numerator == 0; };
     if (!turn.hasFailed && isFalse(defined))
-      dropOut(turn);
-    waits |= !turn.hasFailed && isFalse(guard);
-    return !turn.hasFailed && !waits;
+      markPartnerFailed(turn);
+    isSomePartnerBlocked |= !turn.hasFailed && isFalse(guard);
+    return !turn.hasFailed && !isSomePartnerBlocked;
   }
 
-  void storeAll(Turn &turn, const ProgramAction &half) {
+  void storeAll(PartnerExecution &turn, const ProgramAction &half) {
     std::vector<DataValue> after = next.values;
     for (const ProgramAction::Store &one : half.stores)
       if (!store(one, valueFor(turn, one.value), after[one.variable]))
-        return dropOut(turn);
+        return markPartnerFailed(turn);
     next.values = std::move(after);
   }
 
-  void runFirstHalf(Turn &turn) {
+  void runFirstHalf(PartnerExecution &turn) {
     const ProgramAction &action = actionOf(turn.mover), &half = action.halves.empty() ? action : action.halves.front();
-    turn.atStart = next.values;
-    if (passes(turn, half.defined, half.guard) && !action.halves.empty())
+    turn.valuesAtStart = next.values;
+    if (checkConditions(turn, half.defined, half.guard) && !action.halves.empty())
       storeAll(turn, half);
   }
 
-  void runSecondHalf(Turn &turn) {
-    const ProgramAction &action = actionOf(turn.mover), &half = action.general();
-    if (passes(turn, half.defined, half.guard) &&
-        (!action.communicates() || (isWhole && passes(turn, half.definedAfter, half.guardAfter))))
+  void runSecondHalf(PartnerExecution &turn) {
+    const ProgramAction &action = actionOf(turn.mover), &half = action.secondHalfOrWhole();
+    if (checkConditions(turn, half.defined, half.guard) &&
+        (!action.communicates() || (isMessageComplete && checkConditions(turn, half.definedAfter, half.guardAfter))))
       storeAll(turn, half);
   }
 
-  /// Runs the code before the synchronization for all partners, and then the code after it (ProgramAction::halves). A called operation is atomic, so it runs completely in the first pass.
+  /// Runs the code before the synchronization for all partners, and then the code after it (ProgramAction::halves). A
+  /// called operation is atomic, so it runs completely in the first pass.
   void runHalves(llvm::ArrayRef<Mover> partners, llvm::ArrayRef<DataValue> inputs) {
-    std::vector<Turn> unfinished;
+    std::vector<PartnerExecution> unfinished;
     for (const Mover &mover : partners) {
-      Turn turn{mover};
+      PartnerExecution turn{mover};
       const ProgramAction &action = actionOf(mover);
       bool writes = action.kind == ActionKind::Write, isCalled = !writes && action.isOperation();
       if (!writes)
@@ -474,19 +485,20 @@ private:
       runFirstHalf(turn);
       if (isCalled)
         runSecondHalf(turn);
-      isWhole &= !turn.hasFailed || (!writes && action.sent.empty());
-      if (isWhole)
-        llvm::append_range(message, valuesFor(turn, action.sent));
+      isMessageComplete &= !turn.hasFailed || (!writes && action.sentValues.empty());
+      if (isMessageComplete)
+        llvm::append_range(message, valuesFor(turn, action.sentValues));
       llvm::append_range(message, std::exchange(inputs, {}));
       if (!isCalled)
         unfinished.push_back(std::move(turn));
       next.place[mover.first] = transitionOf(mover).to;
     }
-    for (Turn &turn : unfinished)
+    for (PartnerExecution &turn : unfinished)
       runSecondHalf(turn);
   }
 
-  /// Executes a move whose synchronizing components access the same shared variables. The first `count` of `parts` are the sender and the receiver. `parts` must list all these components, even if one of them fails.
+  /// Executes a move whose synchronizing components access the same shared variables. The first `count` of `parts` are
+  /// the sender and the receiver. `parts` must list all these components, even if one of them fails.
   Reason runInOrder(llvm::ArrayRef<Mover> parts, size_t count, llvm::ArrayRef<DataValue> inputs) {
     llvm::ArrayRef<Mover> partners = parts.take_while([&](const Mover &m) { return m.first != monitorNumber(); });
     for (uint32_t number = 0; number < monitorNumber(); ++number)
@@ -497,27 +509,29 @@ private:
         return programOf(mover.first).name + " waits for something else";
     runHalves(partners, inputs);
     for (const Mover &mover : partners.drop_front(count))
-      waits |= isWhole ? !holds(actionOf(mover).guardAfter, message) : !actionOf(mover).acceptsUndefined;
-    if (waits)
+      isSomePartnerBlocked |=
+          isMessageComplete ? !holds(actionOf(mover).guardAfter, message) : !actionOf(mover).acceptsUndefined;
+    if (isSomePartnerBlocked)
       return "the constraint does not hold";
-    if (culprit)
-      fail(*culprit);
-    return follow(parts, partners.size());
+    if (firstFailedPartner)
+      fail(*firstFailedPartner);
+    return executeJoiningEvents(parts, partners.size());
   }
 
   const ProgramSystem &system;
   ConcreteState &next;
   const ConcreteState &state;
   LabelId label = LabelTable::Tau;
-  std::map<uint32_t, ProgramAction> chosen; ///< For each component with choices, its action with the chosen values.
+  std::map<uint32_t, ProgramAction>
+      instantiatedActions; ///< For each component with choices, its action with the chosen values.
   std::vector<DataValue> message;
-  bool isWhole = true; ///< True if the whole message could be computed.
+  bool isMessageComplete = true; ///< True if the whole message could be computed.
   /// True after an out-of-range or undefined value. An explicit transition to ERROR does not count.
   bool failed = false;
-  const ProgramTransition *breach = nullptr;
-  bool ignoresMonitor = false, isCut = false;
-  std::optional<Mover> culprit; ///< The first synchronizing component that has failed while the halves ran.
-  bool waits = false; ///< True if some synchronizing component has blocked while the halves ran.
+  const ProgramTransition *stepViolationTest = nullptr;
+  bool ignoresMonitor = false, isPrunedByBound = false;
+  std::optional<Mover> firstFailedPartner; ///< The first synchronizing component that has failed while the halves ran.
+  bool isSomePartnerBlocked = false;       ///< True if some synchronizing component has blocked while the halves ran.
 };
 
 } // namespace
@@ -535,7 +549,7 @@ bool tenon::isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataV
     return false;
   for (size_t i = 0; i < values.size(); ++i) {
     const ProgramVariable &variable = system.variables[i];
-    if (!fits(variable, false, values[i]))
+    if (!hasSortAndRange(variable, false, values[i]))
       return false;
     if (variable.initial && evaluate(variable.initial, [&](VariableId id) { return values[id]; }) != values[i])
       return false;
@@ -547,8 +561,9 @@ bool tenon::isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataV
 // Runs
 //===----------------------------------------------------------------------===//
 
-/// Returns true if this tuple of locations is a violation: a component is in ERROR, or all components accept and the monitor rejects (F = F_M × B_P in Definition 9 of the paper cited in Program.h).
-static bool endsBadly(const ProgramSystem &system, const Place &place) {
+/// Returns true if this tuple of locations is a violation: a component is in ERROR, or all components accept and the
+/// monitor rejects (F = F_M × B_P in Definition 9 of the paper cited in Program.h).
+static bool isViolatingPlace(const ProgramSystem &system, const Place &place) {
   size_t accepting = 0;
   for (size_t i = 0; i < system.components.size(); ++i) {
     if (place[i] == ErrorLocation)
@@ -588,7 +603,7 @@ ReplayedRun tenon::replayRun(const ProgramSystem &system, std::vector<DataValue>
     }
     ++run.length;
   }
-  run.isViolation = endsBadly(system, next.place);
+  run.isViolation = isViolatingPlace(system, next.place);
   run.beforeLast = std::move(state);
   run.last = std::move(next);
   return run;

@@ -7,7 +7,8 @@
 
 namespace tenon {
 
-/// A visited set for the terms of one TermContext. Creating it costs nothing, because it marks the terms in a thread-local table indexed by term id. So a thread can use only one such set at a time.
+/// A visited set for the terms of one TermContext. Creating it costs nothing, because it marks the terms in a
+/// thread-local table indexed by term id. So a thread can use only one such set at a time.
 class SeenTerms {
 public:
   SeenTerms() { ++table.generation; }

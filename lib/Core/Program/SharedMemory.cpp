@@ -40,8 +40,8 @@ SplitCondition splitBySharing(Term condition, llvm::ArrayRef<ProgramVariable> va
   std::vector<Term> own, shared;
   for (Term part : (isNor ? condition->operand(0) : condition)->operands()) {
     SplitCondition divided = splitBySharing(isNor ? terms.notOf(part) : part, variables, terms);
-    own.push_back(divided.own);
-    shared.push_back(divided.shared);
+    own.push_back(divided.localPart);
+    shared.push_back(divided.sharedPart);
   }
   return {terms.andOf(own), terms.andOf(shared)};
 }
@@ -50,7 +50,7 @@ llvm::SmallVector<uint32_t, 2> memoriesOf(const ProgramSystem &system,
                                           llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
   llvm::SmallVector<uint32_t, 2> memories;
   for (auto mover : movers)
-    llvm::append_range(memories, transitionAt(system, mover).memories);
+    llvm::append_range(memories, transitionAt(system, mover).sharedVariableOwners);
   llvm::sort(memories);
   memories.erase(llvm::unique(memories), memories.end());
   return memories;
@@ -62,7 +62,7 @@ std::vector<const ProgramTransition *> usesOfMemory(const ProgramSystem &system,
     return uses;
   for (const Program &user : system.components)
     for (const ProgramTransition &transition : user.transitions)
-      if (llvm::is_contained(transition.memories, memory))
+      if (llvm::is_contained(transition.sharedVariableOwners, memory))
         uses.push_back(&transition);
   return uses;
 }

@@ -13,8 +13,8 @@ using namespace llvm;
 namespace tenon {
 
 bool hasStepInvariant(const ProgramSystem &system) {
-  return system.monitor &&
-         any_of(system.monitor->program.transitions, [](const ProgramTransition &t) { return t.breach != nullptr; });
+  return system.monitor && any_of(system.monitor->program.transitions,
+                                  [](const ProgramTransition &t) { return t.stepViolation != nullptr; });
 }
 
 bool watchesCutSteps(const ProgramSystem &system) {
@@ -25,8 +25,8 @@ bool watchesCutSteps(const ProgramSystem &system) {
 Term testAfterCut(const ProgramTransition &transition, TermContext &terms) {
   if (!transition.testsCutSteps)
     return nullptr;
-  if (transition.breach)
-    return transition.breach;
+  if (transition.stepViolation)
+    return transition.stepViolation;
   const ProgramAction &test = transition.action;
   return test.defined ? terms.implies(test.defined, test.guard) : test.guard;
 }
@@ -42,7 +42,7 @@ std::vector<VariableId> observedVariables(const ProgramSystem &system) {
   add(system.initially);
   if (system.monitor)
     for (const ProgramTransition &transition : system.monitor->program.transitions)
-      add(transition.breach);
+      add(transition.stepViolation);
   return all;
 }
 
@@ -60,23 +60,24 @@ std::vector<ProgramVariable> withoutRanges(std::vector<ProgramVariable> variable
 
 namespace {
 
-/// Simplifies each `store(a, i, v)[j]` in a term to `j == i ? v : a[j]`, so that no engine has to build the intermediate arrays.
-struct StoreReader {
-  Term read(Term term) {
+/// Simplifies each `store(a, i, v)[j]` in a term to `j == i ? v : a[j]`, so that no engine has to build the
+/// intermediate arrays.
+struct SelectSimplifier {
+  Term simplify(Term term) {
     if (term->operands().empty())
       return term;
-    if (Term known = done.lookup(term))
+    if (Term known = simplifiedTermCache.lookup(term))
       return known;
     SmallVector<Term, 4> operands;
     for (Term operand : term->operands())
-      operands.push_back(read(operand));
-    return done[term] = term->op() == TermOp::Select ? elements.of(operands[0], operands[1])
-                                                     : terms.make(term->op(), operands, term->sort());
+      operands.push_back(simplify(operand));
+    return simplifiedTermCache[term] = term->op() == TermOp::Select ? elements.elementAt(operands[0], operands[1])
+                                                                    : terms.make(term->op(), operands, term->sort());
   }
 
   TermContext &terms;
   ArrayElements elements{terms};
-  DenseMap<Term, Term> done{};
+  DenseMap<Term, Term> simplifiedTermCache{};
 };
 
 } // namespace
@@ -92,7 +93,8 @@ Term conditionAfter(Term condition, const SystemStep &step, const ProgramSystem 
         return update.value;
     return nullptr;
   });
-  return after == condition ? after : simplifiedByRanges(StoreReader{terms}.read(after), system.variables, terms);
+  return after == condition ? after
+                            : simplifiedByRanges(SelectSimplifier{terms}.simplify(after), system.variables, terms);
 }
 
 static void addConjunctsOf(Term condition, SmallSetVector<Term, 8> &found, TermContext &terms) {

@@ -48,13 +48,13 @@ Term TermContext::Storage::unique(const TermKey &shape) {
 }
 
 void TermContext::Storage::adopt(std::shared_ptr<const TermContext> from, size_t count) {
-  origin = std::move(from);
-  if (count == origin->size()) {
-    terms = origin->storage->terms;
+  adoptedFrom = std::move(from);
+  if (count == adoptedFrom->size()) {
+    terms = adoptedFrom->storage->terms;
     return;
   }
   terms.reserve(count);
-  for (const TableEntry &entry : origin->storage->terms)
+  for (const TableEntry &entry : adoptedFrom->storage->terms)
     if (entry.id < count)
       terms.insert(entry);
 }
@@ -95,7 +95,7 @@ size_t TermContext::size() const {
 //===----------------------------------------------------------------------===//
 
 Term TermContext::boolean(bool value) {
-  Term &known = storage->truths[value];
+  Term &known = storage->booleanConstants[value];
   if (!known)
     known = number(Sort::boolean(), truth(value));
   return known;

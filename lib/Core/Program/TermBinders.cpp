@@ -6,6 +6,7 @@
 #include "tenon/Core/Program/Program.h"
 #include "tenon/Core/Program/Term.h"
 #include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseMap.h"
 
@@ -13,12 +14,12 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr size_t FirstCarried = 2, OperandsOfCarried = 3;
+static constexpr size_t FirstLoopCarriedOperand = 2, OperandsPerCarriedValue = 3;
 
 LoopParts::LoopParts(Term loop)
     : rounds(static_cast<int64_t>(loop->operand(0)->constant().numerator)), test(loop->operand(1)) {
-  for (ArrayRef<Term> rest = loop->operands().drop_front(FirstCarried); !rest.empty();
-       rest = rest.drop_front(OperandsOfCarried))
+  for (ArrayRef<Term> rest = loop->operands().drop_front(FirstLoopCarriedOperand); !rest.empty();
+       rest = rest.drop_front(OperandsPerCarriedValue))
     values.push_back({rest[0], rest[1], rest[2]});
 }
 
@@ -35,29 +36,31 @@ static SmallVector<Term, 8> indicesOf(Term term) {
   SmallVector<Term, 8> indices;
   if (isBinder(term->op()))
     indices.push_back(term->operand(0));
-  for (size_t i = FirstCarried; term->op() == TermOp::Loop && i < term->operands().size(); i += OperandsOfCarried)
+  for (size_t i = FirstLoopCarriedOperand; term->op() == TermOp::Loop && i < term->operands().size();
+       i += OperandsPerCarriedValue)
     indices.push_back(term->operand(i));
   return indices;
 }
 
-/// Returns true if the operand at `position` of a binder or a loop is in the scope of the bound variables: it is one of these variables, or is evaluated in each iteration.
-static bool isWithinRounds(TermOp op, size_t position) {
+/// Returns true if the operand at `position` of a binder or a loop is in the scope of the bound variables: it is one of
+/// these variables, or is evaluated in each iteration.
+static bool isInBinderScope(TermOp op, size_t position) {
   if (op == TermOp::Loop)
-    return position < FirstCarried || (position - FirstCarried) % OperandsOfCarried != 1;
+    return position < FirstLoopCarriedOperand || (position - FirstLoopCarriedOperand) % OperandsPerCarriedValue != 1;
   return op == TermOp::Tabulate || position == 0 || position == 3 || position == 4;
 }
 
 bool bindsIndex(Term term, size_t position, Term index) {
-  return is_contained(indicesOf(term), index) && isWithinRounds(term->op(), position);
+  return is_contained(indicesOf(term), index) && isInBinderScope(term->op(), position);
 }
 
-/// Evaluates a closed binder or loop result (one without free variables) to a constant, if that takes few iterations. Otherwise returns the term unchanged.
+/// Evaluates a closed binder or loop result (one without free variables) to a constant, if that takes few iterations.
+/// Otherwise returns the term unchanged.
 static Term foldedBinder(Term binder, TermContext &terms) {
-  constexpr uint64_t FewRounds = 1 << 17;
-  if (binder->hasVariables() || !binder->freeIndices().empty() || hasMark(binder, OrderMark::Sorts) ||
-      hasMark(binder, OrderMark::NeedsOrder))
+  if (binder->hasVariables() || !binder->freeIndices().empty() || hasMark(binder, OrderMark::SortsMembers) ||
+      hasMark(binder, OrderMark::NeedsSortedMembers))
     return binder;
-  TermInterpreter interpreter(nullptr, FewRounds);
+  TermInterpreter interpreter(nullptr, tuning::MaxConstantFoldingIterations);
   DataValue value = interpreter.valueOf(binder);
   return interpreter.hasGivenUp() ? binder : constantOf(terms, value);
 }
@@ -100,8 +103,8 @@ Term TermContext::tabulate(Term index, uint64_t length, Term element) {
   return unfolded(TermOp::Tabulate, {index, element}, sort);
 }
 
-std::vector<Term> TermContext::loop(int64_t rounds, Term test, ArrayRef<CarriedValue> values) {
-  SmallVector<Term, 32> operands{integer(rounds), test};
+std::vector<Term> TermContext::loop(int64_t iterations, Term test, ArrayRef<CarriedValue> values) {
+  SmallVector<Term, 32> operands{integer(iterations), test};
   for (const CarriedValue &value : values) {
     assert(value.index->op() == TermOp::Index &&
            all_equal({value.index->sort(), value.first->sort(), value.next->sort()}));
@@ -122,7 +125,8 @@ Term TermContext::resultOf(Term loop, Term position) {
   return foldedBinder(unfolded(TermOp::Result, {loop, position}, value.index->sort()), *this);
 }
 
-/// Alpha-renames those bound variables of a binder that occur in `taken`, to avoid capture. Returns the same term if none does.
+/// Alpha-renames those bound variables of a binder that occur in `taken`, to avoid capture. Returns the same term if
+/// none does.
 Term TermContext::withIndicesOtherThan(Term binder, ArrayRef<Term> taken) {
   SmallVector<Term, 8> own = indicesOf(binder), old, fresh;
   copy_if(own, std::back_inserter(old), [&](Term index) { return is_contained(taken, index); });
@@ -136,7 +140,7 @@ Term TermContext::withIndicesOtherThan(Term binder, ArrayRef<Term> taken) {
     fresh.push_back(index(id++, one->sort(), one->range()));
   SmallVector<Term, 6> operands(binder->operands());
   for (auto [position, operand] : enumerate(operands))
-    if (isWithinRounds(binder->op(), position))
+    if (isInBinderScope(binder->op(), position))
       instantiate(operand, old, fresh);
   return unfolded(binder->op(), operands, binder->sort());
 }
@@ -145,11 +149,11 @@ class TermContext::Instantiation {
 public:
   /// `earlier`, if given, is a cache shared with other instantiations of the same indices and values.
   Instantiation(TermContext &terms, ArrayRef<Term> indices, ArrayRef<Term> values, TermInstances *earlier = nullptr)
-      : terms(terms), indices(indices), values(values), results(earlier ? *earlier : own) {
+      : terms(terms), indices(indices), values(values), results(earlier ? *earlier : localCache) {
     for (auto [index, value] : zip_equal(indices, values)) {
       assert(index->op() == TermOp::Index && value->sort() == index->sort());
       results[index] = value;
-      append_range(brought, value->freeIndices());
+      append_range(freeIndicesOfValues, value->freeIndices());
     }
   }
 
@@ -164,7 +168,7 @@ public:
 
 private:
   /// Instantiates an operand of a binder, except for the index variables in `hidden`, which the binder shadows.
-  Term withoutHidden(Term operand, ArrayRef<Term> hidden) {
+  Term instantiateUnshadowed(Term operand, ArrayRef<Term> hidden) {
     SmallVector<Term, 8> visible, theirValues;
     for (auto [index, value] : zip(indices, values))
       if (!is_contained(hidden, index)) {
@@ -179,12 +183,13 @@ private:
     TermOp op = term->op();
     if (op == TermOp::IfThenElse && isConstant(of(term->operand(0))))
       return of(term->operand(isTrue(of(term->operand(0))->constant()) ? 1 : 2));
-    term = terms.withIndicesOtherThan(term, brought);
+    term = terms.withIndicesOtherThan(term, freeIndicesOfValues);
     SmallVector<Term, 8> bound = indicesOf(term);
     bool hidesSome = any_of(bound, [&](Term index) { return is_contained(indices, index); });
     SmallVector<Term, 6> operands;
     for (auto [position, operand] : enumerate(term->operands()))
-      operands.push_back(hidesSome && isWithinRounds(op, position) ? withoutHidden(operand, bound) : of(operand));
+      operands.push_back(hidesSome && isInBinderScope(op, position) ? instantiateUnshadowed(operand, bound)
+                                                                    : of(operand));
     // Drop a store that, after the substitution, writes back the element that the array already has.
     if (op == TermOp::Store && operands[2]->op() == TermOp::Select && operands[2]->operand(1) == operands[1] &&
         operands[2] == terms.select(operands[0], operands[1]))
@@ -194,8 +199,8 @@ private:
 
   TermContext &terms;
   ArrayRef<Term> indices, values;
-  SmallVector<Term, 4> brought; ///< The indices that are free in `values`, which no binder may capture.
-  TermInstances own, &results;
+  SmallVector<Term, 4> freeIndicesOfValues; ///< The indices that are free in `values`, which no binder may capture.
+  TermInstances localCache, &results;
 };
 
 Term TermContext::instantiate(Term term, Term index, Term value) {
@@ -203,10 +208,11 @@ Term TermContext::instantiate(Term term, Term index, Term value) {
 }
 
 void TermContext::instantiate(MutableArrayRef<Term> terms, ArrayRef<Term> indices, ArrayRef<Term> values) {
-  // Cache renamings of an index variable across calls. All paths through a `choose` rename its index in the same way, and their terms share most subterms.
+  // Cache renamings of an index variable across calls. All paths through a `choose` rename its index in the same way,
+  // and their terms share most subterms.
   bool renames = values.size() == 1 && is_contained({TermOp::Variable, TermOp::Index}, values.front()->op());
   Instantiation instantiation(*this, indices, values,
-                              renames ? &storage->renamings[{indices.front(), values.front()}] : nullptr);
+                              renames ? &storage->renamingCache[{indices.front(), values.front()}] : nullptr);
   for (Term &term : terms)
     term = instantiation.of(term);
 }

@@ -4,12 +4,11 @@
 
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Support/Numbers.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
-
-static constexpr Work WorkOfInstance = 1500, WorkOfNewTerm = 900;
 
 void TermExpander::fail(ExpansionFailure::Kind kind) {
   if (!failure)
@@ -19,14 +18,14 @@ void TermExpander::fail(ExpansionFailure::Kind kind) {
 bool TermExpander::spendWork(Work work) {
   size_t made = terms.size() - chargedTermCount;
   chargedTermCount += made;
-  if (!failure && !meter.spend(work + WorkOfNewTerm * made))
+  if (!failure && !meter.spend(work + tuning::WorkOfExpandedTerm * made))
     failure = {ExpansionFailure::Kind::OutOfBudget, meter.limit()};
   return !failure;
 }
 
 SmallDomain TermExpander::valuesOf(Term index, Term low, Term high, uint64_t &allowance) {
   constexpr SmallDomain None{1, 0};
-  constexpr int64_t Far = int64_t(1) << 62;
+  constexpr int64_t MaxIndexMagnitude = int64_t(1) << 62;
   std::optional<Integer> least = index->range().least, most = index->range().most;
   if (std::optional<Rational> bound = ranges.bounds(low).low; bound && (!least || *least < bound->numerator))
     least = bound->numerator;
@@ -36,7 +35,8 @@ SmallDomain TermExpander::valuesOf(Term index, Term low, Term high, uint64_t &al
     fail(ExpansionFailure::Kind::Unbounded);
   else if (*most < *least)
     return None;
-  else if (*least < -Far || *most > Far || *most - *least >= static_cast<int64_t>(std::min<uint64_t>(allowance, Far)))
+  else if (*least < -MaxIndexMagnitude || *most > MaxIndexMagnitude ||
+           *most - *least >= static_cast<int64_t>(std::min<uint64_t>(allowance, MaxIndexMagnitude)))
     fail(ExpansionFailure::Kind::TooMany);
   if (failure)
     return None;
@@ -53,7 +53,7 @@ std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
   parts.high = expanded(parts.high);
   SmallDomain values = valuesOf(parts.index, parts.low, parts.high, instancesLeft);
   std::vector<Instance> instances;
-  for (int64_t number = values.low; number <= values.high && spendWork(WorkOfInstance); ++number) {
+  for (int64_t number = values.low; number <= values.high && spendWork(tuning::WorkOfBinderInstance); ++number) {
     Term value = terms.integer(number);
     Term isInside =
         ranges.simplified(terms.andOf({terms.lessEqual(parts.low, value), terms.lessEqual(value, parts.high)}));
@@ -64,17 +64,18 @@ std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
   return instances;
 }
 
-/// Builds the term that picks among the instances of a Minimum, Maximum or First binder. It recurses on halves, which keeps the term shallow.
+/// Builds the term that picks among the instances of a Minimum, Maximum or First binder. It recurses on halves, which
+/// keeps the term shallow.
 TermExpander::Instance TermExpander::selectInstance(TermOp op, ArrayRef<Instance> instances) {
-  if (instances.size() == 1 || !spendWork(WorkOfNewTerm * instances.size()))
+  if (instances.size() == 1 || !spendWork(tuning::WorkOfExpandedTerm * instances.size()))
     return instances.front();
   size_t half = instances.size() / 2;
   Instance a = selectInstance(op, instances.take_front(half)), b = selectInstance(op, instances.drop_front(half));
   Term wins = op == TermOp::First     ? terms.boolean(true)
               : op == TermOp::Minimum ? terms.lessEqual(a.value, b.value)
                                       : terms.lessEqual(b.value, a.value);
-  return {terms.orOf({a.counts, b.counts}),
-          terms.ifThenElse(terms.andOf({a.counts, terms.implies(b.counts, wins)}), a.value, b.value)};
+  return {terms.orOf({a.passesFilter, b.passesFilter}),
+          terms.ifThenElse(terms.andOf({a.passesFilter, terms.implies(b.passesFilter, wins)}), a.value, b.value)};
 }
 
 /// Expands a binder, or with `isNegated` the negation of an Exists. The latter becomes a conjunction, because the
@@ -99,7 +100,7 @@ Term TermExpander::expandBinder(Term binder, bool isNegated) {
   if (instances.empty())
     return otherwise;
   Instance best = selectInstance(binder->op(), instances);
-  return terms.ifThenElse(best.counts, best.value, otherwise);
+  return terms.ifThenElse(best.passesFilter, best.value, otherwise);
 }
 
 bool TermExpander::reserveInstances(uint64_t count) {
@@ -113,7 +114,7 @@ Term TermExpander::expandTabulate(Term table) {
   uint64_t length = table->sort().length;
   reserveInstances(length);
   std::vector<Term> all;
-  while (all.size() < length && spendWork(WorkOfInstance))
+  while (all.size() < length && spendWork(tuning::WorkOfBinderInstance))
     all.push_back(expanded(terms.select(table, terms.integer(std::ssize(all)))));
   return failure ? table : arrayOfElements(all, terms);
 }
@@ -126,20 +127,21 @@ Term TermExpander::expandCopy(Term copy) {
   reserveInstances(length);
   Term end = terms.add(parts.at, parts.count), sourceLength = terms.integer(int64_t(parts.source->sort().length));
   std::vector<Term> all;
-  while (all.size() < length && spendWork(WorkOfInstance)) {
+  while (all.size() < length && spendWork(tuning::WorkOfBinderInstance)) {
     Term position = terms.integer(std::ssize(all)), from = terms.add(position, parts.shift);
     Term isCopied =
         ranges.simplified(terms.andOf({terms.lessEqual(parts.at, position), terms.less(position, end),
                                        terms.lessEqual(terms.integer(0), from), terms.less(from, sourceLength)}));
-    Term old = elements.of(parts.array, position);
-    all.push_back(isCopied == terms.boolean(false) ? old
-                                                   : terms.ifThenElse(isCopied, elements.of(parts.source, from), old));
+    Term old = elements.elementAt(parts.array, position);
+    all.push_back(isCopied == terms.boolean(false)
+                      ? old
+                      : terms.ifThenElse(isCopied, elements.elementAt(parts.source, from), old));
   }
   return failure ? copy : arrayOfElements(all, terms);
 }
 
 std::vector<Term> TermExpander::unrolledResults(Term loop) {
-  Work work = WorkOfInstance * LoopParts(loop).values.size();
+  Work work = tuning::WorkOfBinderInstance * LoopParts(loop).values.size();
   auto plain = [&](Term term) { return spendWork(0) ? ranges.simplified(expanded(term)) : term; };
   return unrollLoop(loop, terms, plain, [&] { return reserveInstances(1) && spendWork(work); });
 }
@@ -148,11 +150,11 @@ Term TermExpander::expandOperator(Term term) {
   if (term->op() == TermOp::Copy)
     return expandCopy(term);
   if (term->op() == TermOp::Result) {
-    if (Term loop = term->operand(0); !loops.contains(loop)) {
+    if (Term loop = term->operand(0); !unrolledLoopCache.contains(loop)) {
       std::vector<Term> values = unrolledResults(loop);
-      loops[loop] = std::move(values);
+      unrolledLoopCache[loop] = std::move(values);
     }
-    return loops[term->operand(0)][positionOfResult(term)];
+    return unrolledLoopCache[term->operand(0)][positionOfResult(term)];
   }
   if (term->op() == TermOp::Tabulate)
     return expandTabulate(term);
@@ -164,25 +166,25 @@ Term TermExpander::expandOperator(Term term) {
   for (Term operand : term->operands())
     operands.push_back(expanded(operand));
   if (term->op() == TermOp::Select && term->operand(0)->hasBinders())
-    return elements.of(operands[0], operands[1]);
+    return elements.elementAt(operands[0], operands[1]);
   Term result = terms.make(term->op(), operands, term->sort());
-  if (failure || !options.arithmetic || !result->hasWideArithmetic())
+  if (failure || !options.expandsArithmetic || !result->hasWideArithmetic())
     return result;
   // Take the bounds from the unexpanded operands, for which interval arithmetic is more precise.
   Term plain =
       withoutWideArithmetic(result, ranges.bounds(term->operand(0)), ranges.bounds(term->operands().back()), terms);
   if (!plain)
-    fail(ExpansionFailure::Kind::Arithmetic);
+    fail(ExpansionFailure::Kind::OperandsTooWide);
   return plain ? plain : result;
 }
 
 Term TermExpander::expanded(Term term) {
   if (failure || !isToBeExpanded(term, options))
     return term;
-  if (Term known = results.lookup(term))
+  if (Term known = expandedTermCache.lookup(term))
     return known;
   Term result = expandOperator(term);
-  return results[term] = result;
+  return expandedTermCache[term] = result;
 }
 
 } // namespace tenon

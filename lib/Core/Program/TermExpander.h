@@ -11,7 +11,8 @@
 
 namespace tenon {
 
-/// Replaces binders, such as quantifiers and sums, by terms with one instance of the body for each index value. After its first failure it does no more work, and its results are meaningless.
+/// Replaces binders, such as quantifiers and sums, by terms with one instance of the body for each index value. After
+/// its first failure it does no more work, and its results are meaningless.
 class TermExpander {
 public:
   TermExpander(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms, const Budget &budget,
@@ -22,7 +23,8 @@ public:
   Term expanded(Term term);
   /// Returns the values that an index may have, and subtracts their number from `allowance`. Empty after a failure.
   SmallDomain valuesOf(Term index, Term low, Term high, uint64_t &allowance);
-  /// Charges `work` to the budget, plus the cost of the terms created since the last call. Returns true if there has been no failure.
+  /// Charges `work` to the budget, plus the cost of the terms created since the last call. Returns true if there has
+  /// been no failure.
   bool spendWork(Work work);
 
   TermContext &terms;
@@ -33,7 +35,7 @@ public:
 private:
   /// A binder's filter and body for one index value, or the result of combining several such instances.
   struct Instance {
-    Term counts, value;
+    Term passesFilter, value;
   };
 
   Term expandOperator(Term term);
@@ -50,15 +52,17 @@ private:
   uint64_t instancesLeft;
   size_t chargedTermCount;
   ArrayElements elements;
-  llvm::DenseMap<Term, Term> results;
-  llvm::DenseMap<Term, std::vector<Term>> loops;
+  llvm::DenseMap<Term, Term> expandedTermCache;
+  llvm::DenseMap<Term, std::vector<Term>> unrolledLoopCache;
 };
 
 inline bool isToBeExpanded(Term term, const ExpansionOptions &options) {
-  return term && options.binders && (term->hasBinders() || (options.arithmetic && term->hasWideArithmetic()));
+  return term && options.expandsBinders &&
+         (term->hasBinders() || (options.expandsArithmetic && term->hasWideArithmetic()));
 }
 
-/// Rewrites a power, shift or bitwise operator to plain arithmetic. Its operands must already be plain, and lie within `left` and `right`. Returns null if these bounds are too wide.
+/// Rewrites a power, shift or bitwise operator to plain arithmetic. Its operands must already be plain, and lie within
+/// `left` and `right`. Returns null if these bounds are too wide.
 Term withoutWideArithmetic(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms);
 
 } // namespace tenon

@@ -30,7 +30,7 @@ DataValue TermInterpreter::valueOf(Term term) {
   }
   if (needsInterpreter(base) && base->op() != TermOp::Index && base->op() != TermOp::Result)
     return withRun({term->sort(), std::vector<Rational>(term->sort().length)}, Integer(0), Integer(length));
-  DataValue array = base->op() == TermOp::Index    ? scopeOf(base).array
+  DataValue array = base->op() == TermOp::Index    ? scopeOf(base).indexArrayValue
                     : base->op() == TermOp::Result ? resultOf(base)
                                                    : valueOf(base);
   for (const auto &[at, count] : changes)
@@ -49,10 +49,10 @@ TermInterpreter::Scope &TermInterpreter::scopeOf(Term term) {
 Rational TermInterpreter::numberOf(Term term) {
   if (isConstant(term))
     return term->constant();
-  if (const auto &known = scopeOf(term).known; known.contains(term))
+  if (const auto &known = scopeOf(term).cachedValues; known.contains(term))
     return known.at(term);
   Rational value = compute(term);
-  return scopeOf(term).known[term] = value;
+  return scopeOf(term).cachedValues[term] = value;
 }
 
 void TermInterpreter::forEach(Term index, Integer low, Integer high, function_ref<bool()> visit) {
@@ -61,9 +61,9 @@ void TermInterpreter::forEach(Term index, Integer low, Integer high, function_re
   scopes.push_back({index});
   for (bool goesOn = true; goesOn && low <= high && !gaveUp; ++low) {
     gaveUp = iterationsLeft-- == 0;
-    scopes.back().known.clear();
-    scopes.back().results.clear();
-    scopes.back().known[index] = low;
+    scopes.back().cachedValues.clear();
+    scopes.back().cachedLoopResults.clear();
+    scopes.back().cachedValues[index] = low;
     goesOn = visit();
   }
   scopes.pop_back();
@@ -99,9 +99,9 @@ std::vector<DataValue> TermInterpreter::runLoop(Term loop) {
     scopes.resize(outer);
     for (auto [carried, value] : zip(parts.values, values))
       if (Scope &scope = scopes.emplace_back(Scope{carried.index}); value.sort.kind == SortKind::Array)
-        scope.array = value;
+        scope.indexArrayValue = value;
       else
-        scope.known[carried.index] = value.scalar();
+        scope.cachedValues[carried.index] = value.scalar();
     if (!holds(parts.test))
       break;
     for (auto [carried, value] : zip(parts.values, values))
@@ -113,11 +113,11 @@ std::vector<DataValue> TermInterpreter::runLoop(Term loop) {
 
 const DataValue &TermInterpreter::resultOf(Term result) {
   Term loop = result->operand(0);
-  if (!scopeOf(loop).results.contains(loop)) {
+  if (!scopeOf(loop).cachedLoopResults.contains(loop)) {
     std::vector<DataValue> values = runLoop(loop);
-    scopeOf(loop).results[loop] = std::move(values);
+    scopeOf(loop).cachedLoopResults[loop] = std::move(values);
   }
-  return scopeOf(loop).results[loop][positionOfResult(result)];
+  return scopeOf(loop).cachedLoopResults[loop][positionOfResult(result)];
 }
 
 Rational TermInterpreter::elementOf(Term array, const Integer &position) {
@@ -128,13 +128,13 @@ Rational TermInterpreter::elementOf(Term array, const Integer &position) {
       return numberOf(array->operand(0));
     if (array->op() == TermOp::Tabulate) {
       scopes.push_back({array->operand(0)});
-      scopes.back().known[array->operand(0)] = position;
+      scopes.back().cachedValues[array->operand(0)] = position;
       Rational element = numberOf(array->operand(1));
       scopes.pop_back();
       return element;
     }
     if (array->op() == TermOp::Index || array->op() == TermOp::Result) {
-      const DataValue &value = array->op() == TermOp::Index ? scopeOf(array).array : resultOf(array);
+      const DataValue &value = array->op() == TermOp::Index ? scopeOf(array).indexArrayValue : resultOf(array);
       return value.elements[static_cast<size_t>(static_cast<int64_t>(position))];
     }
     if (array->op() == TermOp::Copy) {
@@ -149,7 +149,7 @@ Rational TermInterpreter::elementOf(Term array, const Integer &position) {
       return numberOf(array->operand(2));
     array = array->operand(array->op() == TermOp::Store ? 0 : holds(array->operand(0)) ? 1 : 2);
   }
-  auto [entry, isNew] = arrays.try_emplace(array);
+  auto [entry, isNew] = arrayValueCache.try_emplace(array);
   if (isNew)
     entry->second = evaluate(array, valueOfVariable);
   return entry->second.elements[static_cast<size_t>(static_cast<int64_t>(position))];

@@ -44,24 +44,24 @@ struct TableEntry {
 };
 
 struct HashedTermKey {
-  explicit HashedTermKey(const TermKey &given) : shape(given) {
+  explicit HashedTermKey(const TermKey &given) : key(given) {
     // Use a simple multiplicative hash, because llvm::hash_combine would take a third of the time of lowering a
     // component.
     constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
     uint64_t sum = 0;
     auto add = [&](uint64_t part) { sum = ((sum >> 32 ^ sum) + part) * GoldenRatio; };
-    add(static_cast<uint64_t>(shape.op) << 32 | shape.variable);
-    add(uint64_t(shape.sort.width) << 32 | shape.sort.length);
-    for (Term operand : shape.operands)
+    add(static_cast<uint64_t>(key.op) << 32 | key.variable);
+    add(uint64_t(key.sort.width) << 32 | key.sort.length);
+    for (Term operand : key.operands)
       add(operand->id());
-    if (shape.constant) {
-      add(hashOf(shape.constant->numerator));
-      add(hashOf(shape.constant->denominator));
+    if (key.constant) {
+      add(hashOf(key.constant->numerator));
+      add(hashOf(key.constant->denominator));
     }
     hash = static_cast<uint32_t>(sum >> 32);
   }
 
-  const TermKey &shape;
+  const TermKey &key;
   uint32_t hash;
 };
 
@@ -73,7 +73,7 @@ struct TermKeyInfo {
   static bool isEqual(const HashedTermKey &wanted, const TableEntry &entry) {
     if (wanted.hash != entry.hash || isEqual(entry, getEmptyKey()) || isEqual(entry, getTombstoneKey()))
       return false;
-    const TermKey &shape = wanted.shape, other = TermKey::of(entry.term);
+    const TermKey &shape = wanted.key, other = TermKey::of(entry.term);
     return shape.op == other.op && shape.sort == other.sort && shape.operands == other.operands &&
            shape.variable == other.variable && (!shape.constant || *shape.constant == *other.constant) &&
            (!shape.range || *shape.range == *other.range);
@@ -94,14 +94,14 @@ public:
   size_t size() const { return terms.size(); }
   void adopt(std::shared_ptr<const TermContext> from, size_t count);
 
-  Term truths[2] = {}; ///< `false` and `true`, once they have been created.
+  Term booleanConstants[2] = {}; ///< `false` and `true`, once they have been created.
   /// Caches instantiate() for renamings. The key is an index variable, and the variable that replaces it.
-  std::map<std::pair<Term, Term>, TermInstances> renamings;
+  std::map<std::pair<Term, Term>, TermInstances> renamingCache;
 
 private:
   void summarize(TermNode &node);
 
-  std::shared_ptr<const TermContext> origin; ///< The TermContext that owns the terms added by adopt().
+  std::shared_ptr<const TermContext> adoptedFrom; ///< The TermContext that owns the terms added by adopt().
   llvm::BumpPtrAllocator allocator;
   std::deque<Rational> constants;
   std::forward_list<IndexRange> ranges;

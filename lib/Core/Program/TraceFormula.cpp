@@ -61,7 +61,7 @@ void TraceFormula::push(const SystemStep &step) {
   std::vector<Term> names, conditions{nullptr};
   for (const StepInput &input : step.inputs) {
     names.push_back(choose(step.updates.empty() ? FirstInput : step.updates.front().variable, input.name->sort()));
-    conditions.push_back(input.admits(terms, names.back()));
+    conditions.push_back(input.boundsCondition(terms, names.back()));
   }
   auto translate = [&](Term term) {
     return terms.substitute(term, [&](VariableId id) { return id < FirstInput ? before[id] : names[id - FirstInput]; });
@@ -96,9 +96,9 @@ Term TraceFormula::formula() const {
 ConcreteMove moveOf(const ProgramSystem &system, const SystemStep &step, ArrayRef<DataValue> inputs) {
   ConcreteMove move{step.movers, inputs};
   // A call that fails before the environment has answered makes no choice: any value will do.
-  if (step.delivery == Delivery::Undefined && step.movers.size() == 1)
+  if (step.delivery == Delivery::ArgumentsFailed && step.movers.size() == 1)
     for (const StepInput &input : transitionAt(system, step.movers.front()).action.inputs)
-      move.inputs.insert(move.inputs.end() - std::ssize(inputs), leastValue(input.type()));
+      move.inputs.insert(move.inputs.end() - std::ssize(inputs), valueNearestZero(input.asVariable()));
   return move;
 }
 

@@ -2,20 +2,22 @@
 
 #include "AutomatonProduct.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::detail {
 
 /// Grows `records` to cover all known states of the system and of the automaton. Returns false if memory runs out.
 bool AutomatonProduct::growRecords() {
-  size_t wanted = std::min(MaxWidth, moves.size() + 1);
+  size_t wanted = std::min(tuning::MaxProductRecordWords, automatonMoveCache.size() + 1);
   if (numberedStates.bound() <= capacity && wanted <= recordWidth) [[likely]]
     return true;
   wanted = std::max<size_t>(4, llvm::bit_ceil(wanted));
   size_t count = numberedStates.bound() <= capacity ? capacity : std::max(numberedStates.bound(), 2 * capacity);
   size_t size = count * wanted * sizeof(uint32_t);
-  constexpr size_t FewBytes = size_t(1) << 21;
-  PageBuffer larger = size <= FewBytes || budget.allows(size) ? PageBuffer(size) : PageBuffer();
+  PageBuffer larger =
+      size <= tuning::MaxUncheckedProductRecordBytes || budget.allows(size) ? PageBuffer(size) : PageBuffer();
   if (!larger)
     return fail(Budget::Limit::Memory);
   for (StateId state = 0; state < capacity; ++state)
@@ -36,7 +38,8 @@ bool AutomatonProduct::expand(StateId state) {
 }
 
 std::optional<AutomatonProduct::Pair> AutomatonProduct::initial() {
-  // Store the successors of the all-zero start vector. They are the model's initial states, which may be too many to generate twice.
+  // Store the successors of the all-zero start vector. They are the model's initial states, which may be too many to
+  // generate twice.
   limit = numberedStates.storeRows(1, UINT64_MAX);
   if (limit != Budget::Limit::None)
     return std::nullopt;
@@ -48,10 +51,10 @@ std::optional<AutomatonProduct::Pair> AutomatonProduct::initial() {
   return Pair{row.size() == 1 && row.front().target != ErrorState ? row.front().target : 0, 0};
 }
 
-LLVM_ATTRIBUTE_NOINLINE bool AutomatonProduct::cacheKind(Action action) {
-  kinds.resize(std::max<size_t>(kinds.size(), action + 1));
-  kinds[action] = runAutomaton.kindOf(action);
-  return kinds[action] || fail(Budget::Limit::States);
+LLVM_ATTRIBUTE_NOINLINE bool AutomatonProduct::cacheStepKind(Action action) {
+  stepKindOfAction.resize(std::max<size_t>(stepKindOfAction.size(), action + 1));
+  stepKindOfAction[action] = runAutomaton.kindOf(action);
+  return stepKindOfAction[action] || fail(Budget::Limit::States);
 }
 
 LLVM_ATTRIBUTE_NOINLINE const AutomatonProduct::Moves *AutomatonProduct::cacheMoves(uint32_t from, uint32_t letter,
@@ -62,45 +65,45 @@ LLVM_ATTRIBUTE_NOINLINE const AutomatonProduct::Moves *AutomatonProduct::cacheMo
     return nullptr;
   }
   for (const RunAutomaton::Move &move : *found)
-    moves.resize(std::max<size_t>(moves.size(), move.target + 1));
-  Moves &kept = moves[from][uint64_t(letter) << 32 | valuation] = std::move(*found);
+    automatonMoveCache.resize(std::max<size_t>(automatonMoveCache.size(), move.target + 1));
+  Moves &kept = automatonMoveCache[from][uint64_t(letter) << 32 | valuation] = std::move(*found);
   return growRecords() ? &kept : nullptr;
 }
 
-inline bool AutomatonProduct::addEdges(uint32_t from, uint32_t letter, StateId target, Duties open) {
+inline bool AutomatonProduct::addEdges(uint32_t from, uint32_t letter, StateId target, AcceptanceMask open) {
   uint32_t &head = *recordOf(target);
   if ((head & ~IsExpanded) == 0)
     head |= runAutomaton.valuationOf(numberedStates.vector(target)) + 1;
   uint32_t valuation = (head & ~IsExpanded) - 1;
-  auto known = moves[from].find(uint64_t(letter) << 32 | valuation);
-  const Moves *all = known != moves[from].end() ? &known->second : cacheMoves(from, letter, valuation);
+  auto known = automatonMoveCache[from].find(uint64_t(letter) << 32 | valuation);
+  const Moves *all = known != automatonMoveCache[from].end() ? &known->second : cacheMoves(from, letter, valuation);
   if (!all)
     return false;
   for (const RunAutomaton::Move &move : *all)
-    edges.emplace_back() = {{target, move.target}, open | move.open};
+    edges.emplace_back() = {{target, move.target}, open | move.pendingDuties};
   return true;
 }
 
 std::optional<ArrayRef<AutomatonProduct::Edge>> AutomatonProduct::edgesOf(Pair pair) {
   if (!expand(pair.state))
     return std::nullopt;
-  Duties due = 0;
+  AcceptanceMask due = 0;
   for (const Transition &step : numberedStates.successors()) {
-    if ((step.action >= kinds.size() || !kinds[step.action]) && !cacheKind(step.action))
+    if ((step.action >= stepKindOfAction.size() || !stepKindOfAction[step.action]) && !cacheStepKind(step.action))
       return std::nullopt;
-    due |= kinds[step.action]->due;
+    due |= stepKindOfAction[step.action]->enabledDuties;
     if (step.target != ErrorState)
       __builtin_prefetch(recordOf(step.target));
   }
   edges.clear();
   for (const Transition &step : numberedStates.successors()) {
-    const RunAutomaton::StepKind &kind = *kinds[step.action];
+    const RunAutomaton::StepKind &kind = *stepKindOfAction[step.action];
     if (step.target == ErrorState)
       reachesError = true;
-    else if (!addEdges(pair.automaton, kind.letter, step.target, due & ~kind.served))
+    else if (!addEdges(pair.automatonState, kind.letter, step.target, due & ~kind.fulfilledDuties))
       return std::nullopt;
   }
-  if (options.mayRest && due == 0 && pair.state != 0 && !addEdges(pair.automaton, 0, pair.state, 0))
+  if (options.allowsStuttering && due == 0 && pair.state != 0 && !addEdges(pair.automatonState, 0, pair.state, 0))
     return std::nullopt;
   return edges;
 }
@@ -112,14 +115,15 @@ StateGraph AutomatonProduct::subgraphOf(ArrayRef<StateId> members) {
     if (numbers.try_emplace(state, order.size()).second)
       order.push_back(state);
   StateGraph graph;
-  graph.words = product.words();
-  graph.isPart = true;
+  graph.wordsPerState = product.words();
+  graph.isPartial = true;
   for (StateId state : order) {
     if (!numberedStates.expandTargets(state)) {
       graph.limit = Budget::Limit::Memory;
       break;
     }
-    graph.vectors.insert(graph.vectors.end(), numberedStates.vector(state), numberedStates.vector(state) + graph.words);
+    graph.vectors.insert(graph.vectors.end(), numberedStates.vector(state),
+                         numberedStates.vector(state) + graph.wordsPerState);
     for (const Transition &step : numberedStates.successors()) {
       auto number = numbers.find(step.target);
       graph.transitions.push_back({step.action, number == numbers.end() ? ErrorState : number->second});

@@ -15,12 +15,12 @@ class AutomatonProduct {
 public:
   struct Pair {
     StateId state;
-    uint32_t automaton;
-    uint64_t key() const { return uint64_t(automaton) << 32 | state; }
+    uint32_t automatonState;
+    uint64_t key() const { return uint64_t(automatonState) << 32 | state; }
   };
   struct Edge {
     Pair target;
-    Duties open;
+    AcceptanceMask pendingDuties;
   };
 
   AutomatonProduct(const NextState &source, RunAutomaton &runAutomaton, const RunSearchOptions &options,
@@ -30,25 +30,28 @@ public:
     numberedStates.storeActions();
   }
 
-  /// initial() returns the initial product state, and edgesOf() the edges of a product state, valid until the next call. On failure, both set `limit` and return nullopt.
+  /// initial() returns the initial product state, and edgesOf() the edges of a product state, valid until the next
+  /// call. On failure, both set `limit` and return nullopt.
   std::optional<Pair> initial();
   std::optional<llvm::ArrayRef<Edge>> edgesOf(Pair pair);
-  /// Returns the word that the search may use to mark a product state, which is initially 0. The reference is valid until the next call of any member function.
+  /// Returns the word that the search may use to mark a product state, which is initially 0. The reference is valid
+  /// until the next call of any member function.
   uint32_t &markOf(Pair pair) {
-    return pair.automaton + 1 < recordWidth ? recordOf(pair.state)[pair.automaton + 1] : otherMarks[pair.key()];
+    return pair.automatonState + 1 < recordWidth ? recordOf(pair.state)[pair.automatonState + 1]
+                                                 : overflowMarks[pair.key()];
   }
-  /// Returns the subgraph with the system's initial state (the zero vector) and these states, which may contain duplicates.
+  /// Returns the subgraph with the system's initial state (the zero vector) and these states, which may contain
+  /// duplicates.
   StateGraph subgraphOf(llvm::ArrayRef<StateId> members);
 
   NumberedProduct<0> &states() { return numberedStates; }
-  size_t bytes() const { return numberedStates.bytes() + records.bytes() + otherMarks.getMemorySize(); }
+  size_t bytes() const { return numberedStates.bytes() + records.bytes() + overflowMarks.getMemorySize(); }
   bool hasExpandedAll() const { return expandedCount == numberedStates.size(); }
 
   Budget::Limit limit = Budget::Limit::None;
   bool reachesError = false;
 
 private:
-  static constexpr size_t MaxWidth = 16;
   static constexpr uint32_t IsExpanded = uint32_t(1) << 31;
   using Moves = std::vector<RunAutomaton::Move>;
 
@@ -59,23 +62,25 @@ private:
   }
   bool growRecords();
   bool expand(StateId state);
-  bool cacheKind(Action action);
+  bool cacheStepKind(Action action);
   const Moves *cacheMoves(uint32_t from, uint32_t letter, uint32_t valuation);
-  bool addEdges(uint32_t from, uint32_t letter, StateId target, Duties open);
+  bool addEdges(uint32_t from, uint32_t letter, StateId target, AcceptanceMask open);
 
   Product product;
   RunAutomaton &runAutomaton;
   RunSearchOptions options;
   const Budget &budget;
   NumberedProduct<0> numberedStates;
-  /// A record for each system state. Its first word has the flag IsExpanded and the state's valuation plus 1. The other words are the search marks of its pairs with the first few automaton states.
+  /// A record for each system state. Its first word has the flag IsExpanded and the state's valuation plus 1. The other
+  /// words are the search marks of its pairs with the first few automaton states.
   PageBuffer records;
   size_t recordWidth = 1, capacity = 0;
-  llvm::DenseMap<uint64_t, uint32_t> otherMarks;
+  llvm::DenseMap<uint64_t, uint32_t> overflowMarks;
   uint64_t expandedCount = 0;
-  std::vector<std::optional<RunAutomaton::StepKind>> kinds; ///< Caches RunAutomaton::kindOf() for each action.
+  std::vector<std::optional<RunAutomaton::StepKind>>
+      stepKindOfAction; ///< Caches RunAutomaton::kindOf() for each action.
   /// The cached moves of each automaton state, by letter and valuation.
-  std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1};
+  std::vector<llvm::DenseMap<uint64_t, Moves>> automatonMoveCache{1};
   std::vector<Edge> edges;
 };
 

@@ -2,20 +2,20 @@
 
 #include "CompactStore.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Sequence.h"
 
 namespace tenon::detail {
 
-constexpr unsigned ShortKeyBits = 32;
-
 CompactStore::CompactStore(const Product &product, unsigned workers)
     : words(product.words()), bits(bitsOfVectors(product)), keyBytes(llvm::divideCeil(std::min(bits, 64u), 8)),
-      keysInPage((PagePool::PageBytes - sizeof(uint64_t)) / keyBytes + 1), queues(workers),
-      table(pool, std::min(bits, ShortKeyBits), workers > 1) {
-  if (words >= CompressFrom)
+      keysPerPage((PagePool::PageBytes - sizeof(uint64_t)) / keyBytes + 1), queues(workers),
+      table(pool, std::min(bits, tuning::MaxUnencodedStateKeyBits), workers > 1) {
+  if (words >= tuning::MinWordsForTreeCompression)
     tree.emplace(words, workers);
-  else if (bits > ShortKeyBits)
+  else if (bits > tuning::MaxUnencodedStateKeyBits)
     codes.emplace(product);
 }
 
@@ -45,7 +45,8 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::drain(SuccessorBuffer &buffer) {
 /// Returns the shortened keys under which the table stores these states.
 llvm::ArrayRef<uint64_t> CompactStore::Worker::shortenKeys(llvm::ArrayRef<uint64_t> whole) {
   shortKeys.resize_for_overwrite(whole.size());
-  // A compressed state is the pair of numbers in its root node. Map the pair to one number with a pairing function, so that two small numbers give a short key.
+  // A compressed state is the pair of numbers in its root node. Map the pair to one number with a pairing function, so
+  // that two small numbers give a short key.
   auto count = [](uint64_t root) {
     uint64_t left = static_cast<uint32_t>(root), right = root >> 32, side = std::max(left, right);
     return side * side + side + left - right;
@@ -62,14 +63,14 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::shortenKeys(llvm::ArrayRef<uint64
 /// Removes the keys that this worker has inserted recently. Adjacent states in the queue share many successors, and a
 /// small cache finds these much faster than the table.
 void CompactStore::Worker::dropRecentKeys() {
-  constexpr unsigned Bits = 13;
-  if (store.size(number) >> Bits == 0)
+  if (store.size(workerIndex) >> tuning::RecentKeyCacheBits == 0)
     return;
-  recent.resize(size_t(1) << Bits); // Empty entries are 0, the key of the known initial state.
-  uint64_t *cache = recent.data(), *kept = keys.data();
+  recentKeyCache.resize(
+      size_t(1) << tuning::RecentKeyCacheBits); // Empty entries are 0, the key of the known initial state.
+  uint64_t *cache = recentKeyCache.data(), *kept = keys.data();
   for (uint64_t key : keys) {
     *kept = key;
-    kept += std::exchange(cache[key * 0x9e3779b97f4a7c15 >> (64 - Bits)], key) != key;
+    kept += std::exchange(cache[key * 0x9e3779b97f4a7c15 >> (64 - tuning::RecentKeyCacheBits)], key) != key;
   }
   keys.truncate(kept - keys.data());
 }
@@ -86,19 +87,19 @@ bool CompactStore::Worker::insert(SuccessorBuffer &buffer, const Budget &budget)
     keys[kept] = keys[i];
     kept += isNew[i];
   }
-  return store.enqueue(store.queues[number], {keys.data(), kept}, budget);
+  return store.enqueue(store.queues[workerIndex], {keys.data(), kept}, budget);
 }
 
 bool CompactStore::enqueue(Queue &queue, llvm::ArrayRef<uint64_t> keys, const Budget &budget) {
   for (uint64_t key : keys) {
-    if (queue.next.empty() || queue.next.back().count == keysInPage) {
+    if (queue.nextLevel.empty() || queue.nextLevel.back().liveKeyCount == keysPerPage) {
       uint8_t *fresh = pool.allocate(PagePool::PageBytes, budget);
       if (!fresh)
         return false;
-      queue.next.push_back({fresh, 0});
+      queue.nextLevel.push_back({fresh, 0});
     }
-    Page &page = queue.next.back();
-    llvm::support::endian::write64le(page.keys + page.count++ * keyBytes, key);
+    Page &page = queue.nextLevel.back();
+    llvm::support::endian::write64le(page.keys + page.liveKeyCount++ * keyBytes, key);
   }
   queue.count.store(queue.count + keys.size(), std::memory_order_relaxed);
   return true;
@@ -114,10 +115,10 @@ size_t CompactStore::size() const {
 void CompactStore::beginLevel() {
   ++level;
   for (Queue &queue : queues) {
-    assert((!hasExpensiveChecks() || llvm::none_of(queue.currentLevel, std::mem_fn(&Page::count))) &&
+    assert((!hasExpensiveChecks() || llvm::none_of(queue.currentLevel, std::mem_fn(&Page::liveKeyCount))) &&
            "each state of a level is expanded once");
-    queue.currentLevel.swap(queue.next);
-    queue.next.clear();
+    queue.currentLevel.swap(queue.nextLevel);
+    queue.nextLevel.clear();
     queue.begin = std::exchange(queue.end, queue.count);
   }
 }
@@ -126,9 +127,9 @@ void CompactStore::releaseKeys(unsigned worker, size_t first, size_t last) {
   Queue &queue = queues[worker];
   assert(queue.begin <= first && last <= queue.end && "only the current level has keys");
   while (first < last) {
-    size_t at = first - queue.begin, done = std::min(last - first, keysInPage - at % keysInPage);
-    Page &page = queue.currentLevel[at / keysInPage];
-    if (__atomic_sub_fetch(&page.count, done, __ATOMIC_ACQ_REL) == 0)
+    size_t at = first - queue.begin, done = std::min(last - first, keysPerPage - at % keysPerPage);
+    Page &page = queue.currentLevel[at / keysPerPage];
+    if (__atomic_sub_fetch(&page.liveKeyCount, done, __ATOMIC_ACQ_REL) == 0)
       pool.giveBack(page.keys);
     first += done;
   }

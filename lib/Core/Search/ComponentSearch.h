@@ -7,6 +7,7 @@
 #include "RowSweeps.h"
 
 #include "tenon/Core/Search/Liveness.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/ArrayRef.h"
 
@@ -20,7 +21,7 @@ public:
         jobs(options.jobs), stored(jobs) {
     if (options.partialOrder)
       stubborn.emplace(source);
-    startTable(table, product.initial(), budget);
+    insertInitialState(table, product.initial(), budget);
   }
 
   /// Sets successors() to those of a state; false if there is no room for them.
@@ -191,10 +192,8 @@ public:
 private:
   static constexpr uint32_t Done = uint32_t(1) << 31;
   static constexpr uint32_t Met = Done - 1;
-  static constexpr uint64_t CheckInterval = 4096;
   /// Rows are stored only after so many visits: a small search is fast as it is.
-  static constexpr uint64_t StoreFrom = 8 * CheckInterval;
-  static constexpr uint64_t RowsForVisit = 16;
+  static constexpr uint64_t StoreFrom = 8 * tuning::SccSearchPollInterval;
 
   /// A state on the path and how many of its successors wait on the stack of pending ones.
   struct Frame {
@@ -269,7 +268,8 @@ template <typename Visitor>
 Budget::Limit ComponentSearch<Words>::lookAhead(Visitor &visitor, uint64_t maxStates) {
   const StoredRows &rows = states.rows();
   if (visited % StoreFrom == 0 && !hasSwept) {
-    Budget::Limit limit = states.storeRows(Visitor::StopsEarly ? visited * RowsForVisit : UINT64_MAX, maxStates);
+    Budget::Limit limit =
+        states.storeRows(Visitor::StopsEarly ? visited * tuning::SccSearchRowsPerVisit : UINT64_MAX, maxStates);
     if (limit != Budget::Limit::None) {
       met = states.size();
       return limit;
@@ -370,7 +370,7 @@ Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, const LivenessOption
         return Budget::Limit::States;
       if (!budget.allowsStates(met))
         return Budget::Limit::Memory;
-      if (visited % CheckInterval == 0) {
+      if (visited % tuning::SccSearchPollInterval == 0) {
         Budget::Limit limit = states.payUpTo(visited, {met, transitions, frames.size()});
         if (limit == Budget::Limit::None)
           limit = lookAhead(visitor, std::min(maxStates, budget.stateLimit()));

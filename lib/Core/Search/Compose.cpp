@@ -3,6 +3,7 @@
 #include "tenon/Core/Search/Compose.h"
 
 #include "tenon/Core/Search/ComposedStates.h"
+#include "tenon/Support/Tuning.h"
 
 #include "Explorer.h"
 #include "OrderedSearch.h"
@@ -35,8 +36,8 @@ public:
     }
   }
   void transition(unsigned, Action action, StateId target) {
-    if (pieces.back().size() == PieceSize)
-      pieces.emplace_back().reserve(PieceSize);
+    if (pieces.back().size() == tuning::ComposedTransitionsPerChunk)
+      pieces.emplace_back().reserve(tuning::ComposedTransitionsPerChunk);
     pieces.back().push_back({action, target});
   }
   bool levelDone() const { return true; }
@@ -45,8 +46,6 @@ public:
   Lts finish(LtsBuilder::Keep keep = LtsBuilder::Keep::Reachable);
 
 private:
-  static constexpr size_t PieceSize = size_t(1) << 16;
-
   const Product &product;
   std::vector<size_t> rowStart{0};
   std::deque<std::vector<Transition>> pieces{1};
@@ -92,7 +91,7 @@ Lts RowCollector::finish(LtsBuilder::Keep keep) {
   const Network &network = product.network();
   Alphabet alphabet = product.alphabet();
   bool isRenumbered = false;
-  if (network.hiding || !network.seenAs.empty()) {
+  if (network.hiding || !network.labelOfRenamedRule.empty()) {
     alphabet = network.visibleAlphabet();
     std::vector<Action> newAction(product.alphabet().size() + size_t(1));
     for (Action a = 1; a < newAction.size(); ++a)
@@ -122,7 +121,7 @@ template <unsigned Words>
 static Budget::Limit collectInOrder(const Product &product, const Budget &budget, unsigned jobs, RowCollector &rows,
                                     SearchStatistics &statistics) {
   StateTable<Words> table(product.words(), jobs);
-  if (!startTable(table, product.initial(), budget))
+  if (!insertInitialState(table, product.initial(), budget))
     return Budget::Limit::Memory;
   Frontier frontier;
   std::vector<StateId> numberOf;
@@ -138,7 +137,7 @@ static Budget::Limit collectInOrder(const Product &product, const Budget &budget
           rows.transition(0, t.action, t.target == ErrorState ? ErrorState : numberOf[t.target]);
         return true;
       });
-  statistics = {frontier.found, frontier.transitions, frontier.depth, table.bytes(), table.load()};
+  statistics = {frontier.foundCount, frontier.transitions, frontier.depth, table.bytes(), table.load()};
   return limit;
 }
 

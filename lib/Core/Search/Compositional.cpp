@@ -1,11 +1,15 @@
 //===- Compositional.cpp - Verdicts by compositional minimization ---------===//
 //
-// No order of composition suits all systems, so several strategies take turns. Whenever one cannot continue within its size cap, the product of its remaining groups (minimized subsystems) is searched directly for about as long. In that product all groups constrain each other, so the search often finishes even where the product of any two is too large.
+// No order of composition suits all systems, so several strategies take turns. Whenever one cannot continue within its
+// size cap, the product of its remaining groups (minimized subsystems) is searched directly for about as long. In that
+// product all groups constrain each other, so the search often finishes even where the product of any two is too large.
 //
 //===----------------------------------------------------------------------===//
 
 #include "CompositionalReducer.h"
 #include "CompositionalRuns.h"
+
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -22,10 +26,9 @@ namespace {
 /// Lets the strategies take turns until `step` returns true for one, and returns its reducer. The next turn goes to the
 /// strategy that has worked least. Returns null if a limit is reached, or if each strategy has composed more than
 /// `maxStates` states.
-std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::ArrayRef<Strategy> strategies,
-                                                uint64_t maxStates,
-                                                llvm::function_ref<bool(CompositionalReducer &)> step) {
-  constexpr Work HeadStart = 10 * WorkPerMillisecond;
+std::unique_ptr<CompositionalReducer> runStrategiesInTurn(GroupBuilder &builder, llvm::ArrayRef<Strategy> strategies,
+                                                          uint64_t maxStates,
+                                                          llvm::function_ref<bool(CompositionalReducer &)> step) {
   struct Runner {
     Strategy strategy;
     Work work;
@@ -34,9 +37,9 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
   };
   std::vector<Runner> runners;
   for (const Strategy &strategy : strategies)
-    runners.push_back({strategy, runners.empty() ? 0 : HeadStart});
+    runners.push_back({strategy, runners.empty() ? 0 : tuning::FirstStrategyHeadStart});
   const CompositionalReducer start(builder);
-  size_t components = builder.common.network().components.size(), fewest = SIZE_MAX;
+  size_t components = builder.commonAlphabet.network().components.size(), fewest = SIZE_MAX;
   while (!builder.meter.isStopped()) {
     auto runner = std::ranges::min_element(runners, {}, &Runner::work);
     if (!runner->reducer) {
@@ -66,15 +69,17 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
   return nullptr;
 }
 
-/// Returns a network whose components are the reducer's current groups. The artificial actions for termination and divergence (see CommonAlphabet) become silent self-loops where they do not synchronize, so that they still rule out a deadlock.
+/// Returns a network whose components are the reducer's current groups. The artificial actions for termination and
+/// divergence (see CommonAlphabet) become silent self-loops where they do not synchronize, so that they still rule out
+/// a deadlock.
 Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
-  const Alphabet &numbers = builder.common.alphabet();
+  const Alphabet &numbers = builder.commonAlphabet.alphabet();
   Network network;
   network.table = numbers.table();
-  std::vector<Action> own(builder.common.actionCount());
+  std::vector<Action> own(builder.commonAlphabet.actionCount());
   for (const Group *group : reducer.groups()) {
     std::vector<LabelId> labels;
-    own[builder.common.endMark()] = TauAction;
+    own[builder.commonAlphabet.endMark()] = TauAction;
     for (const Group::Label &label : group->labels)
       if (!reducer.isBlocked(label.action)) {
         labels.push_back(numbers.label(label.action));
@@ -96,14 +101,15 @@ Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
   return network;
 }
 
-/// Searches the product of the reducer's groups without further minimization, with a state limit derived from Strategy::maxProductSize. Each goal that the search decides is removed from `builder.activeGoals`.
+/// Searches the product of the reducer's groups without further minimization, with a state limit derived from
+/// Strategy::maxProductSize. Each goal that the search decides is removed from `builder.activeGoals`.
 void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, const SafetyOptions &options,
                   SafetySearch &result) {
   ReductionGoals &activeGoals = builder.activeGoals;
   // Allow fewer states if there are more groups, since each state costs more. The last two groups get the full limit,
   // because no other composition is left to try.
   size_t groups = reducer.groupCount();
-  uint64_t maxStates = 8 * reducer.strategy.cap / (groups <= 2 ? 1 : groups) + 1;
+  uint64_t maxStates = 8 * reducer.strategy.maxProductSize / (groups <= 2 ? 1 : groups) + 1;
   Work work = 0;
   Budget counted;
   counted.inherit(builder.meter.budget);
@@ -114,7 +120,7 @@ void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, co
   SafetySearch found = searchSafety(
       networkOf(reducer, builder),
       {activeGoals.error, activeGoals.deadlock, options.stopAtFirst, maxStates, 1, options.compress}, counted);
-  builder.meter.note(work);
+  builder.meter.countAlreadyCharged(work);
   builder.totalCounts.states += found.statistics.states;
   builder.totalCounts.transitions += found.statistics.transitions;
   builder.exceededStateLimit |= found.limit == Budget::Limit::Memory && groups <= 2;
@@ -122,10 +128,10 @@ void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, co
   auto refine = [&](const std::optional<SafetySearch::Finding> &rough, RunRefiner::Ending ending,
                     std::optional<SafetySearch::Finding> &finding, bool &isWanted) {
     if (rough) {
-      RunRefiner refiner(builder.common, reducer.history(), builder.meter);
+      RunRefiner refiner(builder.commonAlphabet, reducer.history(), builder.meter);
       refiner.begin(reducer.groups());
       for (const Step &step : rough->trace.steps)
-        refiner.add(*builder.common.alphabet().find(step.visibleLabel), step.movers, step.targets);
+        refiner.appendStep(*builder.commonAlphabet.alphabet().find(step.visibleLabel), step.movers, step.targets);
       finding = refiner.refine(ending);
     }
     isWanted &= rough ? !finding : found.limit != Budget::Limit::None;
@@ -145,11 +151,11 @@ SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &
   auto step = [&](CompositionalReducer &reducer) {
     if (!isDecided() && (reducer.groupCount() <= 2 || !reducer.composeTwo()) && !builder.meter.isStopped()) {
       searchGroups(reducer, builder, options, result);
-      reducer.raiseCap();
+      reducer.raiseMaxProductSize();
     }
     return isDecided();
   };
-  if (!takeTurns(builder, strategies, options.maxStates, step))
+  if (!runStrategiesInTurn(builder, strategies, options.maxStates, step))
     result.limit = builder.meter.limit();
   result.statistics = builder.totalCounts;
   if (statistics)
@@ -157,7 +163,7 @@ SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &
   return result;
 }
 
-void keepShorter(SafetySearch &result) {
+void keepShorterFinding(SafetySearch &result) {
   if (!result.error || !result.deadlock)
     return;
   if (result.deadlock->trace.size() < result.error->trace.size())
@@ -166,7 +172,8 @@ void keepShorter(SafetySearch &result) {
     result.deadlock.reset();
 }
 
-/// Expands a lasso of the fully composed and minimized system (the last group in `history`) to a lasso of the original components. The cycle is repeated until the components return to an earlier state.
+/// Expands a lasso of the fully composed and minimized system (the last group in `history`) to a lasso of the original
+/// components. The cycle is repeated until the components return to an earlier state.
 std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<GroupRef> history, const Lasso &run,
                                const Budget &budget) {
   WorkMeter meter(budget);
@@ -177,8 +184,8 @@ std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<Grou
   auto follow = [&](llvm::ArrayRef<Action> actions, RunRefiner::Ending ending) {
     refiner.begin(history.back().get());
     for (Action action : actions)
-      refiner.add(action, 0, run.entry.front());
-    refiner.add(TauAction, 0, run.entry.front());
+      refiner.appendStep(action, 0, run.entry.front());
+    refiner.appendStep(TauAction, 0, run.entry.front());
     std::optional<SafetySearch::Finding> found = refiner.refine(ending);
     if (found)
       llvm::append_range(steps, found->trace.steps);
@@ -196,7 +203,7 @@ std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<Grou
     return std::nullopt;
   if (run.cycle.empty() || run.cycle.front().movers.empty()) {
     result.cycle = run.cycle;
-    return follow({}, RunRefiner::Ending::Rest) ? std::optional(result) : std::nullopt;
+    return follow({}, RunRefiner::Ending::ValidEndState) ? std::optional(result) : std::nullopt;
   }
   std::vector<Action> round = actionsOf(run.cycle);
   if (round.empty())
@@ -210,7 +217,8 @@ std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<Grou
   return result;
 }
 
-/// Converts the LTS of the fully composed system back to the network's labels. The artificial actions for divergence and termination become silent steps, idle states or END.
+/// Converts the LTS of the fully composed system back to the network's labels. The artificial actions for divergence
+/// and termination become silent steps, idle states or END.
 Lts projectionOf(const CommonAlphabet &common, const Lts &whole) {
   const Network &network = common.network();
   LtsBuilder builder(network.table);
@@ -235,14 +243,14 @@ ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, u
                          llvm::ArrayRef<Strategy> strategies, const Budget &budget) {
   auto common = std::make_shared<const CommonAlphabet>(network);
   ReductionGoals goals;
-  goals.seen.resize(common->actionCount());
+  goals.neverHiddenActions.resize(common->actionCount());
   llvm::DenseSet<LabelId> wanted(seen.begin(), seen.end());
   for (Action action = 1; action < common->endMark(); ++action)
-    goals.seen[action] = wanted.contains(network.visible(common->label(action)));
+    goals.neverHiddenActions[action] = wanted.contains(network.visibleLabelOf(common->label(action)));
   GroupBuilder builder(*common, goals, budget);
-  std::unique_ptr<CompositionalReducer> winner = takeTurns(builder, strategies, maxStates, [](auto &reducer) {
+  std::unique_ptr<CompositionalReducer> winner = runStrategiesInTurn(builder, strategies, maxStates, [](auto &reducer) {
     if (reducer.groupCount() > 1 && !reducer.composeTwo())
-      reducer.raiseCap();
+      reducer.raiseMaxProductSize();
     return reducer.groupCount() == 1;
   });
   ProjectedNetwork result{{}, {}, winner ? Budget::Limit::None : builder.meter.limit(), builder.totalCounts};
@@ -251,7 +259,7 @@ ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, u
   std::vector<GroupRef> history = winner->history();
   builder.meter.spend(40 * history.back()->size());
   result.network.table = network.table;
-  result.network.seenAs = network.seenAs;
+  result.network.labelOfRenamedRule = network.labelOfRenamedRule;
   result.network.components.push_back(
       {network.name, std::make_shared<const Lts>(projectionOf(*common, history.back()->lts))});
   result.lift = [common, history, &budget](const Lasso &run) { return liftLasso(*common, history, run, budget); };
@@ -262,11 +270,12 @@ SafetySearch searchCompositional(const Network &network, const SafetyOptions &op
                                  llvm::ArrayRef<Strategy> strategies, const Budget &budget,
                                  CompositionalStatistics *statistics) {
   SafetySearch result = reduceAndSearch(CommonAlphabet(network), options, goals, strategies, budget, statistics);
-  // The end mark (CommonAlphabet::endMark()) can encode only one clause of the condition for valid end states. So search for deadlocks again for each further clause.
+  // The end mark (CommonAlphabet::endMark()) can encode only one clause of the condition for valid end states. So
+  // search for deadlocks again for each further clause.
   RestRule rule = network.restRule();
   goals.error = false;
-  for (const RestRule::Cover &cover : rule.covers()) {
-    if (!goals.deadlock || !rule.isPossible() || result.deadlock || result.limit != Budget::Limit::None)
+  for (const RestRule::StatusClause &cover : rule.clauses()) {
+    if (!goals.deadlock || !rule.isSatisfiable() || result.deadlock || result.limit != Budget::Limit::None)
       break;
     SafetySearch more = reduceAndSearch(CommonAlphabet(network, cover), options, goals, strategies, budget, nullptr);
     result.deadlock = std::move(more.deadlock);
@@ -275,7 +284,7 @@ SafetySearch searchCompositional(const Network &network, const SafetyOptions &op
     result.statistics.transitions += more.statistics.transitions;
   }
   if (options.stopAtFirst)
-    keepShorter(result);
+    keepShorterFinding(result);
   return result;
 }
 

@@ -15,36 +15,37 @@ namespace tenon::detail {
 // CommonAlphabet
 //===----------------------------------------------------------------------===//
 
-/// The actions are named by their numbers in a private label table, so that the end and divergence marks add no labels to the network's table.
-CommonAlphabet::CommonAlphabet(const Network &source, RestRule::Cover cover)
-    : net(source), rule(source.restRule()), cover(std::move(cover)) {
-  names = net.rules();
-  labelCount = names.size();
+/// The actions are named by their numbers in a private label table, so that the end and divergence marks add no labels
+/// to the network's table.
+CommonAlphabet::CommonAlphabet(const Network &source, RestRule::StatusClause clause)
+    : net(source), restRule(source.restRule()), statusClause(std::move(clause)) {
+  networkAlphabet = net.rules();
+  labelCount = networkAlphabet.size();
   auto numbers = std::make_shared<LabelTable>();
   std::vector<LabelId> all;
   for (Action a = 1; a <= labelCount + 2; ++a)
     all.push_back(numbers->intern(std::to_string(a)));
-  actions = Alphabet(numbers, std::move(all));
+  numberedAlphabet = Alphabet(numbers, std::move(all));
 }
 
 Lts CommonAlphabet::component(uint32_t index) const {
   const Lts &lts = *net.components[index].lts;
   std::vector<Action> global(lts.alphabet().size() + size_t(1));
   for (Action a = 1; a < global.size(); ++a)
-    global[a] = *names.find(lts.alphabet().label(a));
+    global[a] = *networkAlphabet.find(lts.alphabet().label(a));
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
   transitions.reserve(lts.transitionCount() + 1);
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     for (const Transition &t : lts.successors(s))
       transitions.push_back({global[t.action], t.target});
-    RestRule::Standing standing = rule.standing(index, lts, s);
-    if (sharesEndMark(index) ? (rule.allowed(index) & standing) != 0
-                             : llvm::is_contained(cover, std::pair(index, standing)))
+    RestRule::LeafStatus standing = restRule.statusOf(index, lts, s);
+    if (sharesEndMark(index) ? (restRule.allowedStatuses(index) & standing) != 0
+                             : llvm::is_contained(statusClause, std::pair(index, standing)))
       transitions.push_back({endMark(), s});
     rowStart.push_back(transitions.size());
   }
-  return LtsBuilder::fromRows(lts.name(), actions, std::move(rowStart), std::move(transitions), std::nullopt,
+  return LtsBuilder::fromRows(lts.name(), numberedAlphabet, std::move(rowStart), std::move(transitions), std::nullopt,
                               LtsBuilder::Keep::All);
 }
 
@@ -52,7 +53,7 @@ std::vector<Action> CommonAlphabet::labelsOf(uint32_t index) const {
   const Lts &lts = *net.components[index].lts;
   std::vector<Action> result;
   for (LabelId label : lts.alphabet().labels())
-    result.push_back(*names.find(label));
+    result.push_back(*networkAlphabet.find(label));
   if (sharesEndMark(index))
     result.push_back(endMark());
   return result;
@@ -83,18 +84,18 @@ void PairSteps::selectGroup(const Group &group) {
 //===----------------------------------------------------------------------===//
 
 GroupBuilder::GroupBuilder(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &budget)
-    : common(alphabet), activeGoals(std::move(goals)), meter(budget), steps(alphabet),
-      positionOf(alphabet.actionCount()) {
+    : commonAlphabet(alphabet), activeGoals(std::move(goals)), meter(budget), steps(alphabet),
+      labelPositionOfAction(alphabet.actionCount()) {
   meteredBudget.onWork = [this](Work work) { return meter.spend(work); };
   meter.stop(budget.exceeded());
-  meter.spend(1000 * Work(common.actionCount()));
+  meter.spend(1000 * Work(commonAlphabet.actionCount()));
 }
 
-GroupRef GroupBuilder::leaf(uint32_t component) {
+GroupRef GroupBuilder::groupOfComponent(uint32_t component) {
   auto group = std::make_shared<Group>();
   group->component = component;
-  group->lts = common.component(component);
-  for (Action a : common.labelsOf(component))
+  group->lts = commonAlphabet.component(component);
+  for (Action a : commonAlphabet.labelsOf(component))
     group->labels.push_back({a});
   meter.spend(1000 + 10 * group->size() + 100 * group->labels.size());
   summarizeGroup(*group);
@@ -103,16 +104,18 @@ GroupRef GroupBuilder::leaf(uint32_t component) {
 
 namespace {
 
-/// Builds the reachable, relabelled product of a group's two parts, without the steps that neighboring groups never allow.
+/// Builds the reachable, relabelled product of a group's two parts, without the steps that neighboring groups never
+/// allow.
 class PairProduct {
 public:
   PairProduct(const Group &group, const PairSteps &pairSteps, size_t sizeLimit, WorkMeter &workMeter)
-      : steps(pairSteps), cap(sizeLimit), meter(workMeter), width(group.right ? group.right->lts.stateCount() : 1) {
+      : steps(pairSteps), maxSize(sizeLimit), meter(workMeter),
+        rightStateCount(group.right ? group.right->lts.stateCount() : 1) {
     // If there are few pairs, index a table of all of them, which is faster than hashing.
-    if (size_t all = width * group.left->lts.stateCount(); all <= std::min(2 * cap, size_t(1) << 24))
-      table.resize(all, None);
-    meter.spend(2000 + table.size());
-    numberOf(Lts::initial(), Lts::initial());
+    if (size_t all = rightStateCount * group.left->lts.stateCount(); all <= std::min(2 * maxSize, size_t(1) << 24))
+      denseStateOfPair.resize(all, None);
+    meter.spend(2000 + denseStateOfPair.size());
+    internPair(Lts::initial(), Lts::initial());
   }
 
   /// Builds the product. Returns nullopt if it exceeds the cap, or if the budget runs out.
@@ -120,78 +123,81 @@ public:
 
   std::vector<std::pair<StateId, StateId>> states;
   size_t transitionCount = 0;
-  bool isRestrained = false, exceededStateLimit = false;
+  bool isPrunedByNeighbors = false, exceededStateLimit = false;
 
 private:
-  StateId numberOf(StateId l, StateId r) {
+  StateId internPair(StateId l, StateId r) {
     if (l == ErrorState || r == ErrorState)
       return ErrorState;
-    StateId &number = table.empty() ? hashed.try_emplace(pairOf(l, r), None).first->second : table[l * width + r];
+    StateId &number = denseStateOfPair.empty() ? sparseStateOfPair.try_emplace(packStatePair(l, r), None).first->second
+                                               : denseStateOfPair[l * rightStateCount + r];
     if (number == None) {
       number = static_cast<StateId>(states.size());
       states.emplace_back(l, r);
     }
     return number;
   }
-  bool mayGoOn(size_t looked, size_t taken) {
+  bool chargeAndCheckLimits(size_t looked, size_t taken) {
     exceededStateLimit = !meter.budget.allowsStates(states.size());
-    return !exceededStateLimit && meter.spend(40 + 3 * looked + (table.empty() ? 40 : 12) * taken) &&
-           states.size() + transitionCount <= cap;
+    return !exceededStateLimit && meter.spend(40 + 3 * looked + (denseStateOfPair.empty() ? 40 : 12) * taken) &&
+           states.size() + transitionCount <= maxSize;
   }
-  bool findPlaces(NeighborConstraint &restraint);
+  bool computeNeighborStates(NeighborConstraint &restraint);
 
   const PairSteps &steps;
-  size_t cap;
+  size_t maxSize;
   WorkMeter &meter;
-  size_t width;
-  std::vector<StateId> table;
-  llvm::DenseMap<uint64_t, StateId> hashed;
-  std::vector<NeighborConstraint::Places> places; ///< For each state, the abstract states that the neighbors may be in.
+  size_t rightStateCount;
+  std::vector<StateId> denseStateOfPair;
+  llvm::DenseMap<uint64_t, StateId> sparseStateOfPair;
+  std::vector<NeighborConstraint::AbstractStateSet>
+      neighborStates; ///< For each state, the abstract states that the neighbors may be in.
 };
 
-/// Computes `neighborStates` as a fixpoint: a product state is expanded again whenever its set of abstract neighbor states has grown. Returns false if a limit is reached.
-bool PairProduct::findPlaces(NeighborConstraint &restraint) {
-  places = {restraint.initial()};
-  std::vector<NeighborConstraint::Places> expandedWith{0};
+/// Computes `neighborStates` as a fixpoint: a product state is expanded again whenever its set of abstract neighbor
+/// states has grown. Returns false if a limit is reached.
+bool PairProduct::computeNeighborStates(NeighborConstraint &restraint) {
+  neighborStates = {restraint.initial()};
+  std::vector<NeighborConstraint::AbstractStateSet> expandedWith{0};
   for (std::deque<StateId> queue{0}; !queue.empty(); queue.pop_front()) {
     StateId s = queue.front();
-    bool isFirst = std::exchange(expandedWith[s], places[s]) == 0;
+    bool isFirst = std::exchange(expandedWith[s], neighborStates[s]) == 0;
     size_t taken = 0;
     size_t looked = steps.expand(states[s].first, states[s].second, [&](Action a, bool, bool, StateId l, StateId r) {
-      NeighborConstraint::Places after = restraint.after(expandedWith[s], a);
-      StateId target = after == 0 ? ErrorState : numberOf(l, r);
+      NeighborConstraint::AbstractStateSet after = restraint.statesAfter(expandedWith[s], a);
+      StateId target = after == 0 ? ErrorState : internPair(l, r);
       if (target == ErrorState)
         return;
       ++taken;
-      if (target == places.size()) {
-        places.push_back(0);
+      if (target == neighborStates.size()) {
+        neighborStates.push_back(0);
         expandedWith.push_back(0);
       }
-      if ((after & ~places[target]) != 0 && places[target] == expandedWith[target])
+      if ((after & ~neighborStates[target]) != 0 && neighborStates[target] == expandedWith[target])
         queue.push_back(target);
-      places[target] |= after;
+      neighborStates[target] |= after;
     });
     transitionCount += isFirst ? taken : 0;
-    if (!mayGoOn(2 * looked, taken))
+    if (!chargeAndCheckLimits(2 * looked, taken))
       return false;
   }
   return true;
 }
 
 std::optional<Lts> PairProduct::build(NeighborConstraint &restraint, const Alphabet &alphabet) {
-  if (!restraint.empty() && !findPlaces(restraint))
+  if (!restraint.empty() && !computeNeighborStates(restraint))
     return std::nullopt;
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
   for (size_t s = 0; s < states.size(); ++s) {
     size_t looked = steps.expand(states[s].first, states[s].second, [&](Action a, bool, bool, StateId l, StateId r) {
-      if (!places.empty() && restraint.after(places[s], a) == 0)
-        isRestrained = true;
+      if (!neighborStates.empty() && restraint.statesAfter(neighborStates[s], a) == 0)
+        isPrunedByNeighbors = true;
       else
-        transitions.push_back({steps.newLabel(a), numberOf(l, r)});
+        transitions.push_back({steps.newLabel(a), internPair(l, r)});
     });
     transitionCount = transitions.size();
-    if (!mayGoOn(looked, transitionCount - rowStart.back()))
+    if (!chargeAndCheckLimits(looked, transitionCount - rowStart.back()))
       return std::nullopt;
     rowStart.push_back(transitionCount);
   }
@@ -204,9 +210,9 @@ std::optional<Lts> PairProduct::build(NeighborConstraint &restraint, const Alpha
 
 bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap) {
   steps.selectGroup(group);
-  NeighborConstraint restraint(group, neighbors, common, meter);
+  NeighborConstraint restraint(group, neighbors, commonAlphabet, meter);
   PairProduct product(group, steps, cap, meter);
-  std::optional<Lts> lts = product.build(restraint, common.alphabet());
+  std::optional<Lts> lts = product.build(restraint, commonAlphabet.alphabet());
   if (group.right) {
     ++statistics.steps;
     totalCounts.states += product.states.size();
@@ -218,14 +224,14 @@ bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap)
   if (!lts)
     return false;
   group.lts = std::move(*lts);
-  group.isRestrained = product.isRestrained;
+  group.isPrunedByNeighbors = product.isPrunedByNeighbors;
   if (activeGoals.keepsInfiniteRuns()) {
-    group.stateOf.reserve(product.states.size());
+    group.stateOfPair.reserve(product.states.size());
     for (auto [s, pair] : llvm::enumerate(product.states))
-      group.stateOf[pairOf(pair.first, pair.second)] = s;
+      group.stateOfPair[packStatePair(pair.first, pair.second)] = s;
     meter.spend(50 * product.states.size());
   }
-  statistics.restrained += product.isRestrained;
+  statistics.restrained += product.isPrunedByNeighbors;
   statistics.largestStates = std::max<uint64_t>(statistics.largestStates, product.states.size());
   statistics.largestTransitions = std::max<uint64_t>(statistics.largestTransitions, product.transitionCount);
   return true;
@@ -252,32 +258,32 @@ void GroupBuilder::summarizeGroup(Group &group) {
   const Lts &lts = group.lts;
   meter.spend(10 * group.size() + 40 * group.labels.size());
   for (auto [position, label] : llvm::enumerate(group.labels))
-    positionOf[label.action] = position;
-  auto isLabel = [&](Action a) { return a != TauAction && a < common.endMark(); };
+    labelPositionOfAction[label.action] = position;
+  auto isLabel = [&](Action a) { return a != TauAction && a < commonAlphabet.endMark(); };
   std::vector<uint64_t> hashes(group.labels.size());
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     for (const Transition &t : lts.successors(s)) {
       group.hasError |= t.target == ErrorState;
       if (isLabel(t.action)) {
-        ++group.labels[positionOf[t.action]].transitions;
-        hashes[positionOf[t.action]] += hashForSums(pairOf(s, t.target));
+        ++group.labels[labelPositionOfAction[t.action]].transitionCount;
+        hashes[labelPositionOfAction[t.action]] += hashForSums(packStatePair(s, t.target));
       }
     }
-    group.hasStableState |= isStable(lts.successors(s), common);
+    group.hasStableState |= isStable(lts.successors(s), commonAlphabet);
   }
   llvm::SmallDenseMap<std::pair<uint64_t, uint64_t>, Action, 32> firstWith;
   bool hasTwins = false;
   for (auto [label, hash] : llvm::zip(group.labels, hashes)) {
     if (!isLabel(label.action))
       label.equivalentLabel = label.action;
-    else if (label.transitions != 0)
-      label.equivalentLabel = firstWith.try_emplace({hash, label.transitions}, label.action).first->second;
+    else if (label.transitionCount != 0)
+      label.equivalentLabel = firstWith.try_emplace({hash, label.transitionCount}, label.action).first->second;
     hasTwins |= label.equivalentLabel != label.action && label.equivalentLabel != Blocked;
   }
   for (StateId s = 0; hasTwins && s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
       if (isLabel(t.action))
-        if (Action &equivalentLabel = group.labels[positionOf[t.action]].equivalentLabel;
+        if (Action &equivalentLabel = group.labels[labelPositionOfAction[t.action]].equivalentLabel;
             equivalentLabel != t.action &&
             !llvm::binary_search(lts.successors(s), Transition{equivalentLabel, t.target}))
           equivalentLabel = t.action;

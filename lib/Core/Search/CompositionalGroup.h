@@ -1,6 +1,9 @@
 //===- CompositionalGroup.h - Composed and minimized subsystems -----------===//
 //
-// All LTSs here are over one alphabet: the labels of the network, and two artificial actions called marks. The *end mark* is a self-loop on a component's END and idle states. All components with such states synchronize on it, so a group offers it when all of them are in such a state. The *divergence mark* is a self-loop on states that are on a silent cycle which no silent step leaves. It never synchronizes.
+// All LTSs here are over one alphabet: the labels of the network, and two artificial actions called marks. The *end
+// mark* is a self-loop on a component's END and idle states. All components with such states synchronize on it, so a
+// group offers it when all of them are in such a state. The *divergence mark* is a self-loop on states that are on a
+// silent cycle which no silent step leaves. It never synchronizes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,40 +29,45 @@ namespace tenon::detail {
 struct ReductionGoals {
   bool deadlock = true;
   bool error = true;
-  /// The actions that must never be hidden. If there are any, minimization also preserves infinite runs, by putting the divergence mark on every silent cycle.
-  llvm::BitVector seen = {};
+  /// The actions that must never be hidden. If there are any, minimization also preserves infinite runs, by putting the
+  /// divergence mark on every silent cycle.
+  llvm::BitVector neverHiddenActions = {};
 
-  bool keepsInfiniteRuns() const { return !seen.empty(); }
+  bool keepsInfiniteRuns() const { return !neverHiddenActions.empty(); }
 };
 
-/// One alphabet for all components of a network during compositional minimization. It has the network's labels and two artificial actions, which mark valid end states and divergence.
+/// One alphabet for all components of a network during compositional minimization. It has the network's labels and two
+/// artificial actions, which mark valid end states and divergence.
 class CommonAlphabet {
 public:
-  /// If `clause` is given (see RestRule.h), the end mark does not synchronize. A group then offers it when one of its components has the status that the clause lists.
-  explicit CommonAlphabet(const Network &source, RestRule::Cover cover = {});
+  /// If `clause` is given (see RestRule.h), the end mark does not synchronize. A group then offers it when one of its
+  /// components has the status that the clause lists.
+  explicit CommonAlphabet(const Network &source, RestRule::StatusClause clause = {});
 
   const Network &network() const { return net; }
-  const Alphabet &alphabet() const { return actions; }
+  const Alphabet &alphabet() const { return numberedAlphabet; }
   Action endMark() const { return labelCount + 1; }
   Action divergenceMark() const { return labelCount + 2; }
   Action actionCount() const { return labelCount + 3; } ///< The number of all actions, including tau.
   /// Returns the network's label for an action other than endMark() and divergenceMark().
-  LabelId label(Action action) const { return names.label(action); }
-  std::optional<Action> action(LabelId label) const { return names.find(label); }
+  LabelId label(Action action) const { return networkAlphabet.label(action); }
+  std::optional<Action> action(LabelId label) const { return networkAlphabet.find(label); }
   /// Returns a component over this alphabet, not minimized.
   Lts component(uint32_t index) const;
   /// Returns the alphabet of a component, including endMark() if the component synchronizes on it.
   std::vector<Action> labelsOf(uint32_t index) const;
 
 private:
-  bool sharesEndMark(uint32_t index) const { return cover.empty() && rule.isPossible() && rule.constrains(index); }
+  bool sharesEndMark(uint32_t index) const {
+    return statusClause.empty() && restRule.isSatisfiable() && restRule.restrictsStatusOf(index);
+  }
 
   const Network &net;
-  Alphabet names;   ///< The network's alphabet.
-  Alphabet actions; ///< The actions of `networkAlphabet`, named by their numbers, followed by the two marks.
+  Alphabet networkAlphabet;  ///< The network's alphabet.
+  Alphabet numberedAlphabet; ///< The actions of `networkAlphabet`, named by their numbers, followed by the two marks.
   Action labelCount;
-  RestRule rule;
-  RestRule::Cover cover;
+  RestRule restRule;
+  RestRule::StatusClause statusClause;
 };
 
 /// Returns true if a state with these transitions has neither a silent step nor the divergence mark.
@@ -67,7 +75,7 @@ inline bool isStable(llvm::ArrayRef<Transition> row, const CommonAlphabet &commo
   return row.empty() || (row.front().action != TauAction && row.back().action != common.divergenceMark());
 }
 
-inline uint64_t pairOf(StateId left, StateId right) {
+inline uint64_t packStatePair(StateId left, StateId right) {
   return uint64_t(left) << 32 | right;
 }
 
@@ -84,17 +92,19 @@ constexpr Action Blocked = ~Action(0);
 /// How one label is renamed when two groups of components are composed.
 struct LabelMapping {
   Action label;
-  Action newLabel; ///< The label itself, tau, Blocked, or another label that has the same effect on all remaining groups.
+  Action
+      newLabel;  ///< The label itself, tau, Blocked, or another label that has the same effect on all remaining groups.
   bool isShared; ///< True if both composed groups have the label, and so synchronize on it.
   friend bool operator==(const LabelMapping &, const LabelMapping &) = default;
 };
 
-/// A node of the composition tree: either one original component, or the result of composing, relabelling and minimizing one or two groups (its *parts*).
+/// A node of the composition tree: either one original component, or the result of composing, relabelling and
+/// minimizing one or two groups (its *parts*).
 struct Group {
   struct Label {
     Action action;
     Action equivalentLabel = Blocked; ///< The least label with exactly the same transitions, or Blocked if it has none.
-    size_t transitions = 0;
+    size_t transitionCount = 0;
   };
 
   std::optional<uint32_t> component;
@@ -104,9 +114,11 @@ struct Group {
   Lts lts;
   bool hasError = false;
   bool hasStableState = false;
-  bool isRestrained = false; ///< True if steps were dropped from the product because neighboring groups never allow them.
-  /// Maps each pair of states of `left` and `right` (see packStatePair()) to its state in `lts`. Filled only if infinite runs are preserved.
-  llvm::DenseMap<uint64_t, StateId> stateOf;
+  bool isPrunedByNeighbors =
+      false; ///< True if steps were dropped from the product because neighboring groups never allow them.
+  /// Maps each pair of states of `left` and `right` (see packStatePair()) to its state in `lts`. Filled only if
+  /// infinite runs are preserved.
+  llvm::DenseMap<uint64_t, StateId> stateOfPair;
 
   size_t size() const { return lts.stateCount() + lts.transitionCount(); }
   /// Returns the entry of an action, which the group must have.
@@ -114,7 +126,8 @@ struct Group {
 };
 using GroupRef = std::shared_ptr<const Group>;
 
-/// Generates the steps of the product of a group's `left` and `right` parts, for the group given to selectGroup(). A missing right part stays in state 0.
+/// Generates the steps of the product of a group's `left` and `right` parts, for the group given to selectGroup(). A
+/// missing right part stays in state 0.
 class PairSteps {
 public:
   explicit PairSteps(const CommonAlphabet &common);
@@ -122,7 +135,9 @@ public:
   void selectGroup(const Group &group);
 
   Action newLabel(Action action) const { return labelMappings[action].newLabel; }
-  /// Calls `emit(action, leftMoves, rightMoves, leftTarget, rightTarget)` for each step from the state pair (l, r), with the action before relabelling. If either target is ErrorState, the pair goes to ERROR. Returns the number of transitions examined.
+  /// Calls `emit(action, leftMoves, rightMoves, leftTarget, rightTarget)` for each step from the state pair (l, r),
+  /// with the action before relabelling. If either target is ErrorState, the pair goes to ERROR. Returns the number of
+  /// transitions examined.
   template <typename Emit> size_t expand(StateId l, StateId r, Emit emit) const {
     llvm::ArrayRef<Transition> leftRow = left->successors(l), rightRow;
     if (right)
@@ -156,7 +171,8 @@ private:
 /// The other groups that share labels with a group under construction.
 struct Neighbors {
   std::vector<const Group *> groups;
-  const llvm::BitVector *blocked = nullptr; ///< The actions known to be impossible, whose transitions in these groups are ignored.
+  const llvm::BitVector *blockedActions =
+      nullptr; ///< The actions known to be impossible, whose transitions in these groups are ignored.
 };
 
 /// Builds groups by composing and minimizing.
@@ -164,12 +180,14 @@ class GroupBuilder {
 public:
   GroupBuilder(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &budget);
 
-  GroupRef leaf(uint32_t component);
-  /// Composes, relabels and minimizes two groups, or only `left` if `right` is null. Steps that the `neighbors` never allow are dropped. Returns null if the budget runs out, or if the product has more than `cap` states and transitions.
+  GroupRef groupOfComponent(uint32_t component);
+  /// Composes, relabels and minimizes two groups, or only `left` if `right` is null. Steps that the `neighbors` never
+  /// allow are dropped. Returns null if the budget runs out, or if the product has more than `cap` states and
+  /// transitions.
   GroupRef combine(GroupRef left, GroupRef right, std::vector<LabelMapping> labelMappings, const Neighbors &neighbors,
                    size_t cap);
 
-  const CommonAlphabet &common;
+  const CommonAlphabet &commonAlphabet;
   ReductionGoals activeGoals; ///< The goals that are still undecided. A goal may be dropped at any time.
   WorkMeter meter;
   CompositionalStatistics statistics;
@@ -187,7 +205,7 @@ private:
   Budget meteredBudget; ///< A budget that spends from `meter`. Polling it costs almost nothing, so it suits many small
                         ///< runs.
   PairSteps steps;
-  std::vector<uint32_t> positionOf; ///< Scratch space, indexed by action.
+  std::vector<uint32_t> labelPositionOfAction; ///< Scratch space, indexed by action.
 };
 
 } // namespace tenon::detail

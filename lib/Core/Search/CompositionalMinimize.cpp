@@ -14,6 +14,7 @@
 #include "tenon/Core/Lts/Refinement.h"
 #include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Support/StrongComponents.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -34,13 +35,15 @@ Components silentCyclesOf(const Lts &lts) {
   });
 }
 
-/// Contracts each silent cycle to one state. If no silent step leaves the cycle, that state gets a self-loop with the divergence mark, so that it does not look stable. If deadlock is not a goal, states that reach ERROR silently are replaced by ERROR.
-Lts contracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoals &activeGoals) {
+/// Contracts each silent cycle to one state. If no silent step leaves the cycle, that state gets a self-loop with the
+/// divergence mark, so that it does not look stable. If deadlock is not a goal, states that reach ERROR silently are
+/// replaced by ERROR.
+Lts withSilentCyclesContracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoals &activeGoals) {
   Components cycles = silentCyclesOf(lts);
   std::vector<StateId> firstMember(cycles.count(), None), nextMember(lts.stateCount());
   for (StateId s = 0; s < lts.stateCount(); ++s)
-    nextMember[s] = std::exchange(firstMember[cycles.of[s]], s);
-  auto nodeOf = [&](StateId s) { return s == ErrorState ? s : cycles.of[s]; };
+    nextMember[s] = std::exchange(firstMember[cycles.componentOfNode[s]], s);
+  auto nodeOf = [&](StateId s) { return s == ErrorState ? s : cycles.componentOfNode[s]; };
   std::vector<bool> fails(cycles.count());
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
@@ -71,7 +74,7 @@ Lts contracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoal
     if (!activeGoals.deadlock && t.target != ErrorState && fails[t.target])
       t.target = ErrorState;
   return LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
-                              LtsBuilder::Keep::Reachable, cycles.of[Lts::initial()]);
+                              LtsBuilder::Keep::Reachable, cycles.componentOfNode[Lts::initial()]);
 }
 
 /// Gives the divergence mark to each state on a silent cycle. The states keep their numbers.
@@ -82,7 +85,7 @@ Lts withCyclesMarked(const Lts &lts, const CommonAlphabet &common) {
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     llvm::append_range(transitions, lts.successors(s));
     if (llvm::any_of(lts.successors(s, TauAction), [&](const Transition &t) {
-          return t.target != ErrorState && cycles.of[s] == cycles.of[t.target];
+          return t.target != ErrorState && cycles.componentOfNode[s] == cycles.componentOfNode[t.target];
         }))
       transitions.push_back({common.divergenceMark(), s});
     rowStart.push_back(transitions.size());
@@ -91,54 +94,58 @@ Lts withCyclesMarked(const Lts &lts, const CommonAlphabet &common) {
                               LtsBuilder::Keep::All);
 }
 
-/// Builds the normal form of Roscoe ("Model-checking CSP", 1994) by the subset construction. It preserves the traces and, if deadlock is a goal, the minimal acceptance sets after each trace. A subset has a silent step to a stable state for each acceptance set, unless its only one has all of its labels.
+/// Builds the normal form of Roscoe ("Model-checking CSP", 1994) by the subset construction. It preserves the traces
+/// and, if deadlock is a goal, the minimal acceptance sets after each trace. A subset has a silent step to a stable
+/// state for each acceptance set, unless its only one has all of its labels.
 class NormalForm {
 public:
   NormalForm(const Lts &source, const CommonAlphabet &alphabet, bool wantsDeadlock, const Budget &budget)
-      : lts(source), common(alphabet), keepsOffers(wantsDeadlock), meter(budget, LtsSteps), result(source.alphabet()),
-        subsets(source, Subsets::OnError::Drop) {}
+      : lts(source), commonAlphabet(alphabet), keepsAcceptanceSets(wantsDeadlock), meter(budget, LtsSteps),
+        result(source.alphabet()), subsets(source, Subsets::OnError::Drop) {}
 
   /// Returns nullopt if the budget runs out.
   std::optional<Lts> build() {
     stateOfClosure(Lts::initial());
     for (Subsets::Id set = 0; set != subsets.size() && meter.spend(1); ++set) {
-      std::vector<Offer> offers = keepsOffers ? leastOffersOf(subsets[set]) : std::vector<Offer>();
+      std::vector<AcceptanceSet> offers =
+          keepsAcceptanceSets ? minimalAcceptanceSets(subsets[set]) : std::vector<AcceptanceSet>();
       std::vector<Transition> steps = stepsOf(set);
-      addState(stateOf[set], steps, offers);
+      addState(stateOfSubset[set], steps, offers);
     }
     return meter.spend(1) ? std::optional(result.build("")) : std::nullopt;
   }
 
 private:
-  using Offer = llvm::SmallVector<Action, 8>;
+  using AcceptanceSet = llvm::SmallVector<Action, 8>;
 
   StateId stateOfClosure(llvm::ArrayRef<StateId> states);
   std::vector<Transition> stepsOf(Subsets::Id set);
-  std::vector<Offer> leastOffersOf(llvm::ArrayRef<StateId> subset);
-  void addState(StateId state, llvm::ArrayRef<Transition> steps, llvm::ArrayRef<Offer> offers);
+  std::vector<AcceptanceSet> minimalAcceptanceSets(llvm::ArrayRef<StateId> subset);
+  void addState(StateId state, llvm::ArrayRef<Transition> steps, llvm::ArrayRef<AcceptanceSet> offers);
 
   const Lts &lts;
-  const CommonAlphabet &common;
-  bool keepsOffers;
+  const CommonAlphabet &commonAlphabet;
+  bool keepsAcceptanceSets;
   WorkMeter meter;
   LtsBuilder result;
   Subsets subsets;
-  std::vector<StateId> stateOf; ///< The state in the result for each subset.
+  std::vector<StateId> stateOfSubset; ///< The state in the result for each subset.
 };
 
 StateId NormalForm::stateOfClosure(llvm::ArrayRef<StateId> states) {
-  Subsets::Id set = subsets.close(states);
+  Subsets::Id set = subsets.closureOf(states);
   const Subsets::ClosureCost &effort = subsets.lastClosureCost();
   meter.spend(effort.silentSteps / 2 + 2 * effort.states.size() + 8);
-  if (set == stateOf.size())
-    stateOf.push_back(result.addState());
-  return stateOf[set];
+  if (set == stateOfSubset.size())
+    stateOfSubset.push_back(result.addState());
+  return stateOfSubset[set];
 }
 
-/// Returns the transitions of a subset, except for the end and divergence marks. If an action can lead to ERROR, its other targets are kept only if deadlock is a goal.
+/// Returns the transitions of a subset, except for the end and divergence marks. If an action can lead to ERROR, its
+/// other targets are kept only if deadlock is a goal.
 std::vector<Transition> NormalForm::stepsOf(Subsets::Id set) {
-  llvm::ArrayRef<Subsets::Move> moves =
-      subsets.movesOf(set).take_while([&](const Subsets::Move &move) { return move.action < common.endMark(); });
+  llvm::ArrayRef<Subsets::Move> moves = subsets.movesOf(set).take_while(
+      [&](const Subsets::Move &move) { return move.action < commonAlphabet.endMark(); });
   size_t targets = 0;
   for (const Subsets::Move &move : moves)
     targets += move.targets.size();
@@ -150,89 +157,90 @@ std::vector<Transition> NormalForm::stepsOf(Subsets::Id set) {
     bool fails = move.targets.back() == ErrorState;
     if (fails)
       steps.push_back({move.action, ErrorState});
-    if (move.targets.front() != ErrorState && (keepsOffers || !fails))
+    if (move.targets.front() != ErrorState && (keepsAcceptanceSets || !fails))
       steps.push_back({move.action, stateOfClosure(move.targets)});
   }
   return steps;
 }
 
-std::vector<NormalForm::Offer> NormalForm::leastOffersOf(llvm::ArrayRef<StateId> subset) {
-  std::vector<Offer> least;
+std::vector<NormalForm::AcceptanceSet> NormalForm::minimalAcceptanceSets(llvm::ArrayRef<StateId> subset) {
+  std::vector<AcceptanceSet> least;
   for (StateId s : subset) {
     llvm::ArrayRef<Transition> row = lts.successors(s);
-    if (!isStable(row, common))
+    if (!isStable(row, commonAlphabet))
       continue;
     if (!meter.spend(2 * least.size() + row.size() / 2 + 2))
       break;
-    Offer offer;
+    AcceptanceSet offer;
     for (const Transition &t : row)
       if (offer.empty() || offer.back() != t.action)
         offer.push_back(t.action);
-    if (llvm::any_of(least, [&](const Offer &other) { return std::ranges::includes(offer, other); }))
+    if (llvm::any_of(least, [&](const AcceptanceSet &other) { return std::ranges::includes(offer, other); }))
       continue;
-    std::erase_if(least, [&](const Offer &other) { return std::ranges::includes(other, offer); });
+    std::erase_if(least, [&](const AcceptanceSet &other) { return std::ranges::includes(other, offer); });
     least.push_back(std::move(offer));
   }
   return least;
 }
 
-void NormalForm::addState(StateId state, llvm::ArrayRef<Transition> steps, llvm::ArrayRef<Offer> offers) {
+void NormalForm::addState(StateId state, llvm::ArrayRef<Transition> steps, llvm::ArrayRef<AcceptanceSet> offers) {
   meter.spend(steps.size() * (offers.size() + 2));
-  auto isIn = [](const Offer &offer) {
+  auto isIn = [](const AcceptanceSet &offer) {
     return [&offer](const Transition &t) { return llvm::binary_search(offer, t.action); };
   };
-  for (const Offer &offer : offers) {
+  for (const AcceptanceSet &offer : offers) {
     StateId stable = state;
     if (offers.size() > 1 || !llvm::all_of(steps, isIn(offer)))
       result.addAction(state, TauAction, stable = result.addState());
     for (const Transition &t : llvm::make_filter_range(steps, isIn(offer)))
       result.addAction(stable, t.action, t.target);
-    if (!offer.empty() && offer.back() == common.endMark())
-      result.addAction(stable, common.endMark(), stable);
+    if (!offer.empty() && offer.back() == commonAlphabet.endMark())
+      result.addAction(stable, commonAlphabet.endMark(), stable);
   }
   for (const Transition &t : steps)
-    if (llvm::none_of(offers, [&](const Offer &offer) { return isIn(offer)(t); }))
+    if (llvm::none_of(offers, [&](const AcceptanceSet &offer) { return isIn(offer)(t); }))
       result.addAction(state, t.action, t.target);
-  if (keepsOffers && offers.empty())
-    result.addAction(state, common.divergenceMark(), state);
+  if (keepsAcceptanceSets && offers.empty())
+    result.addAction(state, commonAlphabet.divergenceMark(), state);
 }
 
 } // namespace
 
-/// Replaces the group's LTS by its quotient under `classes`. If infinite runs are preserved, the new states are numbered like the classes, because RunRefiner must later find paths to particular states.
+/// Replaces the group's LTS by its quotient under `classes`. If infinite runs are preserved, the new states are
+/// numbered like the classes, because RunRefiner must later find paths to particular states.
 bool GroupBuilder::applyQuotient(Group &group, llvm::Expected<Partition> classes) {
   std::optional<Partition> found = llvm::expectedToOptional(std::move(classes));
   if (!found)
     return false;
   if (found->blockCount == group.lts.stateCount() && !found->errorBlock && !activeGoals.keepsInfiniteRuns())
     return true;
-  for (auto &entry : group.stateOf)
+  for (auto &entry : group.stateOfPair)
     entry.second = found->blockOf[entry.second];
-  meter.spend(15 * (group.size() + group.stateOf.size()));
+  meter.spend(15 * (group.size() + group.stateOfPair.size()));
   group.lts = quotient(group.lts, *found, /*silentInside=*/true,
                        activeGoals.keepsInfiniteRuns() ? LtsBuilder::Keep::All : LtsBuilder::Keep::Reachable);
   return true;
 }
 
 bool GroupBuilder::minimize(Group &group) {
-  constexpr Work SharePerTransition = 1000;
   Lts &lts = group.lts;
   if (!meter.spend(50 * Work(lts.stateCount()) + 25 * lts.transitionCount()))
     return false;
-  lts = activeGoals.keepsInfiniteRuns() ? withCyclesMarked(lts, common) : contracted(lts, common, activeGoals);
+  lts = activeGoals.keepsInfiniteRuns() ? withCyclesMarked(lts, commonAlphabet)
+                                        : withSilentCyclesContracted(lts, commonAlphabet, activeGoals);
   if (!applyQuotient(group, lts.hasTau() ? refineBySignatures(lts, Equivalence::Branching, meteredBudget)
                                          : refineStrong(lts, meteredBudget)))
     return false;
 
   Budget share;
   share.inherit(meteredBudget);
-  share.limitWork(WorkPerMillisecond / 4 + SharePerTransition * lts.transitionCount());
+  share.limitWork(WorkPerMillisecond / 4 + tuning::CoarseMinimizationWorkPerEdge * lts.transitionCount());
   if (activeGoals.keepsInfiniteRuns()) {
     if (lts.hasTau() && applyQuotient(group, refineBySignatures(lts, Equivalence::Weak, share)))
       if (auto essential = llvm::expectedToOptional(essentialTransitions(lts, share, LtsBuilder::Keep::All)))
         lts = std::move(*essential);
   } else if (!lts.isDeterministic()) {
-    if (std::optional<Lts> normal = NormalForm(lts, common, activeGoals.deadlock, share).build())
+    if (std::optional<Lts> normal = NormalForm(lts, commonAlphabet, activeGoals.deadlock, share).build())
       if (auto small = llvm::expectedToOptional(minimized(*normal, Equivalence::Strong, meteredBudget));
           small && small->stateCount() + small->transitionCount() < group.size())
         lts = std::move(*small);

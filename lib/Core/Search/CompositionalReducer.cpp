@@ -2,6 +2,8 @@
 
 #include "CompositionalReducer.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -9,17 +11,16 @@
 
 namespace tenon::detail {
 
-static constexpr size_t ManyHolders = 16;
-
 CompositionalReducer::CompositionalReducer(GroupBuilder &groupBuilder)
-    : builder(groupBuilder), slots(builder.common.network().components.size()),
-      slotsByAction(builder.common.actionCount()), effectHashes(slotsByAction.size()), blocked(slotsByAction.size()),
+    : builder(groupBuilder), slots(builder.commonAlphabet.network().components.size()),
+      slotsByAction(builder.commonAlphabet.actionCount()), effectHashes(slotsByAction.size()),
+      blockedActions(slotsByAction.size()),
       compositionCache(std::make_shared<decltype(compositionCache)::element_type>()) {
   for (uint32_t slot = 0; slot < slots.size() && !builder.meter.isStopped(); ++slot) {
-    addGroup(slot, builder.leaf(slot));
+    addGroup(slot, builder.groupOfComponent(slot));
     staleSlots.insert(slot);
   }
-  refreshStale();
+  reminimizeStaleGroups();
 }
 
 std::vector<const Group *> CompositionalReducer::groups() const {
@@ -34,8 +35,8 @@ std::vector<const Group *> CompositionalReducer::groups() const {
 // Labels
 //===----------------------------------------------------------------------===//
 
-static uint64_t effectOn(uint32_t slot, const Group::Label &label) {
-  return hashForSums(pairOf(slot, label.equivalentLabel));
+static uint64_t labelEffectHash(uint32_t slot, const Group::Label &label) {
+  return hashForSums(packStatePair(slot, label.equivalentLabel));
 }
 
 /// Turns a hash into a DenseMap key, avoiding the two largest values, which DenseMap reserves.
@@ -44,7 +45,8 @@ static uint64_t keyOf(uint64_t hash) {
 }
 
 bool CompositionalReducer::canHide(Action a) const {
-  return a != builder.common.endMark() && !(builder.activeGoals.keepsInfiniteRuns() && builder.activeGoals.seen[a]);
+  return a != builder.commonAlphabet.endMark() &&
+         !(builder.activeGoals.keepsInfiniteRuns() && builder.activeGoals.neverHiddenActions[a]);
 }
 
 bool CompositionalReducer::areEquivalentOutside(Action a, Action b, uint32_t left, uint32_t right) const {
@@ -73,12 +75,12 @@ std::vector<LabelMapping> CompositionalReducer::labelMappingsOf(uint32_t left, u
     size_t inside = 0;
     for (auto [slot, labels] : {std::pair(left, &ofLeft), std::pair(right, &ofRight)})
       if (!labels->empty() && labels->front().action == a) {
-        effect -= effectOn(slot, labels->front());
+        effect -= labelEffectHash(slot, labels->front());
         *labels = labels->drop_front();
         ++inside;
       }
     Action newLabel = a;
-    if (blocked[a])
+    if (blockedActions[a])
       newLabel = Blocked;
     else if (canHide(a) && slotsByAction[a].size() == inside)
       newLabel = TauAction;
@@ -100,9 +102,9 @@ void CompositionalReducer::addGroup(uint32_t slot, GroupRef group) {
   errorGroupCount += entered.hasError;
   builder.meter.spend(100 * entered.labels.size());
   for (const Group::Label &label : entered.labels)
-    if (!blocked[label.action]) {
+    if (!blockedActions[label.action]) {
       slotsByAction[label.action].insert(llvm::lower_bound(slotsByAction[label.action], slot), slot);
-      effectHashes[label.action] += effectOn(slot, label);
+      effectHashes[label.action] += labelEffectHash(slot, label);
       ++slots[slot].liveLabelCount;
     }
   for (const Group::Label &label : entered.labels)
@@ -118,9 +120,9 @@ void CompositionalReducer::removeGroup(uint32_t slot) {
   errorGroupCount -= group->hasError;
   staleSlots.erase(slot);
   for (const Group::Label &label : group->labels)
-    if (!blocked[label.action]) {
+    if (!blockedActions[label.action]) {
       slotsByAction[label.action].erase(llvm::lower_bound(slotsByAction[label.action], slot));
-      effectHashes[label.action] -= effectOn(slot, label);
+      effectHashes[label.action] -= labelEffectHash(slot, label);
     }
   builder.meter.spend(10 * oversizedPairs.size());
   std::erase_if(oversizedPairs, [&](const auto &pair) { return pair.first == slot || pair.second == slot; });
@@ -129,16 +131,16 @@ void CompositionalReducer::removeGroup(uint32_t slot) {
 /// Marks an action as impossible in all groups. A group is minimized again only once it has lost about a quarter of its
 /// labels, so that this happens only a few times.
 void CompositionalReducer::block(Action action) {
-  blocked.set(action);
+  blockedActions.set(action);
   for (uint32_t slot : std::exchange(slotsByAction[action], {})) {
     Slot &holder = slots[slot];
     --holder.liveLabelCount;
-    if (holder.group->label(action).transitions != 0 && 3 * ++holder.blockedLabelCount >= holder.liveLabelCount)
+    if (holder.group->label(action).transitionCount != 0 && 3 * ++holder.blockedLabelCount >= holder.liveLabelCount)
       staleSlots.insert(slot);
   }
 }
 
-void CompositionalReducer::replace(uint32_t left, uint32_t right, GroupRef group) {
+void CompositionalReducer::replaceGroups(uint32_t left, uint32_t right, GroupRef group) {
   removeGroup(left);
   if (right != NoSlot)
     removeGroup(right);
@@ -155,14 +157,14 @@ void CompositionalReducer::replace(uint32_t left, uint32_t right, GroupRef group
     addCandidatesWith(left, /*onlyEarlier=*/false);
 }
 
-void CompositionalReducer::refreshStale() {
+void CompositionalReducer::reminimizeStaleGroups() {
   // Visit the stale slots in round-robin order, so that a group with many neighbors is minimized once after all of
   // them.
   for (uint32_t slot = 0; !staleSlots.empty() && !builder.meter.isStopped(); ++slot) {
     auto next = staleSlots.lower_bound(slot);
     slot = next != staleSlots.end() ? *next : *staleSlots.begin();
     if (GroupRef group = builder.combine(slots[slot].group, nullptr, labelMappingsOf(slot, NoSlot), {}, SIZE_MAX / 2))
-      replace(slot, NoSlot, std::move(group));
+      replaceGroups(slot, NoSlot, std::move(group));
   }
 }
 
@@ -175,21 +177,22 @@ struct CompositionalReducer::Link {
   /// The strength of the link. A label in h groups adds 1/(h - 1)^2, so a global `reset` hardly counts.
   double weight = 0;
   double savedLabels = 0; ///< How many fewer labels the product has than the two groups together.
-  /// An upper bound on the product's transitions with shared labels, and the number of transitions that these labels would have if they interleaved instead of synchronizing.
-  double jointSteps = 0, boundSteps = 0;
+  /// An upper bound on the product's transitions with shared labels, and the number of transitions that these labels
+  /// would have if they interleaved instead of synchronizing.
+  double synchronizedStepCount = 0, interleavedStepCount = 0;
 };
 
 /// Rates the composition of two slots by the strategy's order. A lower score is better.
 double CompositionalReducer::scoreOf(uint32_t left, uint32_t right, const Link &link) const {
   auto [fewer, more] = std::minmax<double>({double(slots[left].liveLabelCount), double(slots[right].liveLabelCount)});
-  if (strategy.order == Strategy::Order::CloseLink)
+  if (strategy.order == Strategy::Order::MostSharedLabels)
     return -link.weight / std::max(fewer, 1.0);
   const Lts &l = slots[left].group->lts, &r = slots[right].group->lts;
   double labels = std::max(0.0, fewer + more - link.savedLabels) + 1, closeness = std::min(1.0, link.weight);
-  if (strategy.order == Strategy::Order::FewStates)
+  if (strategy.order == Strategy::Order::FewestStates)
     return double(l.stateCount()) * r.stateCount() * labels / closeness;
   double freeSteps = double(l.transitionCount()) * r.stateCount() + double(r.transitionCount()) * l.stateCount();
-  double steps = std::max(0.0, freeSteps - link.boundSteps) + link.jointSteps + 1;
+  double steps = std::max(0.0, freeSteps - link.interleavedStepCount) + link.synchronizedStepCount + 1;
   // Visible labels cannot be minimized away, and make all later products larger. So the growth of the interface counts
   // with its eighth power: a tenth more labels is as bad as twice as many transitions.
   double growth = labels / (more + 1);
@@ -204,11 +207,11 @@ void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
   Work work = 0;
   for (const Group::Label &label : group.labels) {
     Action a = label.action;
-    if (blocked[a] || a == builder.common.endMark())
+    if (blockedActions[a] || a == builder.commonAlphabet.endMark())
       continue;
     llvm::ArrayRef<uint32_t> linked = slotsByAction[a];
     auto others = static_cast<double>(linked.size() - 1);
-    if (linked.size() > ManyHolders) {
+    if (linked.size() > tuning::MaxGroupsLinkedByLabel) {
       size_t before = std::max<size_t>(llvm::lower_bound(linked, slot) - linked.begin(), 1) - 1;
       linked = linked.drop_front(before).take_front(3);
     }
@@ -218,15 +221,16 @@ void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
         continue;
       Link &link = links[other];
       const Group &partner = *slots[other].group;
-      double mine = label.transitions, theirs = partner.label(a).transitions;
+      double mine = label.transitionCount, theirs = partner.label(a).transitionCount;
       link.savedLabels += others == 1 && canHide(a) ? 2 : 1;
       link.weight += 1 / (others * others);
-      link.jointSteps += mine * theirs;
-      link.boundSteps += mine * partner.lts.stateCount() + theirs * group.lts.stateCount();
+      link.synchronizedStepCount += mine * theirs;
+      link.interleavedStepCount += mine * partner.lts.stateCount() + theirs * group.lts.stateCount();
     }
     if (!canHide(a))
       continue;
-    uint32_t &last = lastWithEffect.try_emplace(keyOf(effectHashes[a] - effectOn(slot, label)), slot).first->second;
+    uint32_t &last =
+        lastSlotOfEffectHash.try_emplace(keyOf(effectHashes[a] - labelEffectHash(slot, label)), slot).first->second;
     if (uint32_t other = std::exchange(last, slot); other != slot && slots[other].group) {
       links[other].savedLabels += 1;
       links[other].weight += 1;
@@ -238,11 +242,12 @@ void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
   builder.meter.spend(work + 300 * links.size());
 }
 
-/// Scores all pairs of groups with related labels from scratch. Each composition changes the scores of other pairs a little, so this is repeated whenever its cost is small compared to that of the compositions.
+/// Scores all pairs of groups with related labels from scratch. Each composition changes the scores of other pairs a
+/// little, so this is repeated whenever its cost is small compared to that of the compositions.
 void CompositionalReducer::findCandidates() {
   Work before = builder.meter.spent();
   candidates.clear();
-  lastWithEffect.clear();
+  lastSlotOfEffectHash.clear();
   std::vector<uint32_t> bySize;
   for (uint32_t slot = 0; slot < slots.size() && builder.meter.spend(5); ++slot)
     if (slots[slot].group) {
@@ -259,29 +264,31 @@ void CompositionalReducer::findCandidates() {
   workUntilRerating = 8 * (builder.meter.spent() - before);
 }
 
-/// Returns the other groups that should constrain the product of two slots, those with the most shared labels first. A group that is far larger than the two would cost more than it saves, and is skipped.
+/// Returns the other groups that should constrain the product of two slots, those with the most shared labels first. A
+/// group that is far larger than the two would cost more than it saves, and is skipped.
 Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelMapping> labelMappings) {
-  constexpr size_t MostNeighbors = 16;
   double product = double(slots[left].group->size()) * slots[right].group->lts.stateCount();
-  if (!strategy.usesNeighbors)
+  if (!strategy.prunesByNeighbors)
     return {};
   llvm::SmallMapVector<uint32_t, size_t, 8> common;
   for (const LabelMapping &fate : labelMappings)
-    if (fate.label != builder.common.endMark())
-      for (uint32_t other : llvm::ArrayRef(slotsByAction[fate.label]).take_front(ManyHolders))
+    if (fate.label != builder.commonAlphabet.endMark())
+      for (uint32_t other : llvm::ArrayRef(slotsByAction[fate.label]).take_front(tuning::MaxGroupsLinkedByLabel))
         if (other != left && other != right &&
-            slots[other].group->size() <= std::min<double>(product + 256, strategy.cap))
+            slots[other].group->size() <= std::min<double>(product + 256, strategy.maxProductSize))
           ++common[other];
   builder.meter.spend(40 * labelMappings.size() + 40 * common.size());
   auto sorted = common.takeVector();
   llvm::stable_sort(sorted, [](const auto &a, const auto &b) { return a.second > b.second; });
-  Neighbors neighbors{{}, &blocked};
-  for (auto [other, count] : llvm::ArrayRef(sorted).take_front(MostNeighbors))
+  Neighbors neighbors{{}, &blockedActions};
+  for (auto [other, count] : llvm::ArrayRef(sorted).take_front(tuning::MaxPruningNeighbors))
     neighbors.groups.push_back(slots[other].group.get());
   return neighbors;
 }
 
-/// Composes the groups in two slots, or returns null if the product exceeds Strategy::maxProductSize. The result is cached for all copies of the reducer. A product that neighbors have constrained is not cached, because another copy may have merged different labels in the neighbors.
+/// Composes the groups in two slots, or returns null if the product exceeds Strategy::maxProductSize. The result is
+/// cached for all copies of the reducer. A product that neighbors have constrained is not cached, because another copy
+/// may have merged different labels in the neighbors.
 GroupRef CompositionalReducer::tryCompose(uint32_t left, uint32_t right) {
   if (oversizedPairs.contains({left, right}))
     return nullptr;
@@ -290,27 +297,27 @@ GroupRef CompositionalReducer::tryCompose(uint32_t left, uint32_t right) {
   if (GroupRef group = shared.lock(); group && group->labelMappings == labelMappings)
     return group;
   Neighbors neighbors = neighborsOf(left, right, labelMappings);
-  GroupRef group =
-      builder.combine(slots[left].group, slots[right].group, std::move(labelMappings), neighbors, strategy.cap);
+  GroupRef group = builder.combine(slots[left].group, slots[right].group, std::move(labelMappings), neighbors,
+                                   strategy.maxProductSize);
   if (!group)
     oversizedPairs.insert({left, right});
-  else if (!group->isRestrained)
+  else if (!group->isPrunedByNeighbors)
     shared = group;
   return group;
 }
 
-void CompositionalReducer::raiseCap() {
-  strategy.cap = 4 * std::min(strategy.cap, SIZE_MAX / 64);
+void CompositionalReducer::raiseMaxProductSize() {
+  strategy.maxProductSize = 4 * std::min(strategy.maxProductSize, SIZE_MAX / 64);
   oversizedPairs.clear();
 }
 
 /// Only the few best candidates are tried. Going further down the list would be expensive, and would find pairs that
 /// only postpone the large product and make it larger.
 bool CompositionalReducer::composeTwo() {
-  constexpr unsigned MostFailures = 6;
   auto isCurrent = [&](const Candidate &c) {
     return slots[c.left].group && slots[c.right].group &&
-           std::max(slots[c.left].enteredAt, slots[c.right].enteredAt) <= c.enteredAt;
+           std::max(slots[c.left].historySizeWhenFilled, slots[c.right].historySizeWhenFilled) <=
+               c.historySizeWhenScored;
   };
   auto currentFrom = [&](std::set<Candidate>::iterator next) {
     while (next != candidates.end() && !isCurrent(*next))
@@ -320,14 +327,15 @@ bool CompositionalReducer::composeTwo() {
   if (workUntilRerating == 0 || currentFrom(candidates.begin()) == candidates.end())
     findCandidates();
   auto next = candidates.begin();
-  for (unsigned failures = 0; failures < MostFailures && next != candidates.end() && !builder.meter.isStopped();
+  for (unsigned failures = 0;
+       failures < tuning::MaxOversizedCompositionTries && next != candidates.end() && !builder.meter.isStopped();
        ++failures) {
     Work before = builder.meter.spent();
     GroupRef group = tryCompose(next->left, next->right);
     workUntilRerating -= std::min(workUntilRerating, builder.meter.spent() - before);
     if (group) {
-      replace(next->left, next->right, std::move(group));
-      refreshStale();
+      replaceGroups(next->left, next->right, std::move(group));
+      reminimizeStaleGroups();
       return true;
     }
     next = currentFrom(std::next(next));

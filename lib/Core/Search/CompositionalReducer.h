@@ -12,52 +12,61 @@ namespace tenon::detail {
 /// A heuristic for choosing and composing the next pair of groups in compositional minimization.
 struct Strategy {
   enum class Order {
-    FewLabels, ///< Prefer the pair whose product has few visible labels and few transitions. This keeps groups compact.
-    FewStates, ///< Prefer the pair whose product has few states and few visible labels. This keeps groups similar in size.
-    /// Prefer the pair in which one group shares most of its labels with the other. A central component then absorbs its neighbors one by one.
-    CloseLink,
+    FewestLabels, ///< Prefer the pair whose product has few visible labels and few transitions. This keeps groups
+                  ///< compact.
+    FewestStates, ///< Prefer the pair whose product has few states and few visible labels. This keeps groups similar in
+                  ///< size.
+    /// Prefer the pair in which one group shares most of its labels with the other. A central component then absorbs
+    /// its neighbors one by one.
+    MostSharedLabels,
   };
   Order order;
-  bool usesNeighbors;
-  size_t cap = 8192; ///< The initial limit on the states and transitions of a product.
+  bool prunesByNeighbors;
+  size_t maxProductSize = 8192; ///< The initial limit on the states and transitions of a product.
 };
 
-/// The default strategies, which take turns. Only one drops the steps that neighbors never allow, because dropping a step from one of two equivalent states keeps minimization from merging them.
-constexpr Strategy StandardStrategies[] = {
-    {Strategy::Order::FewLabels, true}, {Strategy::Order::CloseLink, false}, {Strategy::Order::FewStates, false}};
+/// The default strategies, which take turns. Only one drops the steps that neighbors never allow, because dropping a
+/// step from one of two equivalent states keeps minimization from merging them.
+constexpr Strategy StandardStrategies[] = {{Strategy::Order::FewestLabels, true},
+                                           {Strategy::Order::MostSharedLabels, false},
+                                           {Strategy::Order::FewestStates, false}};
 
-/// Reduces a network to fewer and smaller groups of components, by composing and minimizing one pair at a time. A copy of the reducer continues independently, but shares a cache of compositions with the original.
+/// Reduces a network to fewer and smaller groups of components, by composing and minimizing one pair at a time. A copy
+/// of the reducer continues independently, but shares a cache of compositions with the original.
 class CompositionalReducer {
 public:
   /// Minimizes each component by itself, unless the budget runs out.
   explicit CompositionalReducer(GroupBuilder &groupBuilder);
 
-  /// Composes and minimizes the most promising pair of groups. Returns false if the best pairs all exceed Strategy::maxProductSize, or the budget runs out.
+  /// Composes and minimizes the most promising pair of groups. Returns false if the best pairs all exceed
+  /// Strategy::maxProductSize, or the budget runs out.
   bool composeTwo();
-  void raiseCap();
+  void raiseMaxProductSize();
 
   size_t groupCount() const { return liveGroupCount; }
   std::vector<const Group *> groups() const;
   /// Returns all groups that have been built from other groups and have replaced them, oldest first.
   llvm::ArrayRef<GroupRef> history() const { return composedGroups; }
-  /// Returns true if the label was found to be impossible, or was merged into an equivalent label. Groups may still have transitions for it.
-  bool isBlocked(Action action) const { return blocked[action]; }
+  /// Returns true if the label was found to be impossible, or was merged into an equivalent label. Groups may still
+  /// have transitions for it.
+  bool isBlocked(Action action) const { return blockedActions[action]; }
 
   Strategy strategy = StandardStrategies[0];
 
 private:
   static constexpr uint32_t NoSlot = ~uint32_t(0);
-  /// A position that holds one current group. A composed group takes the position of its first part, so that components which were declared side by side stay adjacent.
+  /// A position that holds one current group. A composed group takes the position of its first part, so that components
+  /// which were declared side by side stay adjacent.
   struct Slot {
-    GroupRef group;               ///< Null after a merge into another slot.
-    size_t enteredAt = 0; ///< The size of history() when the group was put into this slot.
-    size_t liveLabelCount = 0; ///< The number of the group's labels that are not blocked.
-    size_t blockedLabelCount = 0; ///< The number of blocked labels for which the group still has transitions.
+    GroupRef group;                   ///< Null after a merge into another slot.
+    size_t historySizeWhenFilled = 0; ///< The size of history() when the group was put into this slot.
+    size_t liveLabelCount = 0;        ///< The number of the group's labels that are not blocked.
+    size_t blockedLabelCount = 0;     ///< The number of blocked labels for which the group still has transitions.
   };
   struct Candidate {
     double score;
     uint32_t left, right;
-    size_t enteredAt;
+    size_t historySizeWhenScored;
     friend auto operator<=>(const Candidate &, const Candidate &) = default;
   };
   struct Link;
@@ -67,8 +76,8 @@ private:
   void addGroup(uint32_t slot, GroupRef group);
   void removeGroup(uint32_t slot);
   void block(Action action);
-  void replace(uint32_t left, uint32_t right, GroupRef group);
-  void refreshStale();
+  void replaceGroups(uint32_t left, uint32_t right, GroupRef group);
+  void reminimizeStaleGroups();
   bool canHide(Action a) const;
 
   double scoreOf(uint32_t left, uint32_t right, const Link &link) const;
@@ -81,14 +90,17 @@ private:
   std::vector<Slot> slots;
   size_t liveGroupCount = 0, errorGroupCount = 0; ///< The numbers of groups, and of those with ERROR.
   std::vector<GroupRef> composedGroups;
-  std::vector<std::vector<uint32_t>> slotsByAction; ///< For each action, the slots whose groups have it in their alphabet, in ascending order.
-  /// For each action, a hash of the slots that have it and of its Group::Label::equivalentLabel in each. Labels that have the same effect on all groups get the same hash.
+  std::vector<std::vector<uint32_t>>
+      slotsByAction; ///< For each action, the slots whose groups have it in their alphabet, in ascending order.
+  /// For each action, a hash of the slots that have it and of its Group::Label::equivalentLabel in each. Labels that
+  /// have the same effect on all groups get the same hash.
   std::vector<uint64_t> effectHashes;
-  llvm::BitVector blocked;
+  llvm::BitVector blockedActions;
   std::set<uint32_t> staleSlots; ///< Slots whose groups are to be minimized again, because they have lost many labels.
 
   std::set<Candidate> candidates;
-  llvm::DenseMap<uint64_t, uint32_t> lastWithEffect; ///< Maps the hash of a label's effect on the other groups to the last slot seen with such a label.
+  llvm::DenseMap<uint64_t, uint32_t> lastSlotOfEffectHash; ///< Maps the hash of a label's effect on the other groups to
+                                                           ///< the last slot seen with such a label.
   Work workUntilRerating = 0; ///< The work that compositions may still take before all candidates are rated again.
   std::set<std::pair<uint32_t, uint32_t>> oversizedPairs; ///< The pairs of slots whose products exceed the cap.
   /// The compositions that any copy of this reducer has made, keyed by the two composed groups.

@@ -18,21 +18,23 @@ NeighborConstraint::NeighborConstraint(const Group &group, const Neighbors &neig
   for (const LabelMapping &fate : group.labelMappings)
     if (fate.label != common.endMark() && fate.newLabel != TauAction && fate.newLabel != Blocked) {
       effects.emplace_back();
-      effectOf.resize(fate.label - firstAction + 1);
-      effectOf.back() = effects.size();
+      effectIndexOfAction.resize(fate.label - firstAction + 1);
+      effectIndexOfAction.back() = effects.size();
     }
-  meter.spend(30 * effects.size() + effectOf.size() / 4);
+  meter.spend(30 * effects.size() + effectIndexOfAction.size() / 4);
   for (const Group *neighbor : neighbors.groups) {
     meter.spend(500 + 25 * neighbor->size());
-    add(*neighbor, *neighbors.blocked);
+    addNeighbor(*neighbor, *neighbors.blockedActions);
   }
 }
 
-void NeighborConstraint::add(const Group &neighbor, const llvm::BitVector &blocked) {
+void NeighborConstraint::addNeighbor(const Group &neighbor, const llvm::BitVector &blocked) {
   const Lts &lts = neighbor.lts;
   auto effectOn = [&](Action action) {
     uint32_t index = action - firstAction;
-    return index < effectOf.size() && effectOf[index] != 0 ? &effects[effectOf[index] - 1] : nullptr;
+    return index < effectIndexOfAction.size() && effectIndexOfAction[index] != 0
+               ? &effects[effectIndexOfAction[index] - 1]
+               : nullptr;
   };
   auto isSilent = [&](const Transition &t) {
     return t.target != ErrorState && !effectOn(t.action) && !blocked[t.action];
@@ -43,16 +45,16 @@ void NeighborConstraint::add(const Group &neighbor, const llvm::BitVector &block
       return std::nullopt;
     return isSilent(row[i]) ? row[i].target : s;
   });
-  if (cycles.count() == 1 || placeCount + cycles.count() > std::numeric_limits<Places>::digits)
+  if (cycles.count() == 1 || abstractStateCount + cycles.count() > std::numeric_limits<AbstractStateSet>::digits)
     return;
 
-  auto bitOf = [&](uint32_t place) { return Places(1) << (placeCount + place); };
-  llvm::SmallVector<Places, 16> closure(cycles.count());
+  auto bitOf = [&](uint32_t place) { return AbstractStateSet(1) << (abstractStateCount + place); };
+  llvm::SmallVector<AbstractStateSet, 16> closure(cycles.count());
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
       if (isSilent(t))
-        closure[cycles.of[s]] |= bitOf(cycles.of[t.target]);
-  Places all = 0;
+        closure[cycles.componentOfNode[s]] |= bitOf(cycles.componentOfNode[t.target]);
+  AbstractStateSet all = 0;
   for (uint32_t place = 0; place < cycles.count(); ++place) {
     all |= bitOf(place);
     closure[place] |= bitOf(place);
@@ -63,32 +65,33 @@ void NeighborConstraint::add(const Group &neighbor, const llvm::BitVector &block
   }
 
   for (const Group::Label &label : neighbor.labels)
-    if (Effect *effect = effectOn(label.action)) {
-      effect->affectedPlaces |= all;
-      effect->enablingPlaces.push_back(0);
+    if (ActionEffect *effect = effectOn(label.action)) {
+      effect->affectedStates |= all;
+      effect->enablingStates.push_back(0);
     }
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
-      if (Effect *effect = effectOn(t.action)) {
-        Places from = bitOf(cycles.of[s]);
-        if ((effect->enablingPlaces.back() & from) == 0)
+      if (ActionEffect *effect = effectOn(t.action)) {
+        AbstractStateSet from = bitOf(cycles.componentOfNode[s]);
+        if ((effect->enablingStates.back() & from) == 0)
           effect->steps.emplace_back(from, 0);
-        effect->enablingPlaces.back() |= from;
+        effect->enablingStates.back() |= from;
         if (t.target != ErrorState)
           llvm::find_if(llvm::reverse(effect->steps), [&](const auto &step) { return step.first == from; })->second |=
-              closure[cycles.of[t.target]];
+              closure[cycles.componentOfNode[t.target]];
       }
-  start |= closure[cycles.of[Lts::initial()]];
-  placeCount += cycles.count();
+  initialStates |= closure[cycles.componentOfNode[Lts::initial()]];
+  abstractStateCount += cycles.count();
 }
 
-void NeighborConstraint::apply(Effect &effect, Places before) {
-  effect.lastBefore = before;
-  effect.lastAfter = llvm::all_of(effect.enablingPlaces, [&](Places places) { return (places & before) != 0; }) ? 1 : 0;
-  if (effect.lastAfter != 0)
+void NeighborConstraint::cacheSuccessors(ActionEffect &effect, AbstractStateSet before) {
+  effect.cachedSources = before;
+  effect.cachedSuccessors =
+      llvm::all_of(effect.enablingStates, [&](AbstractStateSet places) { return (places & before) != 0; }) ? 1 : 0;
+  if (effect.cachedSuccessors != 0)
     for (auto [from, to] : effect.steps)
       if ((before & from) != 0)
-        effect.lastAfter |= to;
+        effect.cachedSuccessors |= to;
 }
 
 } // namespace tenon::detail

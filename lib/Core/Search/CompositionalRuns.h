@@ -9,14 +9,16 @@
 
 namespace tenon::detail {
 
-/// Expands a run of minimized groups to a run of the original components. It undoes the compositions, the latest first. For each group, the current run says which labels the group must perform and how it must end, and a search of the product of its two parts finds matching steps.
+/// Expands a run of minimized groups to a run of the original components. It undoes the compositions, the latest first.
+/// For each group, the current run says which labels the group must perform and how it must end, and a search of the
+/// product of its two parts finds matching steps.
 class RunRefiner {
 public:
   enum class Ending {
-    Error, ///< The run ends in ERROR, so each group in ERROR must have a part in ERROR.
-    Deadlock, ///< The run ends in a state where no step is possible.
-    Rest, ///< The run ends in a valid end state, where only the end mark is possible.
-    SameState ///< Each group ends in exactly the state that the given run ends in. This needs Group::stateOfPair.
+    Error,         ///< The run ends in ERROR, so each group in ERROR must have a part in ERROR.
+    Deadlock,      ///< The run ends in a state where no step is possible.
+    ValidEndState, ///< The run ends in a valid end state, where only the end mark is possible.
+    SameState      ///< Each group ends in exactly the state that the given run ends in. This needs Group::stateOfPair.
   };
 
   /// `made` has all composed groups, in the order in which they replaced their parts.
@@ -24,8 +26,9 @@ public:
 
   /// Begins a run of these groups, which together have all components.
   void begin(llvm::ArrayRef<const Group *> groups);
-  /// Appends a step to the run, in which the groups with the indices `movers` go to `targets`. The action CommonAlphabet::divergenceMark() means at least one hidden step.
-  void add(Action action, llvm::ArrayRef<uint32_t> movers, llvm::ArrayRef<StateId> targets);
+  /// Appends a step to the run, in which the groups with the indices `movers` go to `targets`. The action
+  /// CommonAlphabet::divergenceMark() means at least one hidden step.
+  void appendStep(Action action, llvm::ArrayRef<uint32_t> movers, llvm::ArrayRef<StateId> targets);
   /// Returns the run of the components up to the first ERROR, or nullopt if the budget runs out.
   std::optional<SafetySearch::Finding> refine(Ending ending);
 
@@ -44,10 +47,11 @@ private:
     StateId first = Lts::initial(), last = Lts::initial();
     std::vector<EventRef> events;
   };
-  /// A search node: the states of a group's two parts after `completedEventCount` events of the group, and the step that led there.
+  /// A search node: the states of a group's two parts after `completedEventCount` events of the group, and the step
+  /// that led there.
   struct Node {
     StateId left, right;
-    uint32_t position = 0;
+    uint32_t completedEventCount = 0;
     size_t parent = 0;
     Action action = TauAction;
     bool leftMoves = false, rightMoves = false;
@@ -55,11 +59,11 @@ private:
 
   GroupTrace &traceOf(const Group *group) { return groupTraces.find(group)->second; }
   void countRefusals(const Group &group, int change);
-  bool isEnd(const Group &group, const Node &node, Ending ending);
+  bool satisfiesEnding(const Group &group, const Node &node, Ending ending);
   std::optional<std::vector<Node>> pathOfParts(const Group &group, Ending ending);
   void distributeToParts(const Group &group, llvm::ArrayRef<Node> path);
 
-  const CommonAlphabet &common;
+  const CommonAlphabet &commonAlphabet;
   llvm::ArrayRef<GroupRef> history;
   WorkMeter &meter;
   PairSteps steps;
@@ -67,7 +71,8 @@ private:
   std::list<Event> events;
   /// The events and the first and last state of each group in the run. The null key is used for any missing right part.
   llvm::DenseMap<const Group *, GroupTrace> groupTraces;
-  std::vector<int> refusals; ///< For each action, the number of groups that refuse it at the end of the run.
+  std::vector<int>
+      refusalCountOfAction; ///< For each action, the number of groups that refuse it at the end of the run.
 };
 
 } // namespace tenon::detail

@@ -21,51 +21,51 @@ namespace {
 
 /// A graph over states numbered from 0, which can be split into maximal end components. A forced step is one that fair
 /// choice must eventually take.
-class StepsAmong {
+class EndComponentGraph {
 public:
-  explicit StepsAmong(size_t count) : next(count), forcedFrom(count), isOut(count) {}
+  explicit EndComponentGraph(size_t count) : successors(count), forcedPredecessors(count), isExcluded(count) {}
 
-  void add(uint32_t from, uint32_t to, bool isForced) {
-    next[from].push_back(to);
+  void addEdge(uint32_t from, uint32_t to, bool isForced) {
+    successors[from].push_back(to);
     if (isForced)
-      forcedFrom[to].push_back(from);
+      forcedPredecessors[to].push_back(from);
   }
   /// Excludes a state from all end components, because it has a non-spurious step that leaves its candidate component.
-  void mustLeave(uint32_t state) {
-    if (!isOut[state])
-      leaving.push_back(state);
-    isOut.set(state);
+  void excludeState(uint32_t state) {
+    if (!isExcluded[state])
+      excludedWorklist.push_back(state);
+    isExcluded.set(state);
   }
   /// Returns the maximal end components.
-  std::vector<std::vector<uint32_t>> split();
+  std::vector<std::vector<uint32_t>> maximalEndComponents();
 
 private:
-  std::vector<SmallVector<uint32_t, 2>> next, forcedFrom;
-  BitVector isOut;
-  std::vector<uint32_t> leaving;
+  std::vector<SmallVector<uint32_t, 2>> successors, forcedPredecessors;
+  BitVector isExcluded;
+  std::vector<uint32_t> excludedWorklist;
 };
 
-std::vector<std::vector<uint32_t>> StepsAmong::split() {
+std::vector<std::vector<uint32_t>> EndComponentGraph::maximalEndComponents() {
   Components parts;
   do {
-    while (!leaving.empty()) {
-      uint32_t state = leaving.back();
-      leaving.pop_back();
-      for (uint32_t earlier : forcedFrom[state])
-        mustLeave(earlier);
+    while (!excludedWorklist.empty()) {
+      uint32_t state = excludedWorklist.back();
+      excludedWorklist.pop_back();
+      for (uint32_t earlier : forcedPredecessors[state])
+        excludeState(earlier);
     }
-    parts = findComponents(next.size(), [&](uint32_t state, size_t i) {
-      return !isOut[state] && i < next[state].size() ? std::optional(next[state][i]) : std::nullopt;
+    parts = findComponents(successors.size(), [&](uint32_t state, size_t i) {
+      return !isExcluded[state] && i < successors[state].size() ? std::optional(successors[state][i]) : std::nullopt;
     });
-    for (auto [state, earlier] : enumerate(forcedFrom))
+    for (auto [state, earlier] : enumerate(forcedPredecessors))
       for (uint32_t from : earlier)
-        if (parts.of[from] != parts.of[state])
-          mustLeave(from);
-  } while (!leaving.empty());
+        if (parts.componentOfNode[from] != parts.componentOfNode[state])
+          excludeState(from);
+  } while (!excludedWorklist.empty());
   MapVector<uint32_t, std::vector<uint32_t>> byPart;
-  for (uint32_t state = 0; state < next.size(); ++state)
-    if (!isOut[state])
-      byPart[parts.of[state]].push_back(state);
+  for (uint32_t state = 0; state < successors.size(); ++state)
+    if (!isExcluded[state])
+      byPart[parts.componentOfNode[state]].push_back(state);
   std::vector<std::vector<uint32_t>> all;
   llvm::move(make_second_range(byPart), std::back_inserter(all));
   return all;
@@ -86,16 +86,16 @@ auto EndComponentSearch::endComponentsIn(const detail::ComponentView &component,
   DenseMap<StateId, uint32_t> positions;
   for (auto [position, s] : enumerate(component.members))
     positions[s] = position;
-  StepsAmong steps(positions.size());
+  EndComponentGraph steps(positions.size());
   for (uint32_t from = 0; from < positions.size() && checkBudget(); ++from)
     for (const Transition &t : successorsOf(component.members[from])) {
       bool isForced = !roleByAction[t.action]->isSpurious;
       if (t.target != ErrorState && positions.contains(t.target) && isAllowed(t.action))
-        steps.add(from, positions[t.target], isForced);
+        steps.addEdge(from, positions[t.target], isForced);
       else if (isForced)
-        steps.mustLeave(from);
+        steps.excludeState(from);
     }
-  std::vector<StateSet> sets = limit == Budget::Limit::None ? steps.split() : std::vector<StateSet>();
+  std::vector<StateSet> sets = limit == Budget::Limit::None ? steps.maximalEndComponents() : std::vector<StateSet>();
   for (StateSet &set : sets)
     for (StateId &s : set)
       s = component.members[s];
@@ -142,23 +142,23 @@ public:
 
 private:
   const std::vector<bool> &accepting;
-  std::vector<StateSet> found;
+  std::vector<StateSet> acceptingSets;
 };
 
 std::optional<uint32_t> AcceptingEndComponents::complete(const detail::ComponentView &component) {
   if (!component.hasCycle || !component.isAccepting)
     return 0;
-  found = endComponentsIn(component, [](Action) { return true; });
-  erase_if(found, [&](const StateSet &set) { return none_of(set, [&](StateId s) { return isAccepting(s); }); });
-  return !found.empty() || limit != Budget::Limit::None ? std::nullopt : std::optional<uint32_t>(0);
+  acceptingSets = endComponentsIn(component, [](Action) { return true; });
+  erase_if(acceptingSets, [&](const StateSet &set) { return none_of(set, [&](StateId s) { return isAccepting(s); }); });
+  return !acceptingSets.empty() || limit != Budget::Limit::None ? std::nullopt : std::optional<uint32_t>(0);
 }
 
 AcceptanceSearch AcceptingEndComponents::run() {
   AcceptanceSearch result;
   visitComponents(*this, result);
-  if (!found.empty() && limit == Budget::Limit::None) {
+  if (!acceptingSets.empty() && limit == Budget::Limit::None) {
     DenseMap<StateId, const StateSet *> goals;
-    for (const StateSet &set : found)
+    for (const StateSet &set : acceptingSets)
       for (StateId s : set)
         goals[s] = isAccepting(s) ? &set : nullptr;
     const StateSet *reached = nullptr;
@@ -173,11 +173,12 @@ AcceptanceSearch AcceptingEndComponents::run() {
 // Progress
 //===----------------------------------------------------------------------===//
 
-class StarvingSets : public EndComponentSearch {
+class ProgressViolationSearch : public EndComponentSearch {
 public:
-  StarvingSets(const Network &network, const ThreadRoles &roles, ArrayRef<ProgressRequirement> asked,
-               const Budget &limits, const LivenessOptions &how)
-      : EndComponentSearch(network, roles, limits, how), requirements(asked), violating(asked.size()) {}
+  ProgressViolationSearch(const Network &network, const ThreadRoles &roles, ArrayRef<ProgressRequirement> asked,
+                          const Budget &limits, const LivenessOptions &how)
+      : EndComponentSearch(network, roles, limits, how), requirements(asked), violatingSetsOfRequirement(asked.size()) {
+  }
 
   ProgressSearch run();
 
@@ -189,24 +190,27 @@ public:
 private:
   bool isAllowed(Action action, const ProgressRequirement *conditional) const;
   DenseSet<LabelId> labelsIn(const StateSet &set, const ProgressRequirement *conditional);
-  void judge(StateSet set, const ProgressRequirement *conditional, function_ref<bool(size_t)> isAsked);
-  TerminalSet nearestOf(ArrayRef<uint32_t> numbers, const ProgressRequirement &requirement);
+  void recordIfViolating(StateSet set, const ProgressRequirement *conditional, function_ref<bool(size_t)> isAsked);
+  TerminalSet nearestViolatingSet(ArrayRef<uint32_t> numbers, const ProgressRequirement &requirement);
 
   ArrayRef<ProgressRequirement> requirements;
   const bool hasSpuriousSteps = threads.hasSpuriousSteps();
-  bool staysWithinBound = false;
+  bool hasSetWithinBound = false;
   std::vector<StateSet> sets;
   /// For each requirement, the indices in `sets` of those that violate it.
-  std::vector<std::vector<uint32_t>> violating;
+  std::vector<std::vector<uint32_t>> violatingSetsOfRequirement;
 };
 
-/// Returns true if an end component that violates a progress requirement may use this action. For a `conditional` requirement, the actions with its required labels are excluded. If `conditional` is null, spurious wakeups are excluded.
-bool StarvingSets::isAllowed(Action action, const ProgressRequirement *conditional) const {
+/// Returns true if an end component that violates a progress requirement may use this action. For a `conditional`
+/// requirement, the actions with its required labels are excluded. If `conditional` is null, spurious wakeups are
+/// excluded.
+bool ProgressViolationSearch::isAllowed(Action action, const ProgressRequirement *conditional) const {
   return conditional ? !is_contained(conditional->labels, product.visible(action)) : !roleByAction[action]->isSpurious;
 }
 
-/// Returns the visible labels of the steps from a set of states. A spurious wakeup counts only if isAllowed() accepts it and it stays within the set.
-DenseSet<LabelId> StarvingSets::labelsIn(const StateSet &set, const ProgressRequirement *conditional) {
+/// Returns the visible labels of the steps from a set of states. A spurious wakeup counts only if isAllowed() accepts
+/// it and it stays within the set.
+DenseSet<LabelId> ProgressViolationSearch::labelsIn(const StateSet &set, const ProgressRequirement *conditional) {
   BitVector actions(roleByAction.size());
   DenseSet<StateId> members(set.begin(), conditional ? set.end() : set.begin());
   for (size_t i = 0; i < set.size() && checkBudget(); ++i)
@@ -220,41 +224,44 @@ DenseSet<LabelId> StarvingSets::labelsIn(const StateSet &set, const ProgressRequ
   return labels;
 }
 
-void StarvingSets::judge(StateSet set, const ProgressRequirement *conditional, function_ref<bool(size_t)> isAsked) {
+void ProgressViolationSearch::recordIfViolating(StateSet set, const ProgressRequirement *conditional,
+                                                function_ref<bool(size_t)> isAsked) {
   DenseSet<LabelId> labels = labelsIn(set, conditional);
-  if (threads.beyond && labels.contains(*threads.beyond))
+  if (threads.beyondBoundLabel && labels.contains(*threads.beyondBoundLabel))
     return;
-  staysWithinBound = true;
+  hasSetWithinBound = true;
   auto occurs = [&](LabelId label) { return labels.contains(label); };
   bool isKept = false;
   for (auto [number, requirement] : enumerate(requirements))
     if (isAsked(number) && !(requirement.mayStop && labels.empty()) &&
         !(requirement.every ? all_of(requirement.labels, occurs) : any_of(requirement.labels, occurs)) &&
         (!requirement.conditional || any_of(requirement.condition, occurs))) {
-      violating[number].push_back(sets.size());
+      violatingSetsOfRequirement[number].push_back(sets.size());
       isKept = true;
     }
   if (isKept)
     sets.push_back(std::move(set));
 }
 
-std::optional<uint32_t> StarvingSets::complete(const detail::ComponentView &component) {
+std::optional<uint32_t> ProgressViolationSearch::complete(const detail::ComponentView &component) {
   if (!hasSpuriousSteps || !component.hasCycle) {
     if (component.isTerminal)
-      judge(component.members.vec(), nullptr, [](size_t) { return true; });
+      recordIfViolating(component.members.vec(), nullptr, [](size_t) { return true; });
     return limit == Budget::Limit::None ? std::optional<uint32_t>(0) : std::nullopt;
   }
   for (StateSet &set : endComponentsIn(component, [&](Action action) { return isAllowed(action, nullptr); }))
-    judge(std::move(set), nullptr, [&](size_t number) { return !requirements[number].conditional; });
-  // For a conditional requirement, look at end components that include spurious wakeups, because the condition may recur only through these.
+    recordIfViolating(std::move(set), nullptr, [&](size_t number) { return !requirements[number].conditional; });
+  // For a conditional requirement, look at end components that include spurious wakeups, because the condition may
+  // recur only through these.
   for (const ProgressRequirement &own : requirements)
     if (own.conditional)
       for (StateSet &set : endComponentsIn(component, [&](Action action) { return isAllowed(action, &own); }))
-        judge(std::move(set), &own, [&](size_t number) { return &requirements[number] == &own; });
+        recordIfViolating(std::move(set), &own, [&](size_t number) { return &requirements[number] == &own; });
   return limit == Budget::Limit::None ? std::optional<uint32_t>(0) : std::nullopt;
 }
 
-TerminalSet StarvingSets::nearestOf(ArrayRef<uint32_t> numbers, const ProgressRequirement &requirement) {
+TerminalSet ProgressViolationSearch::nearestViolatingSet(ArrayRef<uint32_t> numbers,
+                                                         const ProgressRequirement &requirement) {
   DenseMap<StateId, const StateSet *> goals;
   for (uint32_t number : numbers)
     for (StateId s : sets[number])
@@ -271,17 +278,17 @@ TerminalSet StarvingSets::nearestOf(ArrayRef<uint32_t> numbers, const ProgressRe
   return set;
 }
 
-ProgressSearch StarvingSets::run() {
+ProgressSearch ProgressViolationSearch::run() {
   ProgressSearch result;
   visitComponents(*this, result);
   result.violations.resize(requirements.size());
-  for (auto [violations, numbers, requirement] : zip(result.violations, violating, requirements))
+  for (auto [violations, numbers, requirement] : zip(result.violations, violatingSetsOfRequirement, requirements))
     if (!numbers.empty() && limit == Budget::Limit::None) {
       violations = {{static_cast<uint32_t>(result.sets.size())}, numbers.size()};
-      result.sets.push_back(nearestOf(numbers, requirement));
+      result.sets.push_back(nearestViolatingSet(numbers, requirement));
     }
   result.limit = limit;
-  result.alwaysPassesBound = threads.beyond && !staysWithinBound && limit == Budget::Limit::None;
+  result.alwaysPassesBound = threads.beyondBoundLabel && !hasSetWithinBound && limit == Budget::Limit::None;
   return result;
 }
 
@@ -297,7 +304,7 @@ ProgressSearch searchStarvation(const Network &network, const ThreadRoles &threa
                                 ArrayRef<ProgressRequirement> requirements, const Budget &budget,
                                 const LivenessOptions &options) {
   assert(!options.partialOrder && "every step is looked at");
-  return StarvingSets(network, threads, requirements, budget, options).run();
+  return ProgressViolationSearch(network, threads, requirements, budget, options).run();
 }
 
 } // namespace tenon

@@ -2,16 +2,17 @@
 
 #include "Exclusions.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 namespace tenon::detail {
 
 Exclusions::Exclusions(const Product &source, const Participation &parts)
     : product(source), participation(parts), entries(source.alphabet().size() + size_t(1)) {
-  constexpr size_t MaxParticipants = 3;
   std::vector<std::vector<uint32_t>> neighbors(product.network().components.size());
   for (Action a = 1; a < entries.size(); ++a)
-    if (participation.of(a).size() <= MaxParticipants)
+    if (participation.of(a).size() <= tuning::MaxExclusionParticipants)
       for (const auto &p : participation.of(a))
         for (const auto &q : participation.of(a))
           if (p.component != q.component)
@@ -22,11 +23,12 @@ Exclusions::Exclusions(const Product &source, const Participation &parts)
   }
   for (Action a = 1; a < entries.size(); ++a) {
     llvm::ArrayRef<Participation::Participant> movers = participation.of(a);
-    if (movers.size() < 2 || movers.size() > MaxParticipants)
+    if (movers.size() < 2 || movers.size() > tuning::MaxExclusionParticipants)
       continue;
     for (const auto &p : movers)
       for (uint32_t other : neighbors[p.component])
-        if (work < MaxWork && llvm::none_of(movers, [&](const auto &q) { return q.component == other; }))
+        if (work < tuning::MaxExclusionSearchSteps &&
+            llvm::none_of(movers, [&](const auto &q) { return q.component == other; }))
           addEntry(a, p.component, other);
   }
   groups.clear();
@@ -42,9 +44,9 @@ const Exclusions::Group *Exclusions::groupOf(std::vector<uint32_t> components) {
     for (uint32_t c : components) {
       group.systems.push_back(product.network().components[c].lts.get());
       group.weight.push_back(size);
-      size = std::min(size * group.systems.back()->stateCount(), MaxStates + 1);
+      size = std::min(size * group.systems.back()->stateCount(), tuning::MaxExclusionProductStates + 1);
     }
-    if (size <= MaxStates)
+    if (size <= tuning::MaxExclusionProductStates)
       explore(group);
   }
   return group.reached.empty() ? nullptr : &group;

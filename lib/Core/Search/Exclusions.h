@@ -55,7 +55,6 @@ private:
     }
     size_t positionOf(uint32_t component) const { return llvm::find(components, component) - components.begin(); }
   };
-  static constexpr size_t MaxStates = size_t(1) << 12, MaxWork = size_t(1) << 23;
 
   void addEntry(Action action, uint32_t component, uint32_t other);
   const Group *groupOf(std::vector<uint32_t> components);

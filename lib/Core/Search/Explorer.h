@@ -13,6 +13,7 @@
 #include "WorkGauge.h"
 
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Tuning.h"
 
 #include <atomic>
 #include <barrier>
@@ -95,12 +96,7 @@ private:
       return states.batchSize();
     return 128;
   }
-  static constexpr size_t CheckInterval = 4096;
-  static constexpr Work WorkBetweenChecks = 20 * WorkPerMillisecond;
   Work workAtCheck = 0;
-  static constexpr size_t SmallSearch = 200'000;
-  static constexpr size_t LevelForMany = 512;
-  static constexpr size_t StatesForMany = 8192;
 
   struct alignas(64) Worker {
     Worker(Explorer &explorer, unsigned ownNumber)
@@ -195,7 +191,8 @@ template <typename Store> void Explorer<Store>::beginLevel() {
     bounds.push_back(states.states().size(k));
   levelTotal = levelSize(levelCount() - 1);
   transitionsBefore = transitionCount();
-  gauge.note(statesBefore, workers.front().buffer.reductionWork, product.workOf(statesBefore, transitionsBefore));
+  gauge.recordSample(statesBefore, workers.front().buffer.reductionWork,
+                     product.workOf(statesBefore, transitionsBefore));
   statesBefore = states.states().size();
   blockSize = std::clamp<size_t>(levelTotal / (jobs() * 8), 64, 4096);
   cursor.store(0, std::memory_order_relaxed);
@@ -216,7 +213,7 @@ template <typename Store>
 Budget::Limit Explorer<Store>::pay(uint64_t stateCount, uint64_t transitions, uint64_t expectedTransitions) {
   Work due = product.workOf(statesBefore, expectedTransitions) +
              (paysInAdvance ? gauge.workOf(statesBefore) : workers.front().buffer.reductionWork);
-  if (due < paid + WorkBatch)
+  if (due < paid + tuning::SearchWorkBatch)
     return Budget::Limit::None;
   showProgress(stateCount, transitions);
   Work before = std::exchange(paid, due);
@@ -269,13 +266,14 @@ template <typename Store> template <typename Visitor> void Explorer<Store>::work
       settle(w, visitor);
       return;
     }
-    if (w.number == 0 &&
-        (w.expansions++ % CheckInterval == 0 || w.buffer.reductionWork > workAtCheck + WorkBetweenChecks)) {
+    if (w.number == 0 && (w.expansions++ % tuning::ExplorerPollInterval == 0 ||
+                          w.buffer.reductionWork > workAtCheck + tuning::MaxExplorerWorkBetweenPolls)) {
       workAtCheck = w.buffer.reductionWork;
       showProgress(states.states().size(), w.transitions * jobs());
       if (Budget::Limit reached = budget.exceeded(); reached != Budget::Limit::None)
         return halt(reached);
-      if (size_t found = states.states().size(); found > SmallSearch && !budget.allowsStates(found - found / 8))
+      if (size_t found = states.states().size();
+          found > tuning::MaxStatesForFinishingLevel && !budget.allowsStates(found - found / 8))
         return halt(Budget::Limit::Memory);
     }
     auto s = states.states().state(w.owner, w.next++);
@@ -333,7 +331,7 @@ typename Explorer<Store>::Phase Explorer<Store>::supervise(Visitor &visitor) {
     beginLevel();
     if (paysInAdvance && !payForLevel())
       return Phase::Done;
-    if (jobs() == 1 || levelTotal >= LevelForMany)
+    if (jobs() == 1 || levelTotal >= tuning::MinStatesForParallelLevel)
       return Phase::Level;
     work(workers.front(), visitor);
     while (stopped.load(std::memory_order_relaxed) && limit == Budget::Limit::None && !endedByVisitor) {
@@ -391,7 +389,7 @@ template <typename Store> template <typename Visitor> Budget::Limit Explorer<Sto
     beginLevel();
   }
   phase = Phase::Level;
-  while (phase != Phase::Done && (states.states().size() < StatesForMany || gauge.isMeasuring())) {
+  while (phase != Phase::Done && (states.states().size() < tuning::MinStatesForSearchThreads || gauge.isMeasuring())) {
     phase = supervise(visitor);
     if (phase == Phase::Level)
       work(workers.front(), visitor);
@@ -416,19 +414,19 @@ template <typename Store> template <typename Body> void Explorer<Store>::forEach
   std::atomic<size_t> taken{0};
   size_t total = levelSize(level);
   auto run = [&](unsigned worker) {
-    constexpr size_t Block = 256;
-    for (size_t begin; (begin = taken.fetch_add(Block, std::memory_order_relaxed)) < total;) {
+    for (size_t begin; (begin = taken.fetch_add(tuning::LevelScanBlockStates, std::memory_order_relaxed)) < total;) {
       size_t passed = 0;
       for (unsigned owner = 0; owner < jobs(); ++owner) {
         size_t size = levelEnd(level, owner) - levelBegin(level, owner);
-        size_t from = std::max(begin, passed), to = std::min({begin + Block, total, passed + size});
+        size_t from = std::max(begin, passed),
+               to = std::min({begin + tuning::LevelScanBlockStates, total, passed + size});
         for (size_t i = from; i < to; ++i)
           body(worker, states.states().state(owner, levelBegin(level, owner) + i - passed));
         passed += size;
       }
     }
   };
-  if (total < LevelForMany || jobs() == 1)
+  if (total < tuning::MinStatesForParallelLevel || jobs() == 1)
     return run(0);
   std::vector<Thread> threads = startThreads(jobs(), run);
   run(0);
@@ -447,7 +445,7 @@ auto withExplorer(const Product &product, const Budget &budget, const ExplorerOp
     Explorer<PlainStore<1>> explorer(product, budget, options.jobs);
     return body(explorer);
   }
-  if (options.compress && product.words() >= CompressFrom) {
+  if (options.compress && product.words() >= tuning::MinWordsForTreeCompression) {
     Explorer<TreeStore> explorer(product, budget, options.jobs);
     return body(explorer);
   }

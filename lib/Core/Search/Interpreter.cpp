@@ -14,7 +14,8 @@ Interpreter::Interpreter(const Network &network) : network(network), rest(networ
   for (auto [i, component] : llvm::enumerate(network.components))
     for (Action action = 1; action <= component.lts->alphabet().size(); ++action)
       owners[component.lts->alphabet().label(action)].emplace_back(i, action);
-  // To find the enabled labels quickly, test each label first in the component with the fewest transitions per state among those that have it. A property automaton would be a bad choice, since it offers nearly everything.
+  // To find the enabled labels quickly, test each label first in the component with the fewest transitions per state
+  // among those that have it. A property automaton would be a bad choice, since it offers nearly everything.
   auto choicesOf = [&](auto owner) {
     const Lts &lts = *network.components[owner.first].lts;
     return lts.transitionCount() / std::max<size_t>(lts.stateCount(), 1);
@@ -66,7 +67,7 @@ std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const 
       addSynchronized(c, label, result);
   applyPriority(result);
   for (Move &move : result)
-    move.label = network.visible(move.label);
+    move.label = network.visibleLabelOf(move.label);
   return result;
 }
 
@@ -90,7 +91,7 @@ void Interpreter::addSynchronized(const Configuration &c, LabelId label, std::ve
 void Interpreter::applyPriority(std::vector<Move> &moves) const {
   if (!network.priority)
     return;
-  auto isLow = [&](const Move &move) { return network.isLow(move.visibleLabel); };
+  auto isLow = [&](const Move &move) { return network.hasLowPriority(move.visibleLabel); };
   if (!llvm::all_of(moves, isLow))
     llvm::erase_if(moves, isLow);
 }
@@ -104,7 +105,8 @@ bool Interpreter::allows(const Configuration &c, const Step &step) const {
   llvm::SmallVector<std::pair<uint32_t, Action>, 2> movers = owners.lookup(rule);
   if (rule == LabelTable::Tau && step.movers.size() == 1 && step.movers.front() < c.size())
     movers = {{step.movers.front(), TauAction}};
-  if (isInError(c) || movers.empty() || movers.size() != step.movers.size() || step.label != network.visible(rule))
+  if (isInError(c) || movers.empty() || movers.size() != step.movers.size() ||
+      step.label != network.visibleLabelOf(rule))
     return false;
   for (auto [i, action] : movers) {
     const uint32_t *mover = llvm::find(step.movers, i);
@@ -113,7 +115,8 @@ bool Interpreter::allows(const Configuration &c, const Step &step) const {
                             Transition{action, step.targets[mover - step.movers.begin()]}))
       return false;
   }
-  return !network.isLow(rule) || llvm::all_of(offeredRules(c), [&](LabelId other) { return network.isLow(other); });
+  return !network.hasLowPriority(rule) ||
+         llvm::all_of(offeredRules(c), [&](LabelId other) { return network.hasLowPriority(other); });
 }
 
 ReplayOutcome Interpreter::outcome(const Configuration &c) const {
@@ -121,7 +124,7 @@ ReplayOutcome Interpreter::outcome(const Configuration &c) const {
     return ReplayOutcome::Error;
   if (canMove(c))
     return ReplayOutcome::Running;
-  bool rests = rest.mayRest([&](size_t i) { return rest.standing(i, *network.components[i].lts, c[i]); });
+  bool rests = rest.mayRest([&](size_t i) { return rest.statusOf(i, *network.components[i].lts, c[i]); });
   return rests ? ReplayOutcome::Terminated : ReplayOutcome::Deadlock;
 }
 

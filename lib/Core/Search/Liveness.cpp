@@ -122,7 +122,7 @@ template <unsigned Words> bool TerminalVisitor<Words>::prove(RowSweeps &sweeps) 
     }
     return false;
   };
-  return sets.empty() && sweeps.clearTerminalSets(isHarmless({}, true), isHarmless);
+  return sets.empty() && sweeps.proveTerminalSetsHarmless(isHarmless({}, true), isHarmless);
 }
 
 template <unsigned Words> std::optional<uint32_t> TerminalVisitor<Words>::complete(const ComponentView &component) {

@@ -13,6 +13,7 @@
 #include "StateStore.h"
 
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/ScopeExit.h"
 
@@ -23,7 +24,8 @@
 
 namespace tenon::detail {
 
-/// A function that appends the successors of a state to a buffer. They must depend only on the state. Each thread uses its own copy of the function.
+/// A function that appends the successors of a state to a buffer. They must depend only on the state. Each thread uses
+/// its own copy of the function.
 template <unsigned Words>
 using SuccessorFunction = std::function<void(Expander<Words> &, const uint64_t *, SuccessorBuffer &)>;
 
@@ -31,11 +33,13 @@ using SuccessorFunction = std::function<void(Expander<Words> &, const uint64_t *
 struct Frontier {
   std::deque<StateId> queue{0};
   std::vector<bool> seen{true};
-  uint64_t found = 1, visited = 0, transitions = 0, depth = 0, levelEnd = 1;
-  double representedStates = 0; ///< Under symmetry reduction, an estimate of how many concrete states the visited states represent.
+  uint64_t foundCount = 1, visitedCount = 0, transitions = 0, depth = 0, levelEnd = 1;
+  double representedStates =
+      0; ///< Under symmetry reduction, an estimate of how many concrete states the visited states represent.
 };
 
-/// Grows a state table that `jobs` threads insert into. None of them may use it meanwhile. Returns false on failure, after which the table is unusable.
+/// Grows a state table that `jobs` threads insert into. None of them may use it meanwhile. Returns false on failure,
+/// after which the table is unusable.
 template <unsigned Words> bool growTable(StateTable<Words> &table, unsigned jobs, const Budget &budget) {
   if (!table.beginGrowth(budget))
     return false;
@@ -50,18 +54,20 @@ template <unsigned Words> bool growTable(StateTable<Words> &table, unsigned jobs
   return grown == jobs;
 }
 
-/// Finds or inserts successor states in a state table, in batches so that memory can be prefetched. Each inserting thread needs its own object.
+/// Finds or inserts successor states in a state table, in batches so that memory can be prefetched. Each inserting
+/// thread needs its own object.
 class SuccessorLookup {
 public:
-  /// Inserts the buffer's successors into the table, and sets `out` to the transitions with their state numbers. Does nothing unless the result is Room::Enough.
+  /// Inserts the buffer's successors into the table, and sets `out` to the transitions with their state numbers. Does
+  /// nothing unless the result is Room::Enough.
   template <unsigned Words>
   Room run(StateTable<Words> &table, unsigned writer, const Budget &budget, SuccessorBuffer &buffer,
            std::vector<Transition> &out) {
     if (Room room = table.reserve(writer, buffer.size(), budget); room != Room::Enough)
       return room;
     out.resize(buffer.size());
-    for (size_t first = 0; first < out.size(); first += Batch) {
-      size_t n = std::min(Batch, out.size() - first);
+    for (size_t first = 0; first < out.size(); first += tuning::SuccessorLookupBatch) {
+      size_t n = std::min(tuning::SuccessorLookupBatch, out.size() - first);
       for (size_t k = 0; k < n; ++k) {
         hashes[k] = table.hash(buffer.vector(first + k));
         slots[k] = table.home(hashes[k]);
@@ -79,9 +85,8 @@ public:
   }
 
 private:
-  static constexpr size_t Batch = 128;
-  uint64_t hashes[Batch] = {};
-  uint32_t slots[Batch] = {};
+  uint64_t hashes[tuning::SuccessorLookupBatch] = {};
+  uint32_t slots[tuning::SuccessorLookupBatch] = {};
 };
 
 /// What one thread needs to expand states.
@@ -107,10 +112,6 @@ public:
   template <typename Visitor> Budget::Limit run(Frontier &frontier, Visitor visit);
 
 private:
-  static constexpr size_t BlockSuccessors = 1024;
-  static constexpr size_t BlocksForJob = 32;
-  static constexpr size_t CheckInterval = 4096;
-
   struct alignas(64) Block {
     std::vector<StateId> sources;
     std::vector<Transition> transitions;
@@ -122,7 +123,7 @@ private:
 
   void startWorkers();
   void issueBlocks(const Frontier &frontier);
-  void compute(Block &block, Job &job);
+  void expandBlock(Block &block, Job &job);
   void workUntil(const bool &isDone, std::condition_variable &news, Job &job);
   template <typename Visitor> bool visitBlock(const Block &block, Frontier &frontier, Visitor &visit);
 
@@ -135,10 +136,10 @@ private:
   size_t blockSize = 1;
   std::vector<StateId> newStates;
 
-  std::vector<Block> ring{1};
+  std::vector<Block> blockRing{1};
   /// The numbers of blocks handed out, claimed by a thread, and passed to the visitor.
   size_t issuedBlocks = 0, claimedBlocks = 0, visitedBlocks = 0;
-  bool isOver = false;
+  bool isShuttingDown = false;
   std::atomic<bool> hasFailed = false;
   std::mutex mutex;
   std::shared_mutex growthMutex;
@@ -148,22 +149,23 @@ private:
 
 /// Starts the worker threads. No block of states may be in progress, because the ring buffer of blocks is resized.
 template <unsigned Words> void OrderedSearch<Words>::startWorkers() {
-  ring.resize(jobs * BlocksForJob);
+  blockRing.resize(jobs * tuning::OrderedSearchBlocksPerThread);
   // Each thread makes its own copy of the successor function, which avoids false sharing.
   auto pattern = std::make_shared<const SuccessorFunction<Words>>(callerJob.successors);
   threads = startThreads(jobs, [this, pattern](unsigned number) {
     Job job(product, number, *pattern);
-    workUntil(isOver, hasWork, job);
+    workUntil(isShuttingDown, hasWork, job);
   });
 }
 
-/// Cuts blocks of states from the queue, and offers them to the worker threads. Waking a thread costs about as much as expanding a block, so many blocks are issued at once, and a single block wakes no thread.
+/// Cuts blocks of states from the queue, and offers them to the worker threads. Waking a thread costs about as much as
+/// expanding a block, so many blocks are issued at once, and a single block wakes no thread.
 template <unsigned Words> void OrderedSearch<Words>::issueBlocks(const Frontier &frontier) {
-  size_t waiting = issuedBlocks - visitedBlocks, size = frontier.found - frontier.visited, end = issuedBlocks;
-  if (waiting > ring.size() / 2 || size - statesInFlight < waiting * blockSize)
+  size_t waiting = issuedBlocks - visitedBlocks, size = frontier.foundCount - frontier.visitedCount, end = issuedBlocks;
+  if (waiting > blockRing.size() / 2 || size - statesInFlight < waiting * blockSize)
     return;
-  for (; end - visitedBlocks < ring.size() && statesInFlight < size; ++end) {
-    Block &block = ring[end % ring.size()];
+  for (; end - visitedBlocks < blockRing.size() && statesInFlight < size; ++end) {
+    Block &block = blockRing[end % blockRing.size()];
     block.isReady = false;
     block.sources.resize(std::min(blockSize, size - statesInFlight));
     for (StateId &s : block.sources)
@@ -176,7 +178,7 @@ template <unsigned Words> void OrderedSearch<Words>::issueBlocks(const Frontier 
     hasWork.notify_all();
 }
 
-template <unsigned Words> void OrderedSearch<Words>::compute(Block &block, Job &job) {
+template <unsigned Words> void OrderedSearch<Words>::expandBlock(Block &block, Job &job) {
   job.buffer.clear();
   block.rowEnds.clear();
   for (StateId s : block.sources) {
@@ -202,9 +204,9 @@ void OrderedSearch<Words>::workUntil(const bool &isDone, std::condition_variable
       news.wait(lock, [&] { return isDone || claimedBlocks != issuedBlocks; });
       continue;
     }
-    Block &block = ring[claimedBlocks++ % ring.size()];
+    Block &block = blockRing[claimedBlocks++ % blockRing.size()];
     lock.unlock();
-    compute(block, job);
+    expandBlock(block, job);
     lock.lock();
     block.isReady = true;
     hasResult.notify_one();
@@ -218,9 +220,9 @@ bool OrderedSearch<Words>::visitBlock(const Block &block, Frontier &frontier, Vi
   size_t known = frontier.seen.size();
   for (size_t k = 0, begin = 0; k < block.sources.size(); begin = block.rowEnds[k++]) {
     llvm::ArrayRef<Transition> row(block.transitions.data() + begin, block.rowEnds[k] - begin);
-    if (frontier.visited++ == frontier.levelEnd) {
+    if (frontier.visitedCount++ == frontier.levelEnd) {
       ++frontier.depth;
-      frontier.levelEnd = frontier.found;
+      frontier.levelEnd = frontier.foundCount;
     }
     frontier.queue.pop_front();
     newStates.clear();
@@ -228,14 +230,14 @@ bool OrderedSearch<Words>::visitBlock(const Block &block, Frontier &frontier, Vi
       if (t.target < known ? frontier.seen[t.target] : t.target == ErrorState)
         continue;
       if (t.target >= known) {
-        known = t.target + BlockSuccessors;
+        known = t.target + tuning::OrderedSearchBlockSuccessors;
         frontier.seen.resize(known);
       }
       frontier.seen[t.target] = true;
       frontier.queue.push_back(t.target);
       newStates.push_back(t.target);
     }
-    frontier.found += newStates.size();
+    frontier.foundCount += newStates.size();
     frontier.transitions += row.size();
     if (!visit(block.sources[k], row, llvm::ArrayRef(newStates)))
       return false;
@@ -248,7 +250,7 @@ template <typename Visitor>
 Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
   auto dismiss = [&] {
     std::unique_lock lock(mutex);
-    isOver = true;
+    isShuttingDown = true;
     lock.unlock();
     hasWork.notify_all();
     threads.clear();
@@ -256,11 +258,11 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
   llvm::scope_exit atExit(dismiss);
   Work unpaid = product.setUpWork();
   for (size_t nextCheck = 0; !frontier.queue.empty();) {
-    if (!budget.allowsStates(frontier.found))
+    if (!budget.allowsStates(frontier.foundCount))
       return Budget::Limit::Memory;
-    if (frontier.visited >= nextCheck || unpaid >= 4 * WorkBatch) {
-      nextCheck = frontier.visited + CheckInterval;
-      budget.progress({frontier.found,
+    if (frontier.visitedCount >= nextCheck || unpaid >= 4 * tuning::SearchWorkBatch) {
+      nextCheck = frontier.visitedCount + tuning::OrderedSearchPollInterval;
+      budget.progress({frontier.foundCount,
                        frontier.transitions,
                        frontier.depth,
                        frontier.representedStates,
@@ -270,20 +272,22 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
         return limit;
     }
     // Start the threads only after some work, so that small searches do not pay for them.
-    if (jobs > 1 && ring.size() == 1 && frontier.transitions >= BlocksForJob * BlockSuccessors)
+    if (jobs > 1 && blockRing.size() == 1 &&
+        frontier.transitions >= tuning::OrderedSearchBlocksPerThread * tuning::OrderedSearchBlockSuccessors)
       startWorkers();
     issueBlocks(frontier);
-    Block &block = ring[visitedBlocks++ % ring.size()];
-    if (ring.size() == 1) {
+    Block &block = blockRing[visitedBlocks++ % blockRing.size()];
+    if (blockRing.size() == 1) {
       ++claimedBlocks;
-      compute(block, callerJob);
+      expandBlock(block, callerJob);
     } else {
       workUntil(block.isReady, hasResult, callerJob);
     }
     unpaid += block.work;
     if (hasFailed || !visitBlock(block, frontier, visit))
       break;
-    blockSize = 1 + BlockSuccessors * block.sources.size() / (block.sources.size() + block.transitions.size());
+    blockSize = 1 + tuning::OrderedSearchBlockSuccessors * block.sources.size() /
+                        (block.sources.size() + block.transitions.size());
   }
   // Join the workers before reading `hasFailed`, because a block that is no longer needed can still fail to grow the
   // table.
@@ -294,7 +298,7 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
 
 /// Inserts the initial state into a table. Returns false if there is no room.
 template <unsigned Words>
-bool startTable(StateTable<Words> &table, const std::vector<uint64_t> &initial, const Budget &budget) {
+bool insertInitialState(StateTable<Words> &table, const std::vector<uint64_t> &initial, const Budget &budget) {
   if (!table.reserve(1, budget))
     return false;
   uint64_t hash = table.hash(initial.data());

@@ -3,6 +3,7 @@
 #include "PartialOrder.h"
 
 #include "tenon/Support/ExpensiveChecks.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -27,12 +28,11 @@ std::optional<std::string> StubbornSets::whyNot(const Network &network) {
 }
 
 void StubbornSets::buildOffers() {
-  constexpr size_t MaxWords = size_t(1) << 20;
   for (const Component &component : network.components) {
     const Lts &lts = *component.lts;
     std::vector<uint64_t> &sets = offerSets->emplace_back();
     size_t words = lts.alphabet().size() / 64 + 1;
-    if (words * lts.stateCount() > MaxWords)
+    if (words * lts.stateCount() > tuning::MaxOfferedActionSetWords)
       continue;
     sets.assign(words * lts.stateCount(), 0);
     for (StateId s = 0; s < lts.stateCount(); ++s)

@@ -2,6 +2,8 @@
 
 #include "Product.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <cassert>
@@ -25,12 +27,12 @@ static const Network &noComponents() {
 }
 
 Product::Product(const NextState &source)
-    : net(noComponents()), nextState(&source), wordCount(source.endsOfFields().size()), stateWork(source.workOfState()),
+    : net(noComponents()), nextState(&source), wordCount(source.fieldEndMask().size()), stateWork(source.workOfState()),
       transitionWork(15 + 15 * wordCount), error(true) {}
 
-std::vector<uint64_t> Product::endsOfFields() const {
+std::vector<uint64_t> Product::fieldEndMask() const {
   if (nextState)
-    return nextState->endsOfFields();
+    return nextState->fieldEndMask();
   std::vector<uint64_t> ends = initial();
   for (const Field &f : fields)
     ends[f.word] |= llvm::bit_floor(f.mask) << f.shift;
@@ -103,7 +105,7 @@ void Product::buildDeltas() {
   for (auto [c, component] : llvm::enumerate(net.components)) {
     const Lts &lts = *component.lts;
     size_t n = lts.stateCount();
-    if (n * lts.alphabet().size() > MaxTableEntries)
+    if (n * lts.alphabet().size() > tuning::MaxComponentTableEntries)
       continue;
     deltas[c].assign(n * lts.alphabet().size(), Special);
     for (StateId s = 0; s < n; ++s) {
@@ -161,7 +163,7 @@ void Product::addSlice(Slice slice) {
     uint32_t firstWord = std::min(last.firstWord, slice.firstWord);
     uint32_t endWord = std::max(last.firstWord + last.rowWords, slice.firstWord + slice.rowWords);
     bool isAdjacent = last.field.word == slice.field.word && last.field.shift + last.field.bits == slice.field.shift;
-    if (isAdjacent && last.field.bits + slice.field.bits <= MaxSliceBits &&
+    if (isAdjacent && last.field.bits + slice.field.bits <= tuning::MaxJointLookupBits &&
         endWord - firstWord <= last.rowWords + slice.rowWords) {
       Slice joint;
       joint.field = last.field;
@@ -212,7 +214,7 @@ void Product::buildEnabledSets() {
     if (global.size() == 1)
       continue;
     size_t rowWords = global.back() / 64 - global[1] / 64 + 1;
-    if (rowWords * net.components[c].lts->stateCount() > MaxTableEntries) {
+    if (rowWords * net.components[c].lts->stateCount() > tuning::MaxComponentTableEntries) {
       SparseComponent large{c, 0, {}};
       large.foreign = foreignActions(global, large.firstWord);
       sparse.push_back(std::move(large));
@@ -232,9 +234,9 @@ void Product::buildPriority() {
     return;
   lowSet.assign(setWords, 0);
   for (Action a = 1; a <= actions.size(); ++a)
-    if (net.isLow(actions.label(a)))
+    if (net.hasLowPriority(actions.label(a)))
       lowSet[a / 64] |= uint64_t(1) << (a % 64);
-  tauIsLow = net.isLow(LabelTable::Tau);
+  tauIsLow = net.hasLowPriority(LabelTable::Tau);
 }
 
 void Product::buildWatcher() {

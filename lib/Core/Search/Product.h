@@ -23,8 +23,6 @@
 
 namespace tenon::detail {
 
-constexpr Work WorkBatch = WorkPerMillisecond / 2;
-
 using tenon::SuccessorBuffer;
 
 /// The immutable tables for one network. The network must outlive it.
@@ -50,7 +48,7 @@ public:
     vector[f.word] = (vector[f.word] & ~(f.mask << f.shift)) | uint64_t(s) << f.shift;
   }
   /// The vector that has the highest bit of each field.
-  std::vector<uint64_t> endsOfFields() const;
+  std::vector<uint64_t> fieldEndMask() const;
   StateId observerState(const uint64_t *vector) const { return componentState(vector, net.components.size()); }
   /// Whether a state without successors is successful termination.
   bool isEnd(const uint64_t *vector) const;
@@ -59,13 +57,13 @@ public:
   /// Whether a state without successors is no deadlock.
   bool mayRest(const uint64_t *vector) const;
   const RestRule &rest() const { return restRule; }
-  RestRule::Standing standing(size_t component, StateId s) const {
-    return restRule.standing(component, *net.components[component].lts, s);
+  RestRule::LeafStatus standing(size_t component, StateId s) const {
+    return restRule.statusOf(component, *net.components[component].lts, s);
   }
   /// Whether some component or the observer has a transition to ERROR.
   bool hasError() const { return error; }
   /// The label of an action after hiding.
-  LabelId visible(Action action) const { return net.visible(actions.label(action)); }
+  LabelId visible(Action action) const { return net.visibleLabelOf(actions.label(action)); }
 
   /// What it takes to expand so many states, and to look up the targets of so many transitions.
   Work workOf(uint64_t states, uint64_t transitions) const { return states * stateWork + transitions * transitionWork; }
@@ -124,8 +122,6 @@ private:
   /// No unique non-ERROR target: the row must be read. All smaller values are differences of two state numbers.
   static constexpr uint32_t Special = uint32_t(1) << 31;
   static constexpr uint32_t Blocked = Special + 1;
-  static constexpr size_t MaxTableEntries = size_t(1) << 22;
-  static constexpr unsigned MaxSliceBits = 8;
 
   void layOutFields();
   void buildActions();

@@ -5,6 +5,8 @@
 #include "OrderedSearch.h"
 #include "Symmetry.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 namespace tenon {
@@ -73,10 +75,9 @@ bool ReducedExplorer<Words>::look(StateId s, llvm::ArrayRef<Transition> row, llv
     error = s;
   if (isSettled())
     return false;
-  constexpr uint64_t Sample = 16;
-  if (symmetry && frontier.visited % Sample == 0)
-    frontier.representedStates += Sample * symmetry->orbitSize(table.vector(s));
-  states = frontier.found;
+  if (symmetry && frontier.visitedCount % tuning::OrbitSizeSampleInterval == 0)
+    frontier.representedStates += tuning::OrbitSizeSampleInterval * symmetry->orbitSize(table.vector(s));
+  states = frontier.foundCount;
   parents.resize(frontier.seen.size());
   for (StateId target : fresh)
     parents[target] = s;
@@ -87,7 +88,7 @@ template <unsigned Words> Budget::Limit ReducedExplorer<Words>::explore() {
   std::vector<uint64_t> initial = product.initial();
   if (symmetry)
     symmetry->canonicalize(initial.data());
-  if (!startTable(table, initial, budget))
+  if (!insertInitialState(table, initial, budget))
     return Budget::Limit::Memory;
   Budget::Limit limit = Budget::Limit::None;
   while (limit == Budget::Limit::None && !isSettled() && !frontier.queue.empty())

@@ -2,17 +2,21 @@
 
 #include "RowSweeps.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include <random>
 
 namespace tenon::detail {
 
-inline bool RowSweeps::leadsTo(Row row, Mark value) const {
+inline bool RowSweeps::hasSuccessorMarked(Row row, Mark value) const {
   return std::ranges::any_of(row, [&](StateId target) { return mark(target) == value; });
 }
 
-/// Visits each state `s` with the mark `from`, and sets its mark to `rule(s, successors)`. Returns the number of changes.
+/// Visits each state `s` with the mark `from`, and sets its mark to `rule(s, successors)`. Returns the number of
+/// changes.
 template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
-  hasGivenUp = hasGivenUp || work > MaxReadsPerRow * marks.size() || budget.exceeded() != Budget::Limit::None;
+  hasGivenUp = hasGivenUp || work > tuning::MaxLivenessSweepReadsPerState * marks.size() ||
+               budget.exceeded() != Budget::Limit::None;
   if (hasGivenUp)
     return 0;
   std::atomic<uint64_t> allRead = 0, allChanged = 0;
@@ -24,7 +28,7 @@ template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
         continue;
       ++read;
       if (Mark next = rule(s, segment.row(s)); next != from) {
-        set(s, next);
+        setMark(s, next);
         ++changed;
       }
     }
@@ -44,10 +48,12 @@ template <typename Rule> void RowSweeps::sweepToFixpoint(Mark from, Rule rule) {
     backwards = !backwards;
 }
 
-/// Clears (rules out) the states without successors, and all states that can reach a cleared state. A terminal SCC is closed under successors, so none of these states is in a violating one.
+/// Clears (rules out) the states without successors, and all states that can reach a cleared state. A terminal SCC is
+/// closed under successors, so none of these states is in a violating one.
 void RowSweeps::clearPredecessors() {
-  sweepToFixpoint(Uncleared,
-                  [&](StateId, Row row) { return row.empty() || leadsTo(row, Cleared) ? Cleared : Uncleared; });
+  sweepToFixpoint(Undecided, [&](StateId, Row row) {
+    return row.empty() || hasSuccessorMarked(row, Cleared) ? Cleared : Undecided;
+  });
 }
 
 /// Marks the waiting states as reached, along with all undecided states that are reachable from them through undecided
@@ -56,35 +62,36 @@ void RowSweeps::markReachable() {
   sweepToFixpoint(Waiting, [&](StateId, Row row) {
     // A data race can mark a reached state as waiting again, which is harmless.
     for (StateId target : row)
-      if (mark(target) == Uncleared)
-        set(target, Waiting);
+      if (mark(target) == Undecided)
+        setMark(target, Waiting);
     return Reached;
   });
 }
 
 /// Rules out the states that are not reachable from an accepting state through undecided states.
-void RowSweeps::keepAfterAccepting(StateTest isAccepting) {
-  sweep(Uncleared, [&](StateId s, Row) { return isAccepting(s) ? Waiting : Uncleared; });
+void RowSweeps::keepReachableFromAccepting(StateTest isAccepting) {
+  sweep(Undecided, [&](StateId s, Row) { return isAccepting(s) ? Waiting : Undecided; });
   markReachable();
-  sweep(Uncleared, [](StateId, Row) { return Cleared; });
-  sweep(Reached, [](StateId, Row) { return Uncleared; });
+  sweep(Undecided, [](StateId, Row) { return Cleared; });
+  sweep(Reached, [](StateId, Row) { return Undecided; });
 }
 
 /// Rules out the states that cannot reach an accepting state through undecided states.
-void RowSweeps::keepBeforeAccepting(StateTest isAccepting) {
-  sweep(Uncleared, [&](StateId s, Row) { return isAccepting(s) ? Uncleared : Waiting; });
-  sweepToFixpoint(Waiting, [&](StateId, Row row) { return leadsTo(row, Uncleared) ? Uncleared : Waiting; });
+void RowSweeps::keepReachingAccepting(StateTest isAccepting) {
+  sweep(Undecided, [&](StateId s, Row) { return isAccepting(s) ? Undecided : Waiting; });
+  sweepToFixpoint(Waiting, [&](StateId, Row row) { return hasSuccessorMarked(row, Undecided) ? Undecided : Waiting; });
   sweep(Waiting, [](StateId, Row) { return Cleared; });
 }
 
 std::optional<StateId> RowSweeps::findUndecided() const {
   for (StateId s = 0; s < marks.size(); ++s)
-    if (mark(s) == Uncleared && rows.find(s))
+    if (mark(s) == Undecided && rows.find(s))
       return s;
   return std::nullopt;
 }
 
-/// Returns a random path from `start`, which is likely to enter a terminal SCC. Neither ERROR nor a state without successors may be reachable from `start`.
+/// Returns a random path from `start`, which is likely to enter a terminal SCC. Neither ERROR nor a state without
+/// successors may be reachable from `start`.
 std::vector<StateId> RowSweeps::randomPath(StateId start) const {
   std::minstd_rand random(start);
   std::vector<StateId> path{start};
@@ -97,21 +104,23 @@ std::vector<StateId> RowSweeps::randomPath(StateId start) const {
 
 /// Returns all states that are reachable from `start`. They must all be undecided.
 std::vector<StateId> RowSweeps::reachableStates(StateId start) {
-  set(start, Waiting);
+  setMark(start, Waiting);
   markReachable();
   std::vector<StateId> members;
   for (StateId s = 0; s < marks.size(); ++s) {
     if (mark(s) == Reached) {
       members.push_back(s);
-      set(s, Uncleared);
+      setMark(s, Undecided);
     }
   }
   return members;
 }
 
-/// Repeatedly picks a pivot state at the end of a random path. If the pivot is in a terminal SCC, that SCC consists of the states reachable from it. A second random path from the pivot often shows enough of them for `isHarmless` to accept, without visiting them all.
-bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
-  bool stops = sweep(Uncleared, [](StateId, Row row) { return row.empty() ? Cleared : Uncleared; }) != 0;
+/// Repeatedly picks a pivot state at the end of a random path. If the pivot is in a terminal SCC, that SCC consists of
+/// the states reachable from it. A second random path from the pivot often shows enough of them for `isHarmless` to
+/// accept, without visiting them all.
+bool RowSweeps::proveTerminalSetsHarmless(bool mayStop, SetTest isHarmless) {
+  bool stops = sweep(Undecided, [](StateId, Row row) { return row.empty() ? Cleared : Undecided; }) != 0;
   if (stops && !mayStop)
     return false;
   if (stops || rows.reachesError())
@@ -128,14 +137,14 @@ bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
       work += 8 * members.size();
     }
     for (StateId s : path)
-      set(s, Cleared);
+      setMark(s, Cleared);
     clearPredecessors();
   }
   return false;
 }
 
 bool RowSweeps::excludeAcceptingSets(StateTest isAccepting) {
-  keepBeforeAccepting(isAccepting);
+  keepReachingAccepting(isAccepting);
   clearPredecessors();
   return !hasGivenUp && !findUndecided();
 }
@@ -143,10 +152,10 @@ bool RowSweeps::excludeAcceptingSets(StateTest isAccepting) {
 /// Uses the OWCTY algorithm (Fisler, Fraer, Kamhi, Vardi, Yang, "Is There a Best Symbolic Cycle-Detection Algorithm?",
 /// 2001).
 bool RowSweeps::excludeAcceptingCycles(StateTest isAccepting) {
-  auto trim = [&](StateId, Row row) { return leadsTo(row, Uncleared) ? Uncleared : Cleared; };
-  keepAfterAccepting(isAccepting);
-  for (keepBeforeAccepting(isAccepting); sweep(Uncleared, trim) != 0; keepBeforeAccepting(isAccepting))
-    sweepToFixpoint(Uncleared, trim);
+  auto trim = [&](StateId, Row row) { return hasSuccessorMarked(row, Undecided) ? Undecided : Cleared; };
+  keepReachableFromAccepting(isAccepting);
+  for (keepReachingAccepting(isAccepting); sweep(Undecided, trim) != 0; keepReachingAccepting(isAccepting))
+    sweepToFixpoint(Undecided, trim);
   return !hasGivenUp && !findUndecided();
 }
 

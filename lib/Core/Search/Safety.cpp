@@ -1,6 +1,7 @@
 //===- Safety.cpp - Search for ERROR and deadlock -------------------------===//
 
 #include "tenon/Core/Search/Compose.h"
+#include "tenon/Support/Tuning.h"
 
 #include "CompactStore.h"
 #include "Explorer.h"
@@ -15,7 +16,7 @@ using namespace detail;
 
 namespace {
 
-constexpr size_t NotSighted = SIZE_MAX;
+constexpr size_t NoLevel = SIZE_MAX;
 
 /// Returns the least action that leads to ERROR, among the successors from index `first` on.
 std::optional<Action> leastErrorAction(const SuccessorBuffer &successors, size_t first) {
@@ -29,42 +30,42 @@ template <typename Explorer> class SafetyVisitor {
 public:
   SafetyVisitor(const SafetyOptions &wanted, Explorer &owner)
       : product(owner.theProduct()), options(wanted), explorer(owner),
-        canError(wanted.wantError && product.hasError()) {}
+        isErrorPossible(wanted.wantError && product.hasError()) {}
 
   Visit expanded(unsigned, uint64_t, const uint64_t *vector, const SuccessorBuffer &successors, size_t first) {
-    if (successors.size() == first && awaitsDeadlock() && !product.mayRest(vector))
+    if (successors.size() == first && isSeekingDeadlock() && !product.mayRest(vector))
       deadlock = explorer.levelCount() - 1;
-    if (awaitsError() && leastErrorAction(successors, first))
+    if (isSeekingError() && leastErrorAction(successors, first))
       error = explorer.levelCount() - 1;
-    if (!isSettled())
+    if (!isResultFinal())
       return Visit::Continue;
-    return awaitsDeadlock() ? Visit::Discard : Visit::Stop;
+    return isSeekingDeadlock() ? Visit::Discard : Visit::Stop;
   }
   void transition(unsigned, Action, StateId) {}
   bool levelDone() {
-    if (isSettled())
+    if (isResultFinal())
       return false;
     isTooLarge = options.maxStates != 0 && explorer.store().states().size() > options.maxStates;
     return !isTooLarge;
   }
 
   /// The first breadth-first level with a step to ERROR, and the first with a deadlock, or NoLevel.
-  std::atomic<size_t> error{NotSighted}, deadlock{NotSighted};
+  std::atomic<size_t> error{NoLevel}, deadlock{NoLevel};
   bool isTooLarge = false;
 
 private:
-  bool awaitsError() const { return canError && error == NotSighted; }
-  bool awaitsDeadlock() const { return options.wantDeadlock && deadlock == NotSighted; }
+  bool isSeekingError() const { return isErrorPossible && error == NoLevel; }
+  bool isSeekingDeadlock() const { return options.wantDeadlock && deadlock == NoLevel; }
   /// Returns true if deeper levels cannot change the result.
-  bool isSettled() const {
-    return (error != NotSighted || deadlock != NotSighted) &&
-           (options.stopAtFirst || (!awaitsError() && !awaitsDeadlock()));
+  bool isResultFinal() const {
+    return (error != NoLevel || deadlock != NoLevel) &&
+           (options.stopAtFirst || (!isSeekingError() && !isSeekingDeadlock()));
   }
 
   const Product &product;
   const SafetyOptions &options;
   Explorer &explorer;
-  bool canError;
+  bool isErrorPossible;
 };
 
 /// Gives uncompressed states the interface of a CompactStore, for a TraceFinder. The keys are the state numbers.
@@ -124,7 +125,8 @@ public:
   TraceFinder(const Product &source, Levels &known, const Budget &limits)
       : product(source), budget(limits), reader(known, 0), expander(source), buffer(source.words()) {}
 
-  /// Sets `result` to the paths to the ERROR and the deadlock that the search has found at these breadth-first levels. Returns false if the budget runs out first.
+  /// Sets `result` to the paths to the ERROR and the deadlock that the search has found at these breadth-first levels.
+  /// Returns false if the budget runs out first.
   bool find(size_t errorLevel, size_t deadlockLevel, FaultPaths &result);
 
 private:
@@ -139,10 +141,10 @@ private:
     size_t next, end;
   };
   bool expandGroup(Range &range, size_t level, FaultPaths &result);
-  void keepNew(size_t first, size_t level);
+  void keepNewNodes(size_t first, size_t level);
   StatePath pathTo(size_t node, std::optional<Action> toError);
-  bool isWantedFrom(size_t level) const {
-    return (error != NotSighted && error >= level) || (deadlock != NotSighted && deadlock >= level);
+  bool seeksFaultFromLevel(size_t level) const {
+    return (error != NoLevel && error >= level) || (deadlock != NoLevel && deadlock >= level);
   }
 
   const Product &product;
@@ -151,35 +153,35 @@ private:
   Expander<Words> expander;
   SuccessorBuffer buffer;
   std::vector<Node> nodes{{0, 0, TauAction, true}};
-  size_t error = NotSighted, deadlock = NotSighted, expansions = 0;
+  size_t error = NoLevel, deadlock = NoLevel, expansions = 0;
 };
 
 template <typename Levels, unsigned Words>
 bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, FaultPaths &result) {
   // Expand several groups at once, so that the lookups can be prefetched.
-  constexpr size_t Batch = 64;
   error = errorLevel;
   deadlock = deadlockLevel;
   for (std::vector<Range> stack{{0, 1}}; !stack.empty();) {
     Range &range = stack.back();
     size_t level = stack.size() - 1, first = range.end;
-    if (range.next == range.end || !isWantedFrom(level)) {
+    if (range.next == range.end || !seeksFaultFromLevel(level)) {
       stack.pop_back();
       continue;
     }
     nodes.resize(first);
-    while (range.next != range.end && nodes.size() < first + Batch)
+    while (range.next != range.end && nodes.size() < first + tuning::TraceFinderPrefetchBatch)
       if (!expandGroup(range, level, result))
-        return !isWantedFrom(0);
+        return !seeksFaultFromLevel(0);
     if (reader.compress(buffer, budget) != Room::Enough)
       break;
-    keepNew(first, level + 1);
+    keepNewNodes(first, level + 1);
     stack.push_back({first, nodes.size()});
   }
-  return !isWantedFrom(0);
+  return !seeksFaultFromLevel(0);
 }
 
-/// Expands the next group of nodes in `range` (states with the same trace). Records an ERROR or deadlock there if one is sought, and appends the successors as one new group for each action. Returns false if a limit is reached.
+/// Expands the next group of nodes in `range` (states with the same trace). Records an ERROR or deadlock there if one
+/// is sought, and appends the successors as one new group for each action. Returns false if a limit is reached.
 template <typename Levels, unsigned Words>
 bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPaths &result) {
   size_t first = nodes.size(), firstParent = range.next;
@@ -194,13 +196,13 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPa
     size_t before = buffer.size();
     if (expander.expand(vector, buffer) == 0 && level == deadlock && !product.mayRest(vector)) {
       result.deadlock = pathTo(node, std::nullopt);
-      deadlock = NotSighted;
+      deadlock = NoLevel;
     }
     if (level == error)
       if (std::optional<Action> action = leastErrorAction(buffer, before);
           action && (!toError || *action < toError->first))
         toError = {*action, node};
-    if (!isWantedFrom(level + 1))
+    if (!seeksFaultFromLevel(level + 1))
       buffer.truncate(before);
     if (reader.stage(buffer, before, budget) != Room::Enough)
       return false;
@@ -213,7 +215,7 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPa
   } while (range.next != range.end && !nodes[range.next].beginsGroup);
   if (toError) {
     result.error = pathTo(toError->second, toError->first);
-    error = NotSighted;
+    error = NoLevel;
   }
   if (range.next - firstParent > 1)
     llvm::stable_sort(llvm::drop_begin(nodes, first), [](const Node &a, const Node &b) { return a.action < b.action; });
@@ -223,7 +225,7 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPa
 }
 
 /// Removes the nodes from `first` on that are not in this level or have been visited before.
-template <typename Levels, unsigned Words> void TraceFinder<Levels, Words>::keepNew(size_t first, size_t level) {
+template <typename Levels, unsigned Words> void TraceFinder<Levels, Words>::keepNewNodes(size_t first, size_t level) {
   llvm::ArrayRef<uint64_t> unsorted = reader.drain(buffer);
   llvm::SmallVector<uint64_t, 128> keys;
   for (const Node &node : llvm::drop_begin(nodes, first))
@@ -265,12 +267,13 @@ template <unsigned Words> CompactStore &levelsOf(Explorer<CompactStoreOf<Words>>
   return explorer.store();
 }
 
-/// Finds the paths to the ERROR and the deadlock at these breadth-first levels. Returns false if the budget runs out first.
+/// Finds the paths to the ERROR and the deadlock at these breadth-first levels. Returns false if the budget runs out
+/// first.
 template <typename Store>
 bool findPaths(Explorer<Store> &explorer, size_t errorLevel, size_t deadlockLevel, const Budget &budget,
                FaultPaths &paths) {
   auto [lower, higher] = std::minmax(errorLevel, deadlockLevel);
-  auto &&levels = levelsOf(explorer, higher == NotSighted ? lower : higher);
+  auto &&levels = levelsOf(explorer, higher == NoLevel ? lower : higher);
   TraceFinder<std::remove_reference_t<decltype(levels)>, Store::VectorWords> finder(explorer.theProduct(), levels,
                                                                                     budget);
   return finder.find(errorLevel, deadlockLevel, paths);
@@ -290,11 +293,11 @@ std::optional<SafetySearch> searchWithStore(const Product &product, const Safety
   if (visitor.isTooLarge)
     result.limit = Budget::Limit::States;
   result.statistics = explorer.statistics();
-  if (visitor.error == NotSighted && visitor.deadlock == NotSighted)
+  if (visitor.error == NoLevel && visitor.deadlock == NoLevel)
     return result;
   // Prefer the deadlock: a trace to ERROR from the same level is one step longer.
-  if (options.stopAtFirst && visitor.deadlock != NotSighted)
-    visitor.error = NotSighted;
+  if (options.stopAtFirst && visitor.deadlock != NoLevel)
+    visitor.error = NoLevel;
   FaultPaths paths;
   if (!findPaths(explorer, visitor.error, visitor.deadlock, budget, paths) && result.limit == Budget::Limit::None)
     result.limit = budget.causeOfFailure();
@@ -320,23 +323,24 @@ std::optional<SafetySearch::Finding> Product::findingOf(const std::optional<Stat
   return finding;
 }
 
-/// The resumable search behind StateSearch. It stops at the first ERROR or deadlock that it is asked for, and also records a fault of the other kind. It pauses when a thread has used up its share of the transitions.
-template <typename Store> struct PortionedSearch {
-  PortionedSearch(const Product &product, const SafetyOptions &options, const Budget &budget)
+/// The resumable search behind StateSearch. It stops at the first ERROR or deadlock that it is asked for, and also
+/// records a fault of the other kind. It pauses when a thread has used up its share of the transitions.
+template <typename Store> struct ResumableSearch {
+  ResumableSearch(const Product &product, const SafetyOptions &options, const Budget &budget)
       : explorer(product, budget, options.jobs), wantsError(options.wantError), wantsDeadlock(options.wantDeadlock),
         shares(options.jobs) {}
 
   Visit expanded(unsigned worker, uint64_t, const uint64_t *vector, const SuccessorBuffer &successors, size_t first) {
-    if (successors.size() == first && deadlock == NotSighted && !explorer.theProduct().mayRest(vector))
+    if (successors.size() == first && deadlock == NoLevel && !explorer.theProduct().mayRest(vector))
       deadlock = explorer.levelCount() - 1;
-    if (error == NotSighted && leastErrorAction(successors, first))
+    if (error == NoLevel && leastErrorAction(successors, first))
       error = explorer.levelCount() - 1;
     int64_t left = shares[worker].left -= static_cast<int64_t>(successors.size() - first);
     return left < 0 || hasFound() ? Visit::Stop : Visit::Continue;
   }
   void transition(unsigned, Action, StateId) {}
   static bool levelDone() { return true; }
-  bool hasFound() const { return (wantsDeadlock && deadlock != NotSighted) || (wantsError && error != NotSighted); }
+  bool hasFound() const { return (wantsDeadlock && deadlock != NoLevel) || (wantsError && error != NoLevel); }
 
   StateSearch::Status advance(uint64_t transitions) {
     using Status = StateSearch::Status;
@@ -358,7 +362,7 @@ template <typename Store> struct PortionedSearch {
   Explorer<Store> explorer;
   bool wantsError, wantsDeadlock;
   std::vector<Share> shares;
-  std::atomic<size_t> error{NotSighted}, deadlock{NotSighted};
+  std::atomic<size_t> error{NoLevel}, deadlock{NoLevel};
 };
 
 SafetySearch searchSafety(const Network &network, const SafetyOptions &options, const Budget &budget) {
@@ -373,8 +377,8 @@ SafetySearch searchSafety(const Network &network, const SafetyOptions &options, 
 }
 
 struct StateSearch::Parts {
-  using Plain = PortionedSearch<PlainStore<0>>;
-  using Compact = PortionedSearch<CompactStoreOf<0>>;
+  using Plain = ResumableSearch<PlainStore<0>>;
+  using Compact = ResumableSearch<CompactStoreOf<0>>;
 
   Parts(const NextState &system, const SafetyOptions &wanted, const Budget &limits)
       : product(system), options(wanted), budget(limits) {}
@@ -422,19 +426,19 @@ SearchStatistics StateSearch::statistics() const {
 }
 
 bool StateSearch::hasSeenError() const {
-  return std::visit([](auto &search) { return search->error != NotSighted; }, parts->search);
+  return std::visit([](auto &search) { return search->error != NoLevel; }, parts->search);
 }
 
 bool StateSearch::hasSeenDeadlock() const {
-  return std::visit([](auto &search) { return search->deadlock != NotSighted; }, parts->search);
+  return std::visit([](auto &search) { return search->deadlock != NoLevel; }, parts->search);
 }
 
 std::optional<StatePath> StateSearch::path() {
   FaultPaths paths;
   std::visit(
       [&](auto &search) {
-        findPaths(search->explorer, search->wantsError ? search->error.load() : NotSighted,
-                  search->wantsDeadlock ? search->deadlock.load() : NotSighted, parts->budget, paths);
+        findPaths(search->explorer, search->wantsError ? search->error.load() : NoLevel,
+                  search->wantsDeadlock ? search->deadlock.load() : NoLevel, parts->budget, paths);
       },
       parts->search);
   return paths.error ? std::move(paths.error) : std::move(paths.deadlock);

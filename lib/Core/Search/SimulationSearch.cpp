@@ -5,6 +5,7 @@
 
 #include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Core/Search/SimulationSearch.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -47,7 +48,7 @@ Answers::Answers(const Lts &right, bool weak) {
   Subsets subsets(right, Subsets::OnError::Keep, /*silent=*/llvm::BitVector(1, weak));
   std::vector<Subsets::Id> closures;
   for (StateId s = 0; s < right.stateCount(); ++s) {
-    Subsets::Id closure = closures.emplace_back(subsets.close(s));
+    Subsets::Id closure = closures.emplace_back(subsets.closureOf(s));
     canEnd.push_back(right.end() && llvm::is_contained(subsets[closure], *right.end()));
     canFail.push_back(subsets.hasError(closure));
   }
@@ -76,10 +77,6 @@ public:
   void run(SimulationSearch &result);
 
 private:
-  static constexpr size_t BatchSize = 128, CheckInterval = 4096;
-  static constexpr size_t FirstSweep = 1024;
-  static constexpr unsigned MaxRelaxations = 64, SweepsAtFirst = 4;
-
   StateId rightState() const { return product.componentState(current.data(), rightField); }
   void expand(StateId pair);
   /// A move of the left that the right has no answer to, whatever comes after; None if there is none. Where the left is
@@ -99,7 +96,8 @@ private:
   void relax();
   void collectStatistics(SearchStatistics &statistics) const;
   bool isOver(size_t count) {
-    if (count % CheckInterval != CheckInterval - 1 && budget.allowsStates(table.size()))
+    if (count % tuning::SimulationPollInterval != tuning::SimulationPollInterval - 1 &&
+        budget.allowsStates(table.size()))
       return false;
     budget.progress({table.size(), moves, 0});
     limit = budget.exceededWith(table.size());
@@ -208,7 +206,7 @@ template <unsigned Words> bool PairSearch<Words>::explore() {
   if (!flush())
     return false;
   moves = 0; // So far, it is none.
-  size_t sweepAt = FirstSweep, stuckAtSweep = 0;
+  size_t sweepAt = tuning::PairsBeforeFirstSimulationSweep, stuckAtSweep = 0;
   for (; explored < table.size(); ++explored) {
     if (isOver(explored))
       return false;
@@ -218,7 +216,7 @@ template <unsigned Words> bool PairSearch<Words>::explore() {
     else
       enqueueAnswers();
     bool isLast = explored + 1 == table.size();
-    if ((isLast || pending.size() >= BatchSize) && !flush())
+    if ((isLast || pending.size() >= tuning::SimulationInsertBatch) && !flush())
       return false;
     if (!stuck.empty() && stuck.front() == 0)
       return true;
@@ -278,7 +276,7 @@ template <unsigned Words> uint32_t PairSearch<Words>::failure(bool isLeast) {
 template <unsigned Words> void PairSearch<Words>::sweep() {
   unsigned round = 0;
   for (bool changes = true; changes && depth.front() == 0; ++round) {
-    if (round >= SweepsAtFirst && std::has_single_bit(round) && propagate())
+    if (round >= tuning::SimulationSweepsBeforeCounters && std::has_single_bit(round) && propagate())
       return;
     if (limit != Budget::Limit::None)
       return;
@@ -361,7 +359,7 @@ template <unsigned Words> bool PairSearch<Words>::propagate() {
 /// Makes the depths of failing pairs smaller: trees are to be short.
 template <unsigned Words> void PairSearch<Words>::relax() {
   bool changes = true;
-  for (unsigned round = 0; changes && round < MaxRelaxations; ++round) {
+  for (unsigned round = 0; changes && round < tuning::MaxSimulationTreeShortenings; ++round) {
     changes = false;
     for (size_t pair = explored; pair-- > 0;) {
       if (depth[pair] < 2)

@@ -4,12 +4,14 @@
 
 #include "OrderedSearch.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
 
-static StateGraph expandedPart(StateGraph graph) {
-  graph.isPart = true;
+static StateGraph subgraphOfExpandedStates(StateGraph graph) {
+  graph.isPartial = true;
   for (Transition &t : graph.transitions)
     if (t.target >= graph.size())
       t.target = ErrorState;
@@ -18,12 +20,11 @@ static StateGraph expandedPart(StateGraph graph) {
 
 StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs, const Budget &budget,
                       uint64_t firstPart, function_ref<bool(StateGraph)> isEnough) {
-  constexpr uint64_t Growth = 16;
   detail::Product product(source);
   StateGraph graph;
-  graph.words = product.words();
+  graph.wordsPerState = product.words();
   detail::StateTable<0> table(product.words(), jobs);
-  if (!detail::startTable(table, product.initial(), budget)) {
+  if (!detail::insertInitialState(table, product.initial(), budget)) {
     graph.limit = Budget::Limit::Memory;
     return graph;
   }
@@ -35,7 +36,7 @@ StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs
     numberOf.resize(frontier.seen.size());
     for (StateId target : fresh)
       numberOf[target] = next++;
-    graph.vectors.insert(graph.vectors.end(), table.vector(s), table.vector(s) + graph.words);
+    graph.vectors.insert(graph.vectors.end(), table.vector(s), table.vector(s) + graph.wordsPerState);
     for (const Transition &t : row)
       graph.transitions.push_back({t.action, t.target == ErrorState ? ErrorState : numberOf[t.target]});
     graph.rowStart.push_back(graph.transitions.size());
@@ -45,9 +46,9 @@ StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs
     graph.limit =
         detail::OrderedSearch<0>(product, table, budget, jobs, &detail::Expander<0>::expand).run(frontier, record);
     if (graph.limit == Budget::Limit::None &&
-        (next > maxStates || (!frontier.queue.empty() && isEnough(expandedPart(graph)))))
+        (next > maxStates || (!frontier.queue.empty() && isEnough(subgraphOfExpandedStates(graph)))))
       graph.limit = Budget::Limit::States;
-    nextPart = Growth * next;
+    nextPart = tuning::PartialStateGraphGrowthFactor * next;
   }
   return graph;
 }

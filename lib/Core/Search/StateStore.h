@@ -91,8 +91,6 @@ private:
   StateTable<Words> table;
 };
 
-constexpr unsigned CompressFrom = 5;
-
 /// The leaves of a tree are the words of a vector; node i of n leaves joins the nodes or leaves 2i and
 /// 2i + 1 of the list leaves, nodes. The last node is the root, which is not stored here: it is the key of the vector.
 class VectorTree {
@@ -116,7 +114,6 @@ public:
     unsigned number;
 
   private:
-    static constexpr size_t Batch = 128;
     /// A leaf or a node.
     struct Part {
       uint64_t content = 0;

@@ -21,6 +21,7 @@
 #include "tenon/Core/Lts/Lts.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/ExpensiveChecks.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/bit.h"
 #include "llvm/Support/MathExtras.h"
@@ -61,7 +62,9 @@ public:
       for (Writer &w : writers)
         w.chunkNumbers.reserve(chunkVectors.size());
     }
-    allocateSlots(writerCount == 1 ? CreditBlock : llvm::bit_ceil(CreditBlock * 4 * writerCount), slots);
+    allocateSlots(writerCount == 1 ? tuning::StateTableReservationBlock
+                                   : llvm::bit_ceil(tuning::StateTableReservationBlock * 4 * writerCount),
+                  slots);
   }
 
   /// Number of states; while writers insert, that of some moment.
@@ -169,9 +172,6 @@ public:
   }
 
 private:
-  static constexpr size_t CreditBlock = 1024;
-  static constexpr size_t FirstChunk = size_t(1) << 14; ///< In bytes.
-
   /// What one thread has inserted. What changes with each insertion is on a cache line of its own: others read the
   /// rest.
   struct alignas(64) Writer {
@@ -224,7 +224,8 @@ private:
 template <unsigned Words> Room StateTable<Words>::reserve(unsigned writer, size_t more, const Budget &budget) {
   Writer &own = writers[writer];
   if (own.credit < more) {
-    size_t block = writers.size() == 1 ? more - own.credit : std::max(more - own.credit, CreditBlock);
+    size_t block =
+        writers.size() == 1 ? more - own.credit : std::max(more - own.credit, tuning::StateTableReservationBlock);
     size_t before = promised.fetch_add(block, std::memory_order_relaxed);
     if (before + block > maxLoad(capacity)) {
       promised.fetch_sub(block, std::memory_order_relaxed);
@@ -245,7 +246,8 @@ template <unsigned Words> bool StateTable<Words>::reserveVectors(Writer &own, si
     uint32_t number = chunkCount.fetch_add(1, std::memory_order_relaxed);
     if (uint64_t(number + 1) << chunkShift >= ErrorState)
       return false;
-    PageBuffer chunk(isAlone && own.chunks.empty() ? std::min(FirstChunk, chunkBytes()) : chunkBytes());
+    PageBuffer chunk(isAlone && own.chunks.empty() ? std::min(tuning::StateTableFirstChunkBytes, chunkBytes())
+                                                   : chunkBytes());
     if (!chunk)
       return false;
     if (isAlone)
@@ -304,22 +306,21 @@ template <unsigned Words> bool StateTable<Words>::beginGrowth(const Budget &budg
 }
 
 template <unsigned Words> bool StateTable<Words>::growShare(unsigned writer, const Budget &budget) {
-  constexpr size_t Ahead = 16, CheckInterval = size_t(1) << 20;
-  uint64_t hashes[Ahead];
+  uint64_t hashes[tuning::RehashPrefetchDistance];
   size_t n = writers[writer].count;
-  for (size_t i = 0; i < n + Ahead; ++i) {
-    if (i % CheckInterval == CheckInterval - 1 && budget.exceeded() != Budget::Limit::None)
+  for (size_t i = 0; i < n + tuning::RehashPrefetchDistance; ++i) {
+    if (i % tuning::RehashPollInterval == tuning::RehashPollInterval - 1 && budget.exceeded() != Budget::Limit::None)
       return false;
-    if (i >= Ahead && i - Ahead < n) {
-      uint64_t h = hashes[i % Ahead];
-      uint32_t desired = tagOf(h) | (state(writer, i - Ahead) + 1);
+    if (i >= tuning::RehashPrefetchDistance && i - tuning::RehashPrefetchDistance < n) {
+      uint64_t h = hashes[i % tuning::RehashPrefetchDistance];
+      uint32_t desired = tagOf(h) | (state(writer, i - tuning::RehashPrefetchDistance) + 1);
       for (uint32_t slot = home(h), content = 0;; slot = next(slot))
         if (read(slot) == 0 && claim(slot, content, desired))
           break;
     }
     if (i < n) {
-      hashes[i % Ahead] = hash(vector(state(writer, i)));
-      prefetchSlot(home(hashes[i % Ahead]));
+      hashes[i % tuning::RehashPrefetchDistance] = hash(vector(state(writer, i)));
+      prefetchSlot(home(hashes[i % tuning::RehashPrefetchDistance]));
     }
   }
   assert((!hasExpensiveChecks() || findsStatesOf(writer)) && "each state is stored once, under its number");

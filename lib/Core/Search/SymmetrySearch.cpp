@@ -2,6 +2,7 @@
 
 #include "SymmetrySearch.h"
 
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -29,9 +30,10 @@ public:
   void addWork(size_t steps) { meter.count(steps); }
 
 private:
-  static constexpr Work WorkOfStep = 25;
-  static constexpr MeterOptions Steps{
-      .unit = WorkOfStep, .batchSize = WorkBatch / WorkOfStep, .most = 1 << 25, .chargesRemainder = false};
+  static constexpr MeterOptions Steps{.workPerUnit = tuning::WorkOfSymmetryCheckStep,
+                                      .batchSize = tuning::SearchWorkBatch / tuning::WorkOfSymmetryCheckStep,
+                                      .maxUnits = 1 << 25,
+                                      .chargesRemainder = false};
   std::optional<ComponentMove> isomorphism(uint32_t from, uint32_t to, const ActionMap &images);
   bool matchStates(uint32_t from, uint32_t to, llvm::ArrayRef<Action> localImage, std::vector<StateId> &map);
   bool keepsPriority(const ActionMap &images) const;
@@ -60,27 +62,27 @@ Verifier::Verifier(const Product &source, bool looksAtShared, const Budget &limi
 
 bool Verifier::keepsPriority(const ActionMap &images) const {
   const Alphabet &actions = product.alphabet();
-  auto isLow = [&](Action a) { return network.isLow(actions.label(a)); };
+  auto isLow = [&](Action a) { return network.hasLowPriority(actions.label(a)); };
   return !network.priority ||
          llvm::all_of(images, [&](const auto &entry) { return isLow(entry.first) == isLow(entry.second); });
 }
 
 bool Verifier::keepsRest(const Automorphism &moves) {
   const RestRule &rule = product.rest();
-  if (!rule.isPossible())
+  if (!rule.isSatisfiable())
     return true;
   llvm::DenseMap<uint32_t, uint32_t> images;
   for (const ComponentMove &move : moves) {
-    if (rule.allowed(move.from) != rule.allowed(move.to))
+    if (rule.allowedStatuses(move.from) != rule.allowedStatuses(move.to))
       return false;
     images[move.from] = move.to;
   }
-  return llvm::all_of(rule.covers(), [&](RestRule::Cover cover) {
+  return llvm::all_of(rule.clauses(), [&](RestRule::StatusClause cover) {
     meter.count(cover.size());
     for (uint32_t &member : llvm::make_first_range(cover))
       member = images.try_emplace(member, member).first->second;
     llvm::sort(cover);
-    return rule.covers().contains(cover);
+    return rule.clauses().contains(cover);
   });
 }
 
@@ -325,7 +327,6 @@ std::optional<Automorphism> SymmetrySearch::tryPermutation(const Scope &scope,
 }
 
 void SymmetrySearch::searchIn(const Scope &scope) {
-  constexpr size_t MaxClasses = 64;
   Values values;
   for (const auto &[value, uses] : scope.uses)
     values.push_back(value);
@@ -341,7 +342,8 @@ void SymmetrySearch::searchIn(const Scope &scope) {
   std::vector<Class> classes;
   for (const std::string &value : values) {
     bool isPlaced = false;
-    for (size_t i = classes.size(), tried = 0; i-- > 0 && tried < MaxClasses && !isPlaced; ++tried) {
+    for (size_t i = classes.size(), tried = 0; i-- > 0 && tried < tuning::MaxSymmetryClassesTried && !isPlaced;
+         ++tried) {
       if (verifier.isTired())
         return;
       const std::string &last = classes[i].values.back();

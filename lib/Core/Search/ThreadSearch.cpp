@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Search/ThreadSearch.h"
 #include "tenon/Support/StrongComponents.h"
+#include "tenon/Support/Tuning.h"
 
 #include "ThreadedProduct.h"
 
@@ -25,7 +26,7 @@ static LtsRef withSilentRule(const Lts &lts, LabelId rule) {
 }
 
 bool ThreadRoles::hasSpuriousSteps() const {
-  return any_of(make_second_range(byRule), std::mem_fn(&Role::isSpurious));
+  return any_of(make_second_range(roleOfRule), std::mem_fn(&Role::isSpurious));
 }
 
 ThreadRoles separateThreads(Network &network, function_ref<bool(const Component &)> onlyWatches) {
@@ -39,20 +40,20 @@ ThreadRoles separateThreads(Network &network, function_ref<bool(const Component 
     LabelId silent = LabelTable::Tau;
     if (component.lts->hasTau()) {
       silent = network.table->variant(LabelTable::Tau, thread);
-      network.seenAs[silent] = LabelTable::Tau;
+      network.labelOfRenamedRule[silent] = LabelTable::Tau;
       component.lts = withSilentRule(*component.lts, silent);
     }
     for (LabelId rule : parts.emplace_back(component.lts)->alphabet().labels()) {
       ThreadRoles::Role &role =
-          threads.byRule.try_emplace(rule, ThreadRoles::Role{nobody, nobody, nobody}).first->second;
-      role.moves.set(thread);
-      role.acts[thread] = rule != silent;
+          threads.roleOfRule.try_emplace(rule, ThreadRoles::Role{nobody, nobody, nobody}).first->second;
+      role.movingThreads.set(thread);
+      role.progressingThreads[thread] = rule != silent;
     }
   }
-  for (ThreadRoles::Role &role : make_second_range(threads.byRule)) {
-    if (role.moves.test(watchers))
-      role.moves.reset(watchers);
-    role.due = role.moves;
+  for (ThreadRoles::Role &role : make_second_range(threads.roleOfRule)) {
+    if (role.movingThreads.test(watchers))
+      role.movingThreads.reset(watchers);
+    role.enabledThreads = role.movingThreads;
   }
   threads.mayRest = [parts, watchers](uint32_t thread, ArrayRef<StateId> states) {
     return watchers[thread] || parts[thread]->mayRest(states[thread]);
@@ -66,12 +67,13 @@ namespace {
 // Weak fairness
 //===----------------------------------------------------------------------===//
 
-class FairCycles : public ThreadedProduct {
+class FairCycleSearch : public ThreadedProduct {
 public:
-  FairCycles(const Network &network, const std::vector<bool> &acceptingStates, const ThreadRoles &roles,
-             const Budget &limits, const LivenessOptions &how)
-      : ThreadedProduct(network, roles, limits, how), accepting(acceptingStates), unobserved(withoutObserver(network)),
-        bare(unobserved), expander(bare), buffer(bare.words()) {}
+  FairCycleSearch(const Network &network, const std::vector<bool> &acceptingStates, const ThreadRoles &roles,
+                  const Budget &limits, const LivenessOptions &how)
+      : ThreadedProduct(network, roles, limits, how), accepting(acceptingStates),
+        networkWithoutObserver(withoutObserver(network)), productWithoutObserver(networkWithoutObserver),
+        expander(productWithoutObserver), buffer(productWithoutObserver.words()) {}
 
   AcceptanceSearch run();
 
@@ -87,36 +89,40 @@ private:
     network.observer.reset();
     return network;
   }
-  BitVector dueAt(StateId s);
+  BitVector enabledThreadsAt(StateId s);
   bool hasStronglyFairPart(ArrayRef<StateId> members);
 
   const std::vector<bool> &accepting;
-  /// The network without its observer, for enabledThreadsAt(): a thread counts as enabled even where the observer blocks it. The observer's field comes last in a state vector, so the product's vectors are valid here too.
-  Network unobserved;
-  detail::Product bare;
+  /// The network without its observer, for enabledThreadsAt(): a thread counts as enabled even where the observer
+  /// blocks it. The observer's field comes last in a state vector, so the product's vectors are valid here too.
+  Network networkWithoutObserver;
+  detail::Product productWithoutObserver;
   detail::Expander<0> expander;
   SuccessorBuffer buffer;
   BitVector isMember;
   bool hasFound = false;
-  /// Under strong fairness, the states that the cycle must stay within. `enabledStrongThreads` has the strongly fair threads that are enabled in any of them.
-  std::vector<bool> fairPart;
-  BitVector owed;
+  /// Under strong fairness, the states that the cycle must stay within. `enabledStrongThreads` has the strongly fair
+  /// threads that are enabled in any of them.
+  std::vector<bool> stronglyFairStates;
+  BitVector enabledStrongThreads;
 };
 
-BitVector FairCycles::dueAt(StateId s) {
+BitVector FairCycleSearch::enabledThreadsAt(StateId s) {
   BitVector due(allThreads.size());
   buffer.clear();
   expander.expand(states.vector(s), buffer);
   for (size_t i = 0; i < buffer.size(); ++i)
-    due |= roleByAction[buffer.action(i)]->due;
+    due |= roleByAction[buffer.action(i)]->enabledThreads;
   return due;
 }
 
-/// Returns true if the states contain an accepting cycle that is also strongly fair, and sets `stronglyFairStates`. If a strongly fair thread never moves in an SCC, the states where it is enabled are removed, and the rest is decomposed again (Emerson and Lei, "Modalities for Model Checking", 1987).
-bool FairCycles::hasStronglyFairPart(ArrayRef<StateId> members) {
+/// Returns true if the states contain an accepting cycle that is also strongly fair, and sets `stronglyFairStates`. If
+/// a strongly fair thread never moves in an SCC, the states where it is enabled are removed, and the rest is decomposed
+/// again (Emerson and Lei, "Modalities for Model Checking", 1987).
+bool FairCycleSearch::hasStronglyFairPart(ArrayRef<StateId> members) {
   struct Part {
     std::vector<StateId> states;
-    BitVector always, sometimes, moves;
+    BitVector alwaysEnabled, sometimesEnabled, movingThreads;
   };
   for (SmallVector<std::vector<StateId>, 1> pending{members.vec()}; !pending.empty() && checkBudget();) {
     std::vector<StateId> left = pending.pop_back_val();
@@ -132,63 +138,68 @@ bool FairCycles::hasStronglyFairPart(ArrayRef<StateId> members) {
       return i < rows[node].size() ? std::optional(rows[node][i].target) : std::nullopt;
     });
     std::map<uint32_t, Part> parts;
-    for (auto [s, row, number] : zip(left, rows, found.of)) {
-      if (found.trivial[number])
+    for (auto [s, row, number] : zip(left, rows, found.componentOfNode)) {
+      if (found.isTrivial[number])
         continue;
       Part &part = parts.try_emplace(number, Part{{}, allThreads, {}, {}}).first->second;
       part.states.push_back(s);
-      BitVector due = dueAt(s);
-      part.always &= due;
-      part.sometimes |= due;
+      BitVector due = enabledThreadsAt(s);
+      part.alwaysEnabled &= due;
+      part.sometimesEnabled |= due;
       for (const Transition &t : row)
-        if (found.of[t.target] == number)
-          part.moves |= roleByAction[t.action]->moves;
+        if (found.componentOfNode[t.target] == number)
+          part.movingThreads |= roleByAction[t.action]->movingThreads;
     }
     for (Part &part : make_second_range(parts)) {
-      if (part.always.test(part.moves) || none_of(part.states, [&](StateId s) { return isAccepting(s); }))
+      if (part.alwaysEnabled.test(part.movingThreads) ||
+          none_of(part.states, [&](StateId s) { return isAccepting(s); }))
         continue;
-      owed = part.sometimes &= threads.strong;
-      if (part.sometimes.reset(part.moves).none()) {
-        fairPart.resize(states.bound());
+      enabledStrongThreads = part.sometimesEnabled &= threads.stronglyFairThreads;
+      if (part.sometimesEnabled.reset(part.movingThreads).none()) {
+        stronglyFairStates.resize(states.bound());
         for (StateId s : part.states)
-          fairPart[s] = true;
+          stronglyFairStates[s] = true;
         return true;
       }
-      llvm::erase_if(part.states, [&](StateId s) { return dueAt(s).anyCommon(part.sometimes); });
+      llvm::erase_if(part.states, [&](StateId s) { return enabledThreadsAt(s).anyCommon(part.sometimesEnabled); });
       pending.push_back(std::move(part.states));
     }
   }
   return false;
 }
 
-std::optional<uint32_t> FairCycles::complete(const detail::ComponentView &component) {
+std::optional<uint32_t> FairCycleSearch::complete(const detail::ComponentView &component) {
   if (!component.hasCycle || !component.isAccepting)
     return 0;
   isMember.resize(states.bound());
   for (StateId s : component.members)
     isMember.set(s);
   BitVector open = allThreads;
-  for (size_t i = 0; i < component.members.size() && (open &= dueAt(component.members[i])).any() && checkBudget(); ++i)
+  for (size_t i = 0;
+       i < component.members.size() && (open &= enabledThreadsAt(component.members[i])).any() && checkBudget(); ++i)
     for (const Transition &t : successorsOf(component.members[i]))
       if (t.target != ErrorState && isMember[t.target])
-        open.reset(roleByAction[t.action]->moves);
+        open.reset(roleByAction[t.action]->movingThreads);
   for (StateId s : component.members)
     isMember.reset(s);
-  hasFound = open.none() && (threads.strong.none() || hasStronglyFairPart(component.members));
+  hasFound = open.none() && (threads.stronglyFairThreads.none() || hasStronglyFairPart(component.members));
   return hasFound || limit != Budget::Limit::None ? std::nullopt : std::optional<uint32_t>(0);
 }
 
-AcceptanceSearch FairCycles::run() {
+AcceptanceSearch FairCycleSearch::run() {
   AcceptanceSearch result;
   visitComponents(*this, result);
   if (hasFound && limit == Budget::Limit::None) {
     Trace prefix;
     StateId start = appendPathTo(
         Lts::initial(),
-        [&](StateId s) { return components.tag(s) != 0 && isAccepting(s) && (fairPart.empty() || fairPart[s]); },
+        [&](StateId s) {
+          return components.tag(s) != 0 && isAccepting(s) && (stronglyFairStates.empty() || stronglyFairStates[s]);
+        },
         prefix.steps);
-    paths.allowed = fairPart;
-    result.found = lassoThrough(start, allThreads, [&](StateId s) { return BitVector(dueAt(s) |= owed); });
+    paths.allowed = stronglyFairStates;
+    result.found = lassoThrough(start, allThreads,
+                                [&](StateId s) { return BitVector(enabledThreadsAt(s) |= enabledStrongThreads); });
     result.found->prefix = std::move(prefix);
   }
   if ((result.limit = limit) != Budget::Limit::None)
@@ -200,8 +211,9 @@ AcceptanceSearch FairCycles::run() {
 // Stuck threads
 //===----------------------------------------------------------------------===//
 
-/// Finds the terminal SCCs in which some thread is stuck. The ComponentSearch tag of each is its index in `stuckSets` plus 2, because tag 1 marks an SCC that ends the search.
-class StuckSets : public ThreadedProduct {
+/// Finds the terminal SCCs in which some thread is stuck. The ComponentSearch tag of each is its index in `stuckSets`
+/// plus 2, because tag 1 marks an SCC that ends the search.
+class StuckThreadSearch : public ThreadedProduct {
 public:
   using ThreadedProduct::ThreadedProduct;
 
@@ -213,95 +225,97 @@ public:
   std::optional<uint32_t> complete(const detail::ComponentView &component);
 
 private:
-  struct Found {
+  struct StuckSet {
     BitVector stuck, spinning;
   };
-  void excuseAtBound(ArrayRef<StateId> members, BitVector &stuck);
-  void excuseFreed(StateId state, BitVector &waiting);
+  void dropUnblockedByCutSteps(ArrayRef<StateId> members, BitVector &stuck);
+  void dropUnblockedBeyondBound(StateId state, BitVector &waiting);
 
-  std::vector<Found> sets;
-  BitVector undecided;
-  uint64_t completed = 0;
+  std::vector<StuckSet> stuckSets;
+  BitVector undecidedThreads;
+  uint64_t completedStateCount = 0;
 };
 
-/// Removes from `stuck` the threads that could be unblocked by the steps that the `bound` prunes in a terminal SCC. All its `members` reach each other, so it suffices to examine one.
-void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
+/// Removes from `stuck` the threads that could be unblocked by the steps that the `bound` prunes in a terminal SCC. All
+/// its `members` reach each other, so it suffices to examine one.
+void StuckThreadSearch::dropUnblockedByCutSteps(ArrayRef<StateId> members, BitVector &stuck) {
   const Lts &lts = *product.network().components.front().lts;
   std::optional<StateId> first;
   for (size_t i = 0; i < members.size() && stuck.any() && checkBudget(); ++i) {
     StateId own = states.componentStates(members[i]).front();
     for (const Transition &t : lts.successors(own))
       if (const ThreadRoles::Role &role = roleOf(lts.alphabet().label(t.action));
-          role.isCut && !role.isCrash && !role.isSpurious) {
-        stuck.reset(role.acts);
+          role.isPrunedByBound && !role.isCrash && !role.isSpurious) {
+        stuck.reset(role.progressingThreads);
         first = std::min(own, first.value_or(own));
       }
   }
   if (!first)
     return;
-  // A query about steps beyond the bound is slow if it has no definite answer. So for a thread that was undecided before, repeat the query only if another thread is stuck here, and the SCC will be reported anyway.
+  // A query about steps beyond the bound is slow if it has no definite answer. So for a thread that was undecided
+  // before, repeat the query only if another thread is stuck here, and the SCC will be reported anyway.
   BitVector askedLast = stuck;
-  askedLast &= undecided;
+  askedLast &= undecidedThreads;
   stuck.reset(askedLast);
-  excuseFreed(*first, stuck);
+  dropUnblockedBeyondBound(*first, stuck);
   if (stuck.any()) {
-    excuseFreed(*first, askedLast);
+    dropUnblockedBeyondBound(*first, askedLast);
     stuck |= askedLast;
   }
 }
 
-void StuckSets::excuseFreed(StateId state, BitVector &waiting) {
+void StuckThreadSearch::dropUnblockedBeyondBound(StateId state, BitVector &waiting) {
   if (waiting.none() || limit != Budget::Limit::None)
     return;
-  std::optional<ThreadRoles::FreedThreads> freed = threads.freedBeyond(state, waiting, budget);
+  std::optional<ThreadRoles::FreedThreads> freed = threads.unblockedBeyondBound(state, waiting, budget);
   if (!freed) {
     limit = budget.causeOfFailure();
     return;
   }
   waiting.reset(freed->certainlyFreed).reset(freed->possiblyFreed);
-  undecided |= freed->possiblyFreed;
+  undecidedThreads |= freed->possiblyFreed;
 }
 
-std::optional<uint32_t> StuckSets::complete(const detail::ComponentView &component) {
-  constexpr uint64_t StatesForNearest = uint64_t(1) << 17;
-  completed += component.members.size();
+std::optional<uint32_t> StuckThreadSearch::complete(const detail::ComponentView &component) {
+  completedStateCount += component.members.size();
   if (!component.isTerminal)
     return 0;
-  Found found{allThreads, BitVector(allThreads.size())};
+  StuckSet found{allThreads, BitVector(allThreads.size())};
   for (size_t i = 0; i < component.members.size() && found.stuck.any() && checkBudget(); ++i) {
     std::vector<StateId> configuration = states.componentStates(component.members[i]);
     for (uint32_t thread = 0; thread < allThreads.size(); ++thread)
       found.stuck[thread] = found.stuck[thread] && !threads.mayRest(thread, configuration);
     states.forEachAction(component.members[i], [&](Action action) {
-      found.stuck.reset(roleByAction[action]->acts);
-      found.spinning |= roleByAction[action]->moves;
+      found.stuck.reset(roleByAction[action]->progressingThreads);
+      found.spinning |= roleByAction[action]->movingThreads;
     });
   }
-  if (threads.beyond)
-    excuseAtBound(component.members, found.stuck);
+  if (threads.beyondBoundLabel)
+    dropUnblockedByCutSteps(component.members, found.stuck);
   if (limit != Budget::Limit::None)
     return std::nullopt;
   if (found.stuck.none())
     return 0;
   found.spinning &= found.stuck;
-  sets.push_back(std::move(found));
-  return completed > StatesForNearest ? std::nullopt : std::optional<uint32_t>(sets.size() + 1);
+  stuckSets.push_back(std::move(found));
+  return completedStateCount > tuning::MaxStatesForNearestStuckSet ? std::nullopt
+                                                                   : std::optional<uint32_t>(stuckSets.size() + 1);
 }
 
-StuckSearch StuckSets::run() {
+StuckSearch StuckThreadSearch::run() {
   StuckSearch result;
   visitComponents(*this, result);
-  if (!sets.empty() && limit == Budget::Limit::None) {
+  if (!stuckSets.empty() && limit == Budget::Limit::None) {
     Trace prefix;
     StateId start = appendPathTo(
         Lts::initial(), [&](StateId s) { return components.tag(s) != 0; }, prefix.steps);
-    const Found &set = components.tag(start) < 2 ? sets.back() : sets[components.tag(start) - 2];
-    result.stuck = set.stuck;
+    const StuckSet &set = components.tag(start) < 2 ? stuckSets.back() : stuckSets[components.tag(start) - 2];
+    result.stuckThreads = set.stuck;
     result.found = set.spinning.none() ? Lasso{{}, {}, states.componentStates(start)}
                                        : lassoThrough(start, set.spinning, [&](StateId) { return allThreads; });
     result.found->prefix = std::move(prefix);
   }
-  result.undecided = undecided;
+  result.undecidedThreads = undecidedThreads;
   if ((result.limit = limit) != Budget::Limit::None)
     result.found.reset();
   return result;
@@ -312,17 +326,18 @@ StuckSearch StuckSets::run() {
 AcceptanceSearch searchFairCycle(const Network &network, const std::vector<bool> &accepting, const ThreadRoles &threads,
                                  const Budget &budget, const LivenessOptions &options) {
   assert(network.observer && !options.partialOrder && "an observer decides, and every step is looked at");
-  return FairCycles(network, accepting, threads, budget, options).run();
+  return FairCycleSearch(network, accepting, threads, budget, options).run();
 }
 
-/// Adds a component that allows crashes and spurious wakeups until a silent step forbids them forever, so that all terminal SCCs come after that step. The component also blocks the steps that violate the `bound`.
+/// Adds a component that allows crashes and spurious wakeups until a silent step forbids them forever, so that all
+/// terminal SCCs come after that step. The component also blocks the steps that violate the `bound`.
 StuckSearch searchStuck(const Network &network, const ThreadRoles &threads, const Budget &budget,
                         const LivenessOptions &options) {
   LtsBuilder calm(network.table);
   calm.reserveStates(2);
   bool hasPhases = false;
-  for (const auto &[rule, role] : threads.byRule)
-    if (role.isCut) {
+  for (const auto &[rule, role] : threads.roleOfRule)
+    if (role.isPrunedByBound) {
       calm.addLabel(rule);
     } else if (role.isCrash || role.isSpurious) {
       calm.add(0, rule, 0);
@@ -333,7 +348,7 @@ StuckSearch searchStuck(const Network &network, const ThreadRoles &threads, cons
   Network phased = network;
   if (auto lts = std::make_shared<const Lts>(calm.build("")); !lts->alphabet().empty())
     phased.components.push_back({"", lts});
-  StuckSearch result = StuckSets(phased, threads, budget, options).run();
+  StuckSearch result = StuckThreadSearch(phased, threads, budget, options).run();
   if (!result.found)
     return result;
   for (Step &step : result.found->prefix.steps)

@@ -21,7 +21,8 @@ StateId ThreadedProduct::appendPathTo(StateId from, function_ref<bool(StateId)> 
   return last;
 }
 
-/// Returns a cycle through `start` within its strongly connected component, on which each thread in `open` moves or is disabled at some point. The lasso's prefix is left empty.
+/// Returns a cycle through `start` within its strongly connected component, on which each thread in `open` moves or is
+/// disabled at some point. The lasso's prefix is left empty.
 Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt) {
   auto isInside = [&](StateId s) {
     return s != ErrorState && components.tag(s) == components.tag(start) && (paths.allowed.empty() || paths.allowed[s]);
@@ -34,14 +35,14 @@ Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<
       if (!isInside(s) || open.test(dueAt(s)))
         return isInside(s);
       for (const Transition &t : successorsOf(s))
-        if (!move && isInside(t.target) && roleByAction[t.action]->moves.anyCommon(open))
+        if (!move && isInside(t.target) && roleByAction[t.action]->movingThreads.anyCommon(open))
           move = t;
       return move.has_value();
     };
     at = appendPathTo(at, serves, run.cycle);
     if (move) {
       run.cycle.push_back(states.step(at, move->action, move->target));
-      open.reset(roleByAction[move->action]->moves);
+      open.reset(roleByAction[move->action]->movingThreads);
       at = move->target;
     }
   }

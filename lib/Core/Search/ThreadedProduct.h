@@ -9,7 +9,8 @@
 
 namespace tenon {
 
-/// The base class of the searches in ThreadSearch.h. It holds the network's product, its strongly connected components, and for each action the threads that take part in it.
+/// The base class of the searches in ThreadSearch.h. It holds the network's product, its strongly connected components,
+/// and for each action the threads that take part in it.
 class ThreadedProduct {
 public:
   ThreadedProduct(const Network &network, const ThreadRoles &roles, const Budget &limits, const LivenessOptions &how)
@@ -25,8 +26,8 @@ protected:
   using Entry = detail::PathSearch<0>::Entry;
 
   const ThreadRoles::Role &roleOf(LabelId rule) const {
-    auto found = threads.byRule.find(rule);
-    return found == threads.byRule.end() ? emptyRole : found->second;
+    auto found = threads.roleOfRule.find(rule);
+    return found == threads.roleOfRule.end() ? emptyRole : found->second;
   }
   template <typename Visitor, typename Result> void visitComponents(Visitor &visitor, Result &result) {
     Budget::Limit reached = components.run(visitor, options);

@@ -2,6 +2,8 @@
 
 #include "StateStore.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Sequence.h"
 
@@ -14,7 +16,8 @@ VectorTree::VectorTree(unsigned wordsPerState, unsigned workerCount) : words(wor
     parts.push_back(std::make_unique<StateTable<1>>(1, workers));
 }
 
-/// Returns true if the tree node `part`, with this content, decompresses to the corresponding words of `vector`. For the root, pass `parts.size()` as `part`.
+/// Returns true if the tree node `part`, with this content, decompresses to the corresponding words of `vector`. For
+/// the root, pass `parts.size()` as `part`.
 bool VectorTree::unfoldsTo(size_t part, uint64_t content, const uint64_t *vector) const {
   if (part < words)
     return content == vector[part];
@@ -25,8 +28,7 @@ bool VectorTree::unfoldsTo(size_t part, uint64_t content, const uint64_t *vector
 
 VectorTree::Worker::Worker(VectorTree &owner, unsigned ownNumber)
     : number(ownNumber), tree(owner), loaded(owner.parts.size()), vectorWords(owner.words) {
-  constexpr size_t RecentParts = 16384; // The size of `recent`, which fits into the processor's cache.
-  recentBits = llvm::Log2_64(RecentParts / loaded.size() | 16);
+  recentBits = llvm::Log2_64(tuning::RecentTreeNodeCacheEntries / loaded.size() | 16);
 }
 
 const uint64_t *VectorTree::Worker::unfold(uint64_t key) {
@@ -44,7 +46,7 @@ const uint64_t *VectorTree::Worker::unfold(uint64_t key) {
 
 Room VectorTree::Worker::lookUp(size_t part, llvm::MutableArrayRef<Change> changes, const Budget &budget) {
   StateTable<1> &table = *tree.parts[part];
-  uint32_t *found = &numbers[part * Batch];
+  uint32_t *found = &numbers[part * tuning::TreeCompressionBatch];
   auto recentOf = [own = &recent[part << recentBits], shift = 64 - recentBits](uint64_t content) -> Part & {
     return own[(content ^ content >> 29) * 0x9e3779b97f4a7c15 >> shift];
   };
@@ -71,18 +73,20 @@ Room VectorTree::Worker::lookUp(size_t part, llvm::MutableArrayRef<Change> chang
   return Room::Enough;
 }
 
-/// Compresses a batch of successor vectors to keys. Only the tree nodes in which a vector differs from its parent state are looked up.
+/// Compresses a batch of successor vectors to keys. Only the tree nodes in which a vector differs from its parent state
+/// are looked up.
 Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<uint32_t> origins,
                                        const Budget &budget) {
   size_t words = tree.words;
   auto pairsBelow = [&](size_t node) {
-    return
-        [left = &numbers[2 * (node - words) * Batch]](size_t i) { return left[i] | uint64_t(left[Batch + i]) << 32; };
+    return [left = &numbers[2 * (node - words) * tuning::TreeCompressionBatch]](size_t i) {
+      return left[i] | uint64_t(left[tuning::TreeCompressionBatch + i]) << 32;
+    };
   };
-  std::array<Change, Batch> changes;
+  std::array<Change, tuning::TreeCompressionBatch> changes;
   bool isBlank = parents[origins.front()].number == ErrorState; // True if no state was unfolded yet.
   for (size_t part = 0; part < loaded.size(); ++part) {
-    auto compare = [&, before = &parents[part], own = &numbers[part * Batch]](auto contentOf) {
+    auto compare = [&, before = &parents[part], own = &numbers[part * tuning::TreeCompressionBatch]](auto contentOf) {
       Change *end = changes.data();
       for (uint32_t i = 0; uint32_t origin : origins) {
         uint64_t content = contentOf(i);
@@ -111,11 +115,12 @@ Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<u
 
 /// If a table must grow, the caller repeats this call afterward, and it resumes at the failed batch.
 Room VectorTree::Worker::compress(SuccessorBuffer &buffer, const Budget &budget) {
-  numbers.resize(loaded.size() * Batch);
+  numbers.resize(loaded.size() * tuning::TreeCompressionBatch);
   recent.resize(loaded.size() << recentBits);
-  for (size_t done = 0; done < waiting.size(); done += Batch) {
+  for (size_t done = 0; done < waiting.size(); done += tuning::TreeCompressionBatch) {
     Room room =
-        compressBatch(buffer.vector(keys.size()), llvm::ArrayRef(waiting).drop_front(done).take_front(Batch), budget);
+        compressBatch(buffer.vector(keys.size()),
+                      llvm::ArrayRef(waiting).drop_front(done).take_front(tuning::TreeCompressionBatch), budget);
     if (room != Room::Enough) {
       waiting.erase(waiting.begin(), waiting.begin() + static_cast<ptrdiff_t>(done));
       return room;
@@ -134,7 +139,7 @@ Room VectorTree::Worker::stage(SuccessorBuffer &buffer, size_t, const Budget &bu
   }
   if (!waiting.empty() && waiting.back() == parents.size())
     llvm::append_range(parents, loaded);
-  return waiting.size() < Batch * 3 / 4 ? Room::Enough : compress(buffer, budget);
+  return waiting.size() < tuning::TreeCompressionBatch * 3 / 4 ? Room::Enough : compress(buffer, budget);
 }
 
 size_t VectorTree::bytes() const {

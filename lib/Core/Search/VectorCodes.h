@@ -1,6 +1,9 @@
 //===- VectorCodes.h - Short codes for sparse state vectors ---------------===//
 //
-// Neighboring components reach few of the combinations of their states. So a state vector is cut into pieces of bits, and the values of each piece are numbered in order of first occurrence. A vector's code consists of the bits of these numbers. When a piece's number needs one more bit, it gets the lowest unused bit of the code, so codes are short and never change.
+// Neighboring components reach few of the combinations of their states. So a state vector is cut into pieces of bits,
+// and the values of each piece are numbered in order of first occurrence. A vector's code consists of the bits of these
+// numbers. When a piece's number needs one more bit, it gets the lowest unused bit of the code, so codes are short and
+// never change.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,12 +26,13 @@ class VectorCodes {
 public:
   explicit VectorCodes(const Product &product);
 
-  /// Encodes `count` consecutive vectors.
+  /// Encodes `valueCount` consecutive vectors.
   void encode(const uint64_t *vectors, size_t count, uint64_t *codes);
   /// A thread's cache for decode(): the last code that it has decoded, with the result.
   struct Decoded {
     uint64_t code = 0;
-    llvm::SmallVector<uint32_t, 32> numbers; ///< For each piece of the vector, the dictionary index of its value.
+    llvm::SmallVector<uint32_t, 32>
+        pieceValueIndices; ///< For each piece of the vector, the dictionary index of its value.
     llvm::SmallVector<uint64_t, 4> vector;
   };
   /// Returns the vector of a code, valid until the next call. This is fast if the code differs from the last one in few
@@ -44,16 +48,18 @@ private:
   struct Piece {
     unsigned word, shift;
     uint64_t mask;
-    /// For each value of the piece, the bitwise complement of the code bits that represent it, or 0 if the value has not occurred.
-    PageBuffer parts;
+    /// For each value of the piece, the bitwise complement of the code bits that represent it, or 0 if the value has
+    /// not occurred.
+    PageBuffer invertedCodeOfValue;
     PageBuffer values; ///< The piece's values in order of first occurrence, as 16-bit integers.
-    uint64_t codeBits = 0, count = 0, last = 0;
+    uint64_t codeMask = 0, valueCount = 0, lastCode = 0;
   };
-  uint64_t add(Piece &piece, uint64_t value);
+  uint64_t addPieceValue(Piece &piece, uint64_t value);
 
   std::vector<Piece> pieces;
-  /// For each bit of a code, the index of the piece that it belongs to, and its place value in that piece's dictionary index.
-  std::array<std::pair<uint16_t, uint16_t>, 64> bitOwners;
+  /// For each bit of a code, the index of the piece that it belongs to, and its place value in that piece's dictionary
+  /// index.
+  std::array<std::pair<uint16_t, uint16_t>, 64> pieceOfCodeBit;
   unsigned words, usedBits = 0;
   std::atomic<bool> exhausted{false};
   std::mutex lock;

@@ -8,56 +8,57 @@
 
 namespace tenon {
 
-void Walkable::addCells(size_t count) {
-  cells.resize(cells.size() + count);
+void Walkable::addSlots(size_t count) {
+  slotValues.resize(slotValues.size() + count);
 }
 
-void Walkable::write(uint32_t cell, uint32_t value) {
-  cellHash ^= hashOf(cell, cells[cell]) ^ hashOf(cell, value);
-  cells[cell] = value;
-  // Once the list of changed slots is long, replace it by a list of all slots. It would otherwise grow forever when paths are only replayed, since nothing clears it then.
-  if (changedCells.size() >= 2 * cells.size()) {
-    changedCells.resize(cells.size());
-    std::iota(changedCells.begin(), changedCells.end(), 0);
+void Walkable::writeSlot(uint32_t slot, uint32_t value) {
+  stateHash ^= hashOf(slot, slotValues[slot]) ^ hashOf(slot, value);
+  slotValues[slot] = value;
+  // Once the list of changed slots is long, replace it by a list of all slots. It would otherwise grow forever when
+  // paths are only replayed, since nothing clears it then.
+  if (dirtySlots.size() >= 2 * slotValues.size()) {
+    dirtySlots.resize(slotValues.size());
+    std::iota(dirtySlots.begin(), dirtySlots.end(), 0);
   }
-  changedCells.push_back(cell);
-  count(7);
+  dirtySlots.push_back(slot);
+  countWork(7);
 }
 
-void Walkable::set(uint32_t cell, uint32_t value) {
-  if (cells[cell] == value)
+void Walkable::setSlot(uint32_t slot, uint32_t value) {
+  if (slotValues[slot] == value)
     return;
-  changed.push_back({cell, cells[cell]});
-  write(cell, value);
+  lastMoveChanges.push_back({slot, slotValues[slot]});
+  writeSlot(slot, value);
 }
 
-bool Walkable::take(Move move) {
-  changed.clear();
-  count(16);
+bool Walkable::tryMove(Move move) {
+  lastMoveChanges.clear();
+  countWork(16);
   return !failed && apply(move);
 }
 
 void Walkable::undo() {
-  for (Change change : changed)
-    write(change.cell, change.before);
-  changed.clear();
+  for (Change change : lastMoveChanges)
+    writeSlot(change.slot, change.oldValue);
+  lastMoveChanges.clear();
   failed = false;
 }
 
 void Walkable::load(const State &other) {
-  for (uint32_t cell = 0; cell < cells.size(); ++cell)
-    if (cells[cell] != other[cell])
-      write(cell, other[cell]);
-  count(10 + cells.size());
-  changed.clear();
+  for (uint32_t slot = 0; slot < slotValues.size(); ++slot)
+    if (slotValues[slot] != other[slot])
+      writeSlot(slot, other[slot]);
+  countWork(10 + slotValues.size());
+  lastMoveChanges.clear();
   failed = false;
 }
 
 void Walkable::restart() {
-  load(State(cells.size()));
+  load(State(slotValues.size()));
 }
 
-uint64_t Walkable::pick(uint64_t &choice, uint64_t count) {
+uint64_t Walkable::takeOption(uint64_t &choice, uint64_t count) {
   if (count == 1)
     return 0;
   if (choice < RandomChoice)
@@ -66,7 +67,7 @@ uint64_t Walkable::pick(uint64_t &choice, uint64_t count) {
   return choice % count;
 }
 
-Budget::Limit Walkable::report() {
+Budget::Limit Walkable::chargeBudget() {
   meter.poll();
   return meter.limit();
 }

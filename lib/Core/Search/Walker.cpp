@@ -1,14 +1,13 @@
 //===- Walker.cpp - Random walks with changing biases ---------------------===//
 
 #include "tenon/Core/Search/Walkable.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/MathExtras.h"
 
 namespace tenon {
-
-static constexpr size_t FewWalkedStates = size_t(1) << 14;
 
 std::string WalkCounts::text() const {
   return std::to_string(walks) + (walks == 1 ? " walk with " : " walks with ") + std::to_string(steps) +
@@ -27,42 +26,43 @@ static uint64_t lubyAt(uint64_t index) {
 //===----------------------------------------------------------------------===//
 
 void Walker::drawBias() {
-  constexpr unsigned Biases = 6, Strengths = 5;
-  bias = static_cast<Bias>(randomBelow(Biases));
-  tournamentSize = bias == Bias::None ? 1 : 2U << randomBelow(Strengths);
-  stretchSeed = random();
+  constexpr unsigned BiasKindCount = 6;
+  bias = static_cast<Bias>(randomBelow(BiasKindCount));
+  tournamentSize = bias == Bias::None ? 1 : 2U << randomBelow(tuning::WalkTournamentSizeCount);
+  phaseSeed = random();
 }
 
-/// Returns the pseudo-random weight of a rule, a component or a word of a label in the current phase of the walk. Weights differ by orders of magnitude, so that one of them often dominates a rule's score.
+/// Returns the pseudo-random weight of a rule, a component or a word of a label in the current phase of the walk.
+/// Weights differ by orders of magnitude, so that one of them often dominates a rule's score.
 int64_t Walker::weightOf(uint64_t trait) const {
-  uint64_t bits = splitMix64(stretchSeed + trait);
+  uint64_t bits = splitMix64(phaseSeed + trait);
   return (static_cast<int64_t>(bits) >> 32) >> (bits & 7);
 }
 
 int64_t Walker::scoreOf(uint32_t rule) {
   RuleInfo &info = infoOf(rule);
-  if (bias == Bias::Seldom)
-    return -info.uses;
-  if (bias == Bias::Novel)
+  if (bias == Bias::LeastTaken)
+    return -info.useCount;
+  if (bias == Bias::RarestValues)
     return info.novelty;
-  if (std::exchange(info.stretchSeed, stretchSeed) == stretchSeed)
+  if (std::exchange(info.scoredForSeed, phaseSeed) == phaseSeed)
     return info.score;
-  info.score = bias == Bias::Rules ? weightOf(rule) : 0;
-  system.count(15);
-  if (bias == Bias::Parts) {
+  info.score = bias == Bias::ByRule ? weightOf(rule) : 0;
+  system.countWork(15);
+  if (bias == Bias::ByComponent) {
     for (uint32_t part : system.partsOf(rule))
       info.score += weightOf(part);
-    system.count(3 * system.partsOf(rule).size());
+    system.countWork(3 * system.partsOf(rule).size());
   }
   // Weigh the words of the label without their digits, so that a family of components, such as all producers, or an
   // operation gets one weight.
-  if (bias == Bias::Words) {
+  if (bias == Bias::ByLabelWord) {
     for (const PathPart &word : system.labelOf(rule)) {
       uint64_t hash = 0;
       for (char letter : word.text())
         hash = llvm::isDigit(letter) ? hash : hash * 131 + static_cast<unsigned char>(letter);
       info.score += hash == 0 ? 0 : weightOf(hash);
-      system.count(20);
+      system.countWork(20);
     }
   }
   return info.score;
@@ -73,16 +73,16 @@ int64_t Walker::scoreOf(uint32_t rule) {
 uint32_t Walker::choose(llvm::ArrayRef<uint32_t> rules) {
   uint32_t best = rules[randomBelow(rules.size())];
   int64_t bestScore = scoreOf(best);
-  size_t rivals = std::min<size_t>(tournamentSize - 1, 4 * (rules.size() - 1));
-  for (size_t i = 0; i < rivals; ++i) {
-    uint32_t rival = rules[randomBelow(rules.size())];
-    if (int64_t score = scoreOf(rival); score > bestScore) {
-      best = rival;
+  size_t competitorCount = std::min<size_t>(tournamentSize - 1, 4 * (rules.size() - 1));
+  for (size_t i = 0; i < competitorCount; ++i) {
+    uint32_t competitor = rules[randomBelow(rules.size())];
+    if (int64_t score = scoreOf(competitor); score > bestScore) {
+      best = competitor;
       bestScore = score;
     }
   }
-  ++infos[best].uses;
-  system.count(25 + 6 * rivals);
+  ++infos[best].useCount;
+  system.countWork(25 + 6 * competitorCount);
   return best;
 }
 
@@ -90,94 +90,96 @@ uint32_t Walker::choose(llvm::ArrayRef<uint32_t> rules) {
 // Walks
 //===----------------------------------------------------------------------===//
 
-void Walker::noteRareValues(uint32_t rule) {
+void Walker::countChangedValues(uint32_t rule) {
   bool isRarest = false;
   int64_t &novelty = infoOf(rule).novelty = 0;
   for (Walkable::Change change : system.changes()) {
-    size_t slot = Walkable::hashOf(change.cell, system.state()[change.cell]) & (visits.size() - 1);
-    visits[slot] += visits[slot] != UINT32_MAX;
-    int64_t before = visits[Walkable::hashOf(change.cell, change.before) & (visits.size() - 1)], after = visits[slot];
+    size_t counter = Walkable::hashOf(change.slot, system.state()[change.slot]) & (valueCounts.size() - 1);
+    valueCounts[counter] += valueCounts[counter] != UINT32_MAX;
+    int64_t before = valueCounts[Walkable::hashOf(change.slot, change.oldValue) & (valueCounts.size() - 1)],
+            after = valueCounts[counter];
     novelty += (before - after) * 1024 / (before + after);
-    if (visits[slot] <= rarestVisits) {
-      rarestVisits = visits[slot];
-      rarestPoint.slot = slot;
+    if (valueCounts[counter] <= rarestValueCount) {
+      rarestValueCount = valueCounts[counter];
+      rarestPoint.counterIndex = counter;
       isRarest = true;
     }
   }
-  system.count(12 * system.changes().size());
+  system.countWork(12 * system.changes().size());
   if (!isRarest)
     return;
   rarestPoint.state = system.state();
   rarestPoint.steps = currentPath.size();
-  system.count(10 + rarestPoint.state.size() / 4);
+  system.countWork(10 + rarestPoint.state.size() / 4);
 }
 
 bool Walker::walk(size_t length) {
-  constexpr unsigned MaxIdleTries = 64;
   ++walkCounts.walks;
   currentPath.clear();
-  size_t stretchEnd = 0, longestStretch = length >> randomBelow(4);
+  size_t phaseEnd = 0, phaseLength = length >> randomBelow(4);
   for (size_t step = 0, idle = 0; !system.isFault(); ++step) {
-    llvm::ArrayRef<uint32_t> rules = system.enabled();
-    if (step == length || rules.empty() || idle > MaxIdleTries + rules.size() || !system.goesOn())
+    llvm::ArrayRef<uint32_t> rules = system.enabledRules();
+    if (step == length || rules.empty() || idle > tuning::MaxIneffectiveWalkTries + rules.size() ||
+        !system.isWithinBudget())
       return false;
-    if (step == stretchEnd) {
+    if (step == phaseEnd) {
       drawBias();
-      stretchEnd += 1 + longestStretch / 2 + randomBelow(longestStretch + 1);
+      phaseEnd += 1 + phaseLength / 2 + randomBelow(phaseLength + 1);
     }
     ++walkCounts.steps;
     // After a try without effect, choose uniformly, because the bias may keep preferring the same useless rule.
     Walkable::Move move{idle == 0 ? choose(rules) : rules[randomBelow(rules.size())],
                         random() | Walkable::RandomChoice};
-    idle = system.take(move) && !system.changes().empty() ? 0 : idle + 1;
+    idle = system.tryMove(move) && !system.changes().empty() ? 0 : idle + 1;
     if (idle != 0)
       continue;
     currentPath.push_back(move);
-    if (!visits.empty())
-      noteRareValues(move.rule);
-    if (tracksSeenStates && seen.size() < FewWalkedStates && seen.insert(system.hash() >> 1).second)
+    if (!valueCounts.empty())
+      countChangedValues(move.rule);
+    if (tracksSeenStates && seenStates.size() < tuning::MaxRecordedWalkStates &&
+        seenStates.insert(system.hash() >> 1).second)
       lastNewStateStep = walkCounts.steps + walkCounts.walks;
   }
   return true;
 }
 
 void Walker::updateRestartPoint(bool beganThere) {
-  constexpr size_t FarthestOutpost = size_t(1) << 20;
-  if (rarestPoint.steps == 0 || (!pathToRestart.empty() && visits[rarestPoint.slot] > visits[restartPoint.slot]))
+  if (rarestPoint.steps == 0 ||
+      (!pathToRestart.empty() && valueCounts[rarestPoint.counterIndex] > valueCounts[restartPoint.counterIndex]))
     return;
   if (!beganThere)
     pathToRestart.clear();
   llvm::append_range(pathToRestart, llvm::ArrayRef(currentPath).take_front(rarestPoint.steps));
-  system.count(4 * rarestPoint.steps);
+  system.countWork(4 * rarestPoint.steps);
   std::swap(restartPoint, rarestPoint);
-  if (pathToRestart.size() > FarthestOutpost)
+  if (pathToRestart.size() > tuning::MaxWalkRestartDepth)
     pathToRestart.clear();
 }
 
 bool Walker::hasStalled() const {
-  constexpr uint64_t LeastSteps = 1000, StepsOfState = 100;
-  return seen.size() < FewWalkedStates &&
-         walkCounts.steps + walkCounts.walks - lastNewStateStep > LeastSteps + StepsOfState * seen.size();
+  return seenStates.size() < tuning::MaxRecordedWalkStates &&
+         walkCounts.steps + walkCounts.walks - lastNewStateStep >
+             tuning::MinStaleWalkSteps + tuning::StaleWalkStepsPerState * seenStates.size();
 }
 
 bool Walker::run(Work until, bool stopsWhenStale) {
-  constexpr uint64_t ShortestWalk = 128, LongestWalk = uint64_t(1) << 20, Slots = uint64_t(1) << 16;
-  system.count(Slots - visits.size());
-  visits.resize(Slots);
+  system.countWork(tuning::WalkValueCounterCount - valueCounts.size());
+  valueCounts.resize(tuning::WalkValueCounterCount);
   tracksSeenStates = stopsWhenStale;
-  while (system.work() < until && system.goesOn() && !(stopsWhenStale && hasStalled())) {
+  while (system.work() < until && system.isWithinBudget() && !(stopsWhenStale && hasStalled())) {
     bool resumes = !pathToRestart.empty() && randomBelow(2) == 0;
     if (resumes) {
       system.load(restartPoint.state);
-      ++visits[restartPoint.slot];
+      ++valueCounts[restartPoint.counterIndex];
     } else {
       system.restart();
     }
     rarestPoint.steps = 0;
-    rarestVisits = UINT32_MAX;
-    system.count(100);
+    rarestValueCount = UINT32_MAX;
+    system.countWork(100);
     Work before = system.work();
-    bool isFault = walk(std::min(ShortestWalk * lubyAt(walkCounts.walks + 1), LongestWalk));
+    bool isFault =
+        walk(std::min(tuning::RandomWalkLengthUnit * lubyAt(walkCounts.walks + 1), tuning::MaxRandomWalkLength));
     walkCounts.depth = std::max<uint64_t>(walkCounts.depth, currentPath.size() + (resumes ? pathToRestart.size() : 0));
     if (isFault) {
       if (resumes)

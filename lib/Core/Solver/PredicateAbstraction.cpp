@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/LinearForm.h"
 #include "tenon/Core/Solver/Elimination.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -132,11 +133,10 @@ std::optional<bool> PredicateAbstraction::isSatisfiable(ArrayRef<Term> condition
 
 /// Takes variables with few values away, one after the other, as long as the cases are not too many.
 Term PredicateAbstraction::expand(std::vector<Term> &variables, Term condition) const {
-  constexpr size_t MaxCases = 64;
   size_t cases = 1;
   for (size_t i = 0; i < variables.size();) {
     auto domain = program.smallDomains.find(variables[i]->variable());
-    if (domain == program.smallDomains.end() || cases * domain->second.size() > MaxCases) {
+    if (domain == program.smallDomains.end() || cases * domain->second.size() > tuning::MaxQuantifierExpansionCases) {
       ++i;
       continue;
     }

@@ -432,7 +432,7 @@ Term Reader::read(Term condition) {
   return polish(merged(termSize(indirect) < termSize(direct) ? indirect : direct));
 }
 
-Term readable(SmtContext &context, Term condition, ArrayRef<Rational> familiar, const Budget &budget) {
+Term simplifiedForDisplay(SmtContext &context, Term condition, ArrayRef<Rational> familiar, const Budget &budget) {
   return Reader(context, familiar, budget).read(condition);
 }
 

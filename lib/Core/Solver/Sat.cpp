@@ -4,6 +4,7 @@
 
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Tuning.h"
 
 #include "minisat/core/Solver.h"
 
@@ -45,13 +46,12 @@ lbool SatSolver::Engine::searchSlice(int64_t propagations, const Budget &budget,
 /// Most searches are short and need no watch. One with a limit on conflicts may be one attempt among others, so it goes
 /// in slices, between which the others can take their turns.
 lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Budget::Limit &limit) {
-  constexpr int64_t ShortConflicts = 1000, ShortPropagations = 2'000'000, FirstSlice = 50'000;
   limit = budget.exceeded();
   lbool answer = l_Undef;
   auto isOpen = [&] { return answer == l_Undef && limit == Budget::Limit::None; };
   if (mostConflicts == 0 && isOpen()) {
-    solver.setConfBudget(ShortConflicts);
-    answer = searchSlice(ShortPropagations, budget, limit);
+    solver.setConfBudget(tuning::MaxUnwatchedSatConflicts);
+    answer = searchSlice(tuning::MaxUnwatchedSatPropagations, budget, limit);
   }
   if (mostConflicts == 0 && isOpen()) {
     BudgetWatchdog watch([this] { solver.interrupt(); }, budget);
@@ -62,7 +62,7 @@ lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Bu
   }
   solver.clearInterrupt();
   // Each slice starts over with what has been learned. They grow, so that the search comes to an end.
-  for (int64_t slice = FirstSlice + solver.nVars(); isOpen(); slice += slice / 8) {
+  for (int64_t slice = tuning::FirstSatSlicePropagations + solver.nVars(); isOpen(); slice += slice / 8) {
     if (mostConflicts != 0 && solver.conflicts >= mostConflicts) {
       limit = Budget::Limit::States;
       break;

@@ -35,7 +35,8 @@ static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
 
 /// Returns the label to print for an action of an assumption: `lock` if the assumption has the same transitions for all
 /// synchronization rules named `lock`, and otherwise the tagged label, such as `lock#1`.
-static LabelParts plainestLabel(Action own, const Lts &assumption, const StringMap<SmallVector<LabelId, 1>> &rules) {
+static LabelParts untaggedLabelIfUnambiguous(Action own, const Lts &assumption,
+                                             const StringMap<SmallVector<LabelId, 1>> &rules) {
   auto isAlike = [&](LabelId rule) {
     std::optional<Action> other = assumption.alphabet().find(rule);
     return other && all_of(seq(assumption.stateCount()), [&](StateId s) {
@@ -50,14 +51,16 @@ static LabelParts plainestLabel(Action own, const Lts &assumption, const StringM
 }
 
 AssumptionReport describeAssumptionIn(const Network &network, const Lts &assumption, std::string about) {
-  if (network.seenAs.empty())
+  if (network.labelOfRenamedRule.empty())
     return describe(assumption, std::move(about));
   StringMap<SmallVector<LabelId, 1>> rules = rulesByName(network);
-  auto rename = [&](Action own, LabelTable &table) { return table.intern(plainestLabel(own, assumption, rules)); };
+  auto rename = [&](Action own, LabelTable &table) {
+    return table.intern(untaggedLabelIfUnambiguous(own, assumption, rules));
+  };
   return describe(withLabels(assumption, rename), std::move(about));
 }
 
-static std::string explanationOf(StringRef name, const RuleMeaning &meaning, const SourceMgr &sources) {
+static std::string explanatoryCommentLine(StringRef name, const RuleDescription &meaning, const SourceMgr &sources) {
   SmallVector<StringRef, 8> words;
   SplitString(meaning.text, words);
   std::string line = "//   " + sourceName(readPath(name)) + ": " + join(words, " ");
@@ -66,25 +69,26 @@ static std::string explanationOf(StringRef name, const RuleMeaning &meaning, con
   return line + "\n";
 }
 
-ActionNames::ActionNames(const Network &network, Lowering &lowering) : network(network), rules(rulesByName(network)) {
+ActionNames::ActionNames(const Network &network, Lowering &lowering)
+    : network(network), rulesOfName(rulesByName(network)) {
   LabelTable &table = *network.table;
-  RuleMeanings meanings = ruleMeaningsOf(network.name, lowering);
+  DescriptionsByRule meanings = ruleDescriptionsOf(network.name, lowering);
   std::vector<LabelId> labels = network.rules().labels();
   meanings[labels.emplace_back(table.intern(EndAction))] = {"all.ended", "the system is at its END"};
   meanings[labels.emplace_back(table.intern(InitialChoiceAction))] = {"all.begin", "the initial values are chosen"};
 
   StringSet<> taken;
-  for (StringRef name : rules.keys())
+  for (StringRef name : rulesOfName.keys())
     for (; !name.empty(); name = name.contains('.') ? name.rsplit('.').first : "")
       taken.insert(name);
-  DenseMap<LabelId, Name> stems;
+  DenseMap<LabelId, ReadableName> stems;
   StringMap<unsigned> counts;
   for (const auto &[label, meaning] : meanings) {
     std::string name = meaning.name;
     while (!taken.insert(name).second)
       name = meaning.name + std::to_string(++counts[meaning.name] + 1);
     stems[label] = {name, explanations.size()};
-    explanations.push_back(explanationOf(name, meaning, lowering.theDiagnostics().sourceManager()));
+    explanations.push_back(explanatoryCommentLine(name, meaning, lowering.theDiagnostics().sourceManager()));
   }
 
   for (LabelId rule : labels) {
@@ -95,14 +99,14 @@ ActionNames::ActionNames(const Network &network, Lowering &lowering) : network(n
     if (stem == stems.end())
       continue;
     std::string text = dottedText(joinedPath(readPath(stem->second.text), parts.path.drop_front(length)));
-    names[rule] = {text, stem->second.explanationIndex};
-    rules[text].push_back(rule);
+    nameOfRule[rule] = {text, stem->second.explanationIndex};
+    rulesOfName[text].push_back(rule);
   }
 }
 
 LtsRef ActionNames::translateToRules(const Lts &assumption) const {
   return std::make_shared<const Lts>(mapLabels(assumption, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
-    images = rules.lookup(network.table->text(label));
+    images = rulesOfName.lookup(network.table->text(label));
     if (images.empty())
       images.push_back(label);
   }));
@@ -114,25 +118,25 @@ VerifyOptions ActionNames::translateToRules(VerifyOptions options) const {
   for (LtsRef &assumption : make_second_range(options.assumptionsOfSides))
     assumption = translateToRules(*assumption);
   options.nameOf = [this](LabelId rule) {
-    return names.contains(rule) ? sourceName(readPath(names.at(rule).text)) : network.table->text(rule).str();
+    return nameOfRule.contains(rule) ? sourceName(readPath(nameOfRule.at(rule).text)) : network.table->text(rule).str();
   };
   return options;
 }
 
-bool ActionNames::usesNames(const VerifyOptions &options) const {
+bool ActionNames::usesReadableNames(const VerifyOptions &options) const {
   auto usesName = [&](const LtsRef &given) {
-    return given && any_of(make_second_range(names),
-                           [&](const Name &name) { return given->alphabet().find(name.text).has_value(); });
+    return given && any_of(make_second_range(nameOfRule),
+                           [&](const ReadableName &name) { return given->alphabet().find(name.text).has_value(); });
   };
   return usesName(options.assumption) || any_of(make_second_range(options.assumptionsOfSides), usesName);
 }
 
-Network ActionNames::namedNetwork() const {
+Network ActionNames::networkWithReadableLabels() const {
   Network named = network;
   auto rename = [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
-    images.push_back(names.contains(rule) ? named.table->intern(names.at(rule).text) : rule);
+    images.push_back(nameOfRule.contains(rule) ? named.table->intern(nameOfRule.at(rule).text) : rule);
     if (images.back() != rule)
-      named.seenAs[images.back()] = network.labelOf(rule);
+      named.labelOfRenamedRule[images.back()] = network.labelOf(rule);
   };
   for (Component &component : named.components) {
     if (isThreadLink(component))
@@ -147,11 +151,11 @@ Network ActionNames::namedNetwork() const {
 std::string ActionNames::sourceOf(const Lts &assumption, const std::string &name, bool isProperty) const {
   std::set<size_t> explained;
   Lts named = withLabels(assumption, [&](Action action, LabelTable &table) {
-    if (auto known = names.find(assumption.alphabet().label(action)); known != names.end()) {
+    if (auto known = nameOfRule.find(assumption.alphabet().label(action)); known != nameOfRule.end()) {
       explained.insert(known->second.explanationIndex);
       return table.intern(known->second.text);
     }
-    LabelParts label = plainestLabel(action, assumption, rules);
+    LabelParts label = untaggedLabelIfUnambiguous(action, assumption, rulesOfName);
     return label.tags.empty() ? table.intern(label) : table.intern(hiddenLabelText(label));
   });
   std::string source;
@@ -161,14 +165,14 @@ std::string ActionNames::sourceOf(const Lts &assumption, const std::string &name
   return errorToBool(writeFsp(named, name, os, {isProperty, true})) ? "" : source;
 }
 
-void ActionNames::writeSources(RuleEvidence &result, const VerifyOptions &options) const {
+void ActionNames::writeAssumptionSources(AssumeGuaranteeEvidence &result, const VerifyOptions &options) const {
   std::string prefix = options.savedAs.value_or("");
   for (AssumptionReport &report : result.assumptions) {
     LtsRef found = std::exchange(report.lts, nullptr);
     if (found && options.rule == Rule::Simulation) {
       report.automaton.source += sourceOf(*found, prefix + SimulatingName.str(), /*isProperty=*/false);
     } else if (found) {
-      report = describeAssumptionIn(network, *found, report.about);
+      report = describeAssumptionIn(network, *found, report.satisfyingPart);
       report.automaton.source = sourceOf(*found, prefix + found->name(), /*isProperty=*/true);
     }
   }

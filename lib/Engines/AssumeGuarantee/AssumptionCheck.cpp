@@ -28,10 +28,10 @@ findUnacceptedTrace(const Program &program, const Program &other,
     std::erase_if(theirs, [&](Location their) { return (their == ErrorLocation) != (at == ErrorLocation); });
     if (accepts(program, at) && none_of(theirs, [&](Location their) { return accepts(other, their); }))
       return row;
-    for (const ProgramTransition &step : program.from(at)) {
+    for (const ProgramTransition &step : program.transitionsFrom(at)) {
       Position next{step.to, follows(step.action, nullptr) ? theirs : std::set<Location>()};
       for (Location their : theirs)
-        for (const ProgramTransition &answer : other.from(their))
+        for (const ProgramTransition &answer : other.transitionsFrom(their))
           if (follows(step.action, &answer.action))
             next.second.insert(answer.to);
       if (seen.insert(next).second)
@@ -44,26 +44,27 @@ findUnacceptedTrace(const Program &program, const Program &other,
 namespace {
 
 /// The semantics of a step as terms, so that steps that are written differently can be compared.
-struct StepMeaning {
-  Term failsBefore, begins, failsAfter, succeeds;
-  std::vector<Term> values; ///< The value of each variable after the step.
+struct StepSemantics {
+  Term failsBeforeCommunication, isEnabled, failsAfterCommunication, succeeds;
+  std::vector<Term> valuesAfterStep; ///< The value of each variable after the step.
 
-  StepMeaning(const ProgramAction &action, ArrayRef<ProgramVariable> variables, TermContext &terms) {
+  StepSemantics(const ProgramAction &action, ArrayRef<ProgramVariable> variables, TermContext &terms) {
     auto holds = [&](Term condition) { return condition ? condition : terms.boolean(true); };
     for (auto [id, variable] : enumerate(variables))
-      values.push_back(terms.variable(static_cast<VariableId>(id), variable.sort));
+      valuesAfterStep.push_back(terms.variable(static_cast<VariableId>(id), variable.sort));
     Term defined = holds(action.definedAfter);
     for (auto [id, index, value] : action.stores) {
       if (!action.isCompound)
         defined = terms.andOf({defined, withinRange(terms, variables[id], value, index != nullptr)});
-      values[id] = index ? terms.store(values[id], index, value) : value;
+      valuesAfterStep[id] = index ? terms.store(valuesAfterStep[id], index, value) : value;
     }
-    failsBefore = terms.notOf(holds(action.defined));
-    begins = terms.andOf({holds(action.defined), holds(action.guard)});
-    failsAfter = terms.andOf({begins, terms.notOf(defined)});
-    succeeds = terms.andOf({begins, defined, holds(action.guardAfter)});
+    failsBeforeCommunication = terms.notOf(holds(action.defined));
+    isEnabled = terms.andOf({holds(action.defined), holds(action.guard)});
+    failsAfterCommunication = terms.andOf({isEnabled, terms.notOf(defined)});
+    succeeds = terms.andOf({isEnabled, defined, holds(action.guardAfter)});
     if (!action.communicates())
-      failsBefore = failsAfter = terms.orOf({failsBefore, failsAfter});
+      failsBeforeCommunication = failsAfterCommunication =
+          terms.orOf({failsBeforeCommunication, failsAfterCommunication});
   }
 };
 
@@ -80,9 +81,9 @@ static bool mayPartnerFail(const ProgramAction &action, const ProgramSystem &sys
          });
 }
 
-/// Returns true if the arguments of named steps, such as the 3 in `put(3)`, are part of the system's labels. In a system
-/// of one component they are only displayed.
-static bool hasStepValues(const ProgramSystem &system) {
+/// Returns true if the arguments of named steps, such as the 3 in `put(3)`, are part of the system's labels. In a
+/// system of one component they are only displayed.
+static bool labelsIncludeStepArguments(const ProgramSystem &system) {
   return any_of(system.components, [](const Program &program) {
     return any_of(program.transitions,
                   [](const ProgramTransition &t) { return t.action.signature && t.action.communicates(); });
@@ -94,29 +95,30 @@ static bool takeSameArguments(const ProgramAction &a, const ProgramAction &b) {
 }
 
 /// Returns a formula that is valid if the step `wide` has every behavior of the step `narrow`.
-static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide, ArrayRef<ProgramVariable> variables,
-                         const ProgramSystem &system, bool argumentsCount) {
+static Term stepInclusionFormula(const ProgramAction &narrow, const ProgramAction &wide,
+                                 ArrayRef<ProgramVariable> variables, const ProgramSystem &system,
+                                 bool argumentsCount) {
   TermContext &terms = *system.terms;
-  StepMeaning own(narrow, variables, terms), their(wide, variables, terms);
-  std::vector<Term> known,
-      claims{terms.implies(own.failsBefore, their.failsBefore), terms.implies(own.failsAfter, their.failsAfter),
-             terms.implies(own.succeeds, their.succeeds)};
+  StepSemantics own(narrow, variables, terms), their(wide, variables, terms);
+  std::vector<Term> known, claims{terms.implies(own.failsBeforeCommunication, their.failsBeforeCommunication),
+                                  terms.implies(own.failsAfterCommunication, their.failsAfterCommunication),
+                                  terms.implies(own.succeeds, their.succeeds)};
   if (mayPartnerFail(narrow, system))
-    claims.push_back(terms.implies(own.begins, their.begins));
-  for (auto [a, b] : zip(narrow.sent, wide.sent))
-    claims.push_back(terms.implies(narrow.kind == ActionKind::Write ? own.begins : own.succeeds, terms.equal(a, b)));
+    claims.push_back(terms.implies(own.isEnabled, their.isEnabled));
+  for (auto [a, b] : zip(narrow.sentValues, wide.sentValues))
+    claims.push_back(terms.implies(narrow.kind == ActionKind::Write ? own.isEnabled : own.succeeds, terms.equal(a, b)));
   for (auto [a, b] : zip(narrow.arguments, argumentsCount ? ArrayRef(wide.arguments) : ArrayRef<Term>()))
-    claims.push_back(terms.implies(terms.orOf({own.begins, own.failsBefore}), terms.equal(a, b)));
+    claims.push_back(terms.implies(terms.orOf({own.isEnabled, own.failsBeforeCommunication}), terms.equal(a, b)));
   for (auto [a, b] : zip(narrow.inputs, wide.inputs)) {
-    claims.push_back(terms.implies(a.admits(terms, a.name), b.admits(terms, a.name)));
-    // Assume that the received value is within its bounds only for operation calls and non-numeric messages. The bounds of
-    // a numeric message are those of the receiving variable, which the sender may exceed.
-    if (narrow.isOperation() || (narrow.message && !narrow.message->parameters.front().innermost().isNumeric()))
-      known.push_back(a.admits(terms, a.name));
+    claims.push_back(terms.implies(a.boundsCondition(terms, a.name), b.boundsCondition(terms, a.name)));
+    // Assume that the received value is within its bounds only for operation calls and non-numeric messages. The bounds
+    // of a numeric message are those of the receiving variable, which the sender may exceed.
+    if (narrow.isOperation() || (narrow.message && !narrow.message->parameters.front().innermostElement().isNumeric()))
+      known.push_back(a.boundsCondition(terms, a.name));
   }
   for (auto [id, variable] : enumerate(variables)) {
     known.push_back(withinRange(terms, variable, terms.variable(static_cast<VariableId>(id), variable.sort)));
-    claims.push_back(terms.implies(own.succeeds, terms.equal(own.values[id], their.values[id])));
+    claims.push_back(terms.implies(own.succeeds, terms.equal(own.valuesAfterStep[id], their.valuesAfterStep[id])));
   }
   return terms.implies(terms.andOf(known), terms.andOf(claims));
 }
@@ -125,7 +127,8 @@ bool doPartnersShareVariables(const ProgramSystem &system) {
   DenseMap<LabelId, const Program *> users;
   for (const Program &program : system.components)
     for (const ProgramTransition &t : program.transitions)
-      if (!t.memories.empty() && !t.isAccess() && users.try_emplace(t.action.label, &program).first->second != &program)
+      if (!t.sharedVariableOwners.empty() && !t.isSilentSharedAccess() &&
+          users.try_emplace(t.action.label, &program).first->second != &program)
         return true;
   return false;
 }
@@ -135,7 +138,7 @@ std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const 
   SmtContext context(*system.terms);
   DenseMap<Term, bool> answers;
   bool partnersUseMemory = doPartnersShareVariables(system);
-  bool argumentsCount = hasStepValues(system);
+  bool argumentsCount = labelsIncludeStepArguments(system);
   auto usesMemory = [&](const ProgramAction &action) { return !sharedVariablesOf(action, part.variables).empty(); };
   return findUnacceptedTrace(part, assumption, [&](const ProgramAction &own, const ProgramAction *their) {
     if (!their)
@@ -151,7 +154,8 @@ std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const 
     if (own.halves != their->halves && (partnersUseMemory || own.halves.empty()) &&
         (usesMemory(own) || usesMemory(*their)))
       return false;
-    auto [answer, isNew] = answers.try_emplace(isStepWithin(own, *their, part.variables, system, argumentsCount));
+    auto [answer, isNew] =
+        answers.try_emplace(stepInclusionFormula(own, *their, part.variables, system, argumentsCount));
     if (isNew)
       answer->second = isValid(context, answer->first, budget).value_or(false);
     return answer->second;

@@ -10,7 +10,7 @@ namespace tenon {
 
 using TransitionSequence = std::vector<const ProgramTransition *>;
 
-inline bool isOfferedOperation(const ProgramAction &action) {
+inline bool isIncomingCall(const ProgramAction &action) {
   return action.kind == ActionKind::Read && action.isOperation();
 }
 
@@ -24,8 +24,9 @@ std::optional<TransitionSequence>
 findUnacceptedTrace(const Program &program, const Program &other,
                     llvm::function_ref<bool(const ProgramAction &, const ProgramAction *)> follows);
 
-/// Returns a shortest trace of `part` that `assumption` cannot match. A step of the assumption matches a step of the part
-/// if it has the same effect and a guard that is no stronger. Both use the variables of `part`, which belongs to `system`.
+/// Returns a shortest trace of `part` that `assumption` cannot match. A step of the assumption matches a step of the
+/// part if it has the same effect and a guard that is no stronger. Both use the variables of `part`, which belongs to
+/// `system`.
 std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const Program &assumption,
                                                      const ProgramSystem &system, const Budget &budget);
 

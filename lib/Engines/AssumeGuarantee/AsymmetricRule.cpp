@@ -7,6 +7,7 @@
 #include "tenon/Core/Lts/Transform.h"
 #include "tenon/Engines/AssumeGuarantee/SeparatingAssumption.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -21,7 +22,7 @@ namespace {
 class AsymmetricRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
-  Expected<RuleEvidence> run();
+  Expected<AssumeGuaranteeEvidence> run();
 
 private:
   Error order();
@@ -103,7 +104,7 @@ Error AsymmetricRule::composeSides() {
     if (!composed)
       return composed.takeError();
     bool isCovered = side != sides.front();
-    whole.push_back(isCovered ? withoutError(*composed) : *composed);
+    whole.push_back(isCovered ? withErrorAsAction(*composed) : *composed);
   }
   checkedParts = {decomposition.property, whole.front()};
   covered.assign(whole.begin() + 1, whole.end());
@@ -132,10 +133,9 @@ std::string AsymmetricRule::coveredName(size_t from) const {
 /// The learner approaches the weakest assumption, which also says what a thread might do behind a race. That can take
 /// far more states than the thread has. The thread's own traces over the learned alphabet will do, and often fewer.
 void AsymmetricRule::shrinkLearned(Lts &assumption) {
-  constexpr Work WorkOfShrinking = 200 * WorkPerMillisecond;
   Budget share;
   share.inherit(budget);
-  share.limitWork(WorkOfShrinking);
+  share.limitWork(tuning::MaxAssumptionShrinkingWork);
   Alphabet letters = assumption.alphabet();
   Lts traces = mapLabels(*covered.front(), [&](LabelId label, SmallVectorImpl<LabelId> &images) {
     images.push_back(letters.contains(label) ? label : LabelTable::Tau);
@@ -256,11 +256,11 @@ Error AsymmetricRule::checkGiven() {
   return Error::success();
 }
 
-Expected<RuleEvidence> AsymmetricRule::run() {
+Expected<AssumeGuaranteeEvidence> AsymmetricRule::run() {
   if (Error error = order())
     return error;
   if (Error error = composeSides())
-    return outOfBudget(std::move(error));
+    return outOfBudgetEvidence(std::move(error));
   result.notes.push_back("checked: " + sides.front()->name +
                          (options.assumption ? "; the given assumption is about: " : "; assumption about: ") +
                          coveredName(1));
@@ -291,8 +291,8 @@ Expected<RuleEvidence> AsymmetricRule::run() {
   return result;
 }
 
-Expected<RuleEvidence> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
-                                           const Budget &budget) {
+Expected<AssumeGuaranteeEvidence> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                                      const Budget &budget) {
   return AsymmetricRule(system, options, budget).run();
 }
 

@@ -7,14 +7,15 @@
 #include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Ranges/GuessedRanges.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
 /// Returns empty evidence for a rule, with all of the rule's counters at zero.
-static RuleEvidence evidenceWithoutWork(Rule rule) {
-  RuleEvidence evidence;
+static AssumeGuaranteeEvidence emptyRuleEvidence(Rule rule) {
+  AssumeGuaranteeEvidence evidence;
   evidence.rule = ruleName(rule);
   evidence.iterations = 0;
   if (rule == Rule::AsymSat || rule == Rule::Circular || rule == Rule::NWay)
@@ -26,23 +27,24 @@ static RuleEvidence evidenceWithoutWork(Rule rule) {
 
 /// Searches the whole system for a violation, without imposing guessed ranges on its unbounded integers. `maxStates`
 /// limits the search as in ProgramCheckOptions.
-static std::optional<RuleEvidence> findRealViolation(const Question &question, const VerifyOptions &options,
-                                                     size_t maxStates, Lowering &lowering, const Budget &budget) {
+static std::optional<AssumeGuaranteeEvidence> findRealViolation(const Question &question, const VerifyOptions &options,
+                                                                size_t maxStates, Lowering &lowering,
+                                                                const Budget &budget) {
   const SystemModel &system = *lowering.theModel().findSystem(question.system);
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
-  if (!programs || (question.aim != Goal::Kind::ErrorFree &&
+  if (!programs || (question.goalKind != Goal::Kind::ErrorFree &&
                     !addMonitor(*programs, system, question.property, question.observer(), lowering)))
     return std::nullopt;
-  programs->reading = question.meaning.reading;
+  programs->reading = question.semantics.constraintSemantics;
   ProgramAnswer answer = checkProgram(*programs, {.maxStates = maxStates, .wantsSmallInvariant = false}, budget);
   if (!answer.run)
     return std::nullopt;
 
-  RuleEvidence evidence = evidenceWithoutWork(options.rule);
+  AssumeGuaranteeEvidence evidence = emptyRuleEvidence(options.rule);
   evidence.verdict = Verdict::Violated;
   evidence.counterexample = runOf(*programs, *answer.run);
-  if (evidence.counterexample->culprit != question.property)
-    evidence.reason = "the system itself reaches ERROR, in " + evidence.counterexample->culprit;
+  if (evidence.counterexample->failingComponent != question.property)
+    evidence.reason = "the system itself reaches ERROR, in " + evidence.counterexample->failingComponent;
   if (options.certify)
     evidence.certified = isConfirmedByReplay(*answer.run, /*isDeadlock=*/false);
   return evidence;
@@ -50,14 +52,14 @@ static std::optional<RuleEvidence> findRealViolation(const Question &question, c
 
 Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions &options, Lowering &lowering,
                                   const Budget &budget) {
-  constexpr size_t FewStates = size_t(1) << 17;
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   bool isGuessed = data && needsGuessedRanges(*data, lowering);
   // Run a short search for a violation first. After a data race, an integer often grows without bound, so that no range
   // can be guessed for it.
   bool looksFirst = isGuessed || (data && spawnsThreads(*data));
-  std::optional<RuleEvidence> near =
-      looksFirst ? findRealViolation(question, options, FewStates, lowering, budget) : std::nullopt;
+  std::optional<AssumeGuaranteeEvidence> near =
+      looksFirst ? findRealViolation(question, options, tuning::MaxStatesBeforeAutomataProof, lowering, budget)
+                 : std::nullopt;
   if (near)
     return Finding{std::move(*near)};
   if (looksFirst && lowering.theDiagnostics().hasErrors())
@@ -70,18 +72,18 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
     return obstacle;
   if (!system)
     return Finding{system.error()};
-  // Ask again whether the system can be decomposed. With very many steps, the reason against it may only be found during
-  // lowering, which then returns the system as one component.
+  // Ask again whether the system can be decomposed. With very many steps, the reason against it may only be found
+  // during lowering, which then returns the system as one component.
   if (std::string why = isGuessed ? "" : lowering.whyIndivisible(question.system); !why.empty())
     return createStringError(why);
-  Expected<RuleEvidence> result = verifyAnyDecomposition(*system, question, options, lowering, budget);
+  Expected<AssumeGuaranteeEvidence> result = verifyAnyDecomposition(*system, question, options, lowering, budget);
   if (!result)
     return make_error<UnsuitableSystem>(toString(result.takeError()));
 
   if (isGuessed && (result->verdict == Verdict::Violated || result->unconfirmed)) {
-    if (std::optional<RuleEvidence> real = findRealViolation(question, options, 0, lowering, budget))
+    if (std::optional<AssumeGuaranteeEvidence> real = findRealViolation(question, options, 0, lowering, budget))
       return Finding{std::move(*real)};
-    *result = evidenceWithoutWork(options.rule);
+    *result = emptyRuleEvidence(options.rule);
     result->reason = budget.exceeded() != Budget::Limit::None
                          ? budget.describe(budget.exceeded())
                          : "an integer takes more values than a short search has seen; give the integers ranges";
@@ -92,10 +94,9 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
 
 std::optional<Finding> proveBySmallAutomata(const Question &question, const VerifyOptions &options, Lowering &lowering,
                                             const Budget &budget) {
-  constexpr Work WorkOfSmallAutomata = 3000 * WorkPerMillisecond;
   Budget share;
   share.inherit(budget);
-  share.limitWork(WorkOfSmallAutomata);
+  share.limitWork(tuning::MaxSmallAutomataProofWork);
   Lowering limited = lowering.sibling(share);
   VerifyOptions own = options;
   own.jobs = 1; // The work limit is only enforced with a single job.

@@ -17,6 +17,8 @@
 #include "Projection.h"
 #include "SharedLetters.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <numeric>
@@ -168,9 +170,9 @@ void CircularProof::proveSomehow(const View &view, CircularSearch &search) {
   for (unsigned round = 0;; ++round) {
     CircularEffort effort = effortOf(options.first, round);
     // If the chained projections already give a proof, do not search products that are much larger than its premises.
-    constexpr uint64_t MuchLarger = 64;
     if (chain.assumptions)
-      effort.premiseStates = std::min(effort.premiseStates, MuchLarger * chain.largestPremise);
+      effort.premiseStates =
+          std::min(effort.premiseStates, tuning::MaxPremiseFactorOverKnownProof * chain.largestPremise);
     if (std::optional<std::vector<Conjecture>> own = search.runWithProjections(effort))
       return improve(view, search, *own);
     if (isOver())

@@ -2,6 +2,8 @@
 
 #include "CircularPremises.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseSet.h"
 
@@ -212,8 +214,7 @@ bool CircularPremises::conclude(uint32_t premise, llvm::ArrayRef<Conjecture> con
 
 CircularPremises::Outcome CircularPremises::check(uint32_t premise, llvm::ArrayRef<Conjecture> conjectures, size_t most,
                                                   uint64_t maxStates) const {
-  constexpr uint64_t StatesOfOwnState = 8, FirstShare = 1024, Growth = 4;
-  uint64_t own = StatesOfOwnState * systems[premise].lts->stateCount();
+  uint64_t own = tuning::PremiseStatesPerSideState * systems[premise].lts->stateCount();
   maxStates = std::max(maxStates, maxStates + own);
   const std::vector<bool> all(conjectures.size(), true);
   std::vector<bool> few(conjectures.size(), conjectures.size() <= 2);
@@ -229,8 +230,9 @@ CircularPremises::Outcome CircularPremises::check(uint32_t premise, llvm::ArrayR
     outcome.taking = taking;
     return outcome;
   };
-  for (uint64_t share = few == all ? maxStates : std::min(maxStates, FirstShare + own);;
-       share = share > maxStates / Growth ? maxStates : share * Growth) {
+  for (uint64_t share = few == all ? maxStates : std::min(maxStates, tuning::FirstCircularPremiseStates + own);;
+       share = share > maxStates / tuning::CircularPremiseStatesGrowth ? maxStates
+                                                                       : share * tuning::CircularPremiseStatesGrowth) {
     std::vector<bool> more = few;
     do {
       few = more;

@@ -7,6 +7,7 @@
 
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Plural.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -20,11 +21,11 @@ namespace {
 class CircularRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
-  Expected<RuleEvidence> run();
+  Expected<AssumeGuaranteeEvidence> run();
 
 private:
   void reportProof(const CircularResult &found);
-  Expected<RuleEvidence> checkGiven();
+  Expected<AssumeGuaranteeEvidence> checkGivenAssumptions();
 
   std::vector<LtsRef> sides; ///< The composition of each side, with an action in place of its ERROR state.
   LtsRef property;           ///< The property, composed with a monitor for the ERROR of the sides.
@@ -68,8 +69,8 @@ static Conjecture conjectureOf(const std::optional<Lts> &given, const Alphabet &
   return conjecture;
 }
 
-Expected<RuleEvidence> CircularRule::checkGiven() {
-  if (Error error = checkGivenSides([&](size_t side) -> const Alphabet & { return sides[side]->alphabet(); }))
+Expected<AssumeGuaranteeEvidence> CircularRule::checkGivenAssumptions() {
+  if (Error error = validateGivenAssumptions([&](size_t side) -> const Alphabet & { return sides[side]->alphabet(); }))
     return error;
   CircularResult proof;
   std::vector<std::optional<Lts>> &given = proof.assumptions.emplace(sides.size());
@@ -95,7 +96,7 @@ Expected<RuleEvidence> CircularRule::checkGiven() {
       return result;
     }
     if (outcome.limit != Budget::Limit::None)
-      return outOfBudget(Error::success());
+      return outOfBudgetEvidence(Error::success());
     std::vector<uint32_t> &used = proof.reliesOn.emplace_back();
     for (uint32_t side = 0; side < sides.size(); ++side)
       if (outcome.taking[side])
@@ -107,19 +108,18 @@ Expected<RuleEvidence> CircularRule::checkGiven() {
 
 /// Runs a short search of the whole system for ERROR. A system with a violation has no valid assumptions, and the
 /// solver might try ever larger ones before a premise reveals that.
-static std::optional<SafetySearch::Finding> findNearViolation(const Network &whole, const VerifyOptions &options,
-                                                              const Budget &budget) {
-  constexpr uint64_t FewStates = uint64_t(1) << 17;
-  uint64_t most = std::clamp<uint64_t>(options.shortestTraceStates, 1, FewStates);
+static std::optional<SafetySearch::Finding> findShallowViolation(const Network &whole, const VerifyOptions &options,
+                                                                 const Budget &budget) {
+  uint64_t most = std::clamp<uint64_t>(options.shortestTraceStates, 1, tuning::MaxStatesBeforeCircularRule);
   return searchSafety(whole, {.wantDeadlock = false, .maxStates = most}, budget).error;
 }
 
-Expected<RuleEvidence> CircularRule::run() {
+Expected<AssumeGuaranteeEvidence> CircularRule::run() {
   if (options.rule == Rule::Circular && decomposition.sides.size() > 2)
     return createStringError("circular is for a system of two sides; this one has " +
                              Twine(decomposition.sides.size()) +
                              optionAdvice(" (--split divides it, nway takes them all)"));
-  if (std::optional<SafetySearch::Finding> finding = findNearViolation(decomposition.whole, options, budget)) {
+  if (std::optional<SafetySearch::Finding> finding = findShallowViolation(decomposition.whole, options, budget)) {
     result.iterations = result.satVariables = result.satClauses = 0;
     reportTrace(*finding);
     return result;
@@ -127,10 +127,10 @@ Expected<RuleEvidence> CircularRule::run() {
   if (Error error = composeAllSides(sides).moveInto(property)) {
     if (budget.exceeded() == Budget::Limit::None)
       return error;
-    return outOfBudget(std::move(error));
+    return outOfBudgetEvidence(std::move(error));
   }
   if (!options.assumptionsOfSides.empty())
-    return checkGiven();
+    return checkGivenAssumptions();
   bool isNWay = options.rule == Rule::NWay;
   CircularOptions circular{options.encoding, !isNWay, isNWay && options.learning.refineAlphabet, options.jobs};
   CircularResult found = findCircularAssumptions({sides, *property}, circular, budget);
@@ -138,7 +138,7 @@ Expected<RuleEvidence> CircularRule::run() {
   result.satVariables = found.satVariables;
   result.satClauses = found.satClauses;
   if (found.assumptions) {
-    result.notes.push_back("largest premise: " + countOf(found.largestPremise, "state"));
+    result.notes.push_back("largest premise: " + countWithNoun(found.largestPremise, "state"));
     auto taking = static_cast<size_t>(count_if(*found.assumptions, [](const auto &a) { return a.has_value(); }));
     if (taking < sides.size())
       result.notes.push_back(std::to_string(taking) + " of " + std::to_string(sides.size()) +
@@ -152,8 +152,8 @@ Expected<RuleEvidence> CircularRule::run() {
   return result;
 }
 
-Expected<RuleEvidence> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
-                                         const Budget &budget) {
+Expected<AssumeGuaranteeEvidence> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
+                                                    const Budget &budget) {
   return CircularRule(system, options, budget).run();
 }
 

@@ -98,8 +98,9 @@ static Error take(StringRef name, StringRef item, std::vector<Piece> &pieces, Ar
   }
   // Variables that a step uses together are one component, which goes where its first variable is named.
   auto providesIt = [&](const Piece &piece) {
-    return any_of(providedBy(*piece.component),
-                  [&](const ProgramVariable &variable) { return variable.written && variable.written->root == name; });
+    return any_of(providedBy(*piece.component), [&](const ProgramVariable &variable) {
+      return variable.sourcePath && variable.sourcePath->variableName == name;
+    });
   };
   if (!found.empty() || (item != name && any_of(pieces, providesIt)))
     return Error::success();

@@ -6,6 +6,7 @@
 
 #include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -14,7 +15,7 @@ namespace tenon {
 namespace {
 
 /// One decomposition of the system, and the options with which to apply the rule to it.
-struct Division {
+struct DecompositionCandidate {
   VerifyOptions options;
   std::vector<Operand> operands;
 };
@@ -34,7 +35,7 @@ static bool onlyStartsThreads(const Component &part, const MonitoredSystem &syst
 
 /// Returns the components that are worth splitting off alone: the last copy of each kind of thread, followed by each
 /// buffer and each group of shared variables.
-static std::vector<const Component *> singleParts(const MonitoredSystem &system, const SystemModel &source) {
+static std::vector<const Component *> partsWorthSplittingOff(const MonitoredSystem &system, const SystemModel &source) {
   std::vector<const Component *> threads, memories;
   StringSet<> kinds;
   for (size_t i = source.leaves.size(); i-- > 0;) {
@@ -50,32 +51,32 @@ static std::vector<const Component *> singleParts(const MonitoredSystem &system,
   return threads;
 }
 
-static void addDivisions(std::vector<Division> &all, const VerifyOptions &options, const MonitoredSystem &system,
-                         const SystemModel *source) {
+static void addDecompositionCandidates(std::vector<DecompositionCandidate> &all, const VerifyOptions &options,
+                                       const MonitoredSystem &system, const SystemModel *source) {
   const Network &network = system.network;
   size_t first = all.size();
   all.push_back({options, system.operands});
   if (none_of(network.components, isThreadLink) || !options.split.items.empty() || !options.assume.empty() ||
       options.rule == Rule::NWay || !source || source->leaves.size() != network.components.size())
     return;
-  for (const Component *part : singleParts(system, *source)) {
+  for (const Component *part : partsWorthSplittingOff(system, *source)) {
     Operand rest{"the rest", {}};
     copy_if(network.components, std::back_inserter(rest.components),
             [&](const Component &other) { return &other != part; });
     all.push_back({options, {std::move(rest), {part->name, {*part}}}});
   }
-  // Unless the user has written a composition with several operands, first split off a single thread, whose assumption is
-  // the easiest to read. The default split comes second, or last if it has only two sides: that happens if all threads
-  // compete for a call, and so form one side that is nearly the whole system.
+  // Unless the user has written a composition with several operands, first split off a single thread, whose assumption
+  // is the easiest to read. The default split comes second, or last if it has only two sides: that happens if all
+  // threads compete for a call, and so form one side that is nearly the whole system.
   auto isSide = [](const Operand &operand) { return !all_of(operand.components, isThreadLink); };
   auto byOperands = all.begin() + static_cast<ptrdiff_t>(first);
-  if (all_of(source->leaves, [](const SystemLeaf &leaf) { return leaf.operand == 0; }))
+  if (all_of(source->leaves, [](const SystemLeaf &leaf) { return leaf.topLevelOperandIndex == 0; }))
     std::rotate(byOperands, byOperands + 1, count_if(system.operands, isSide) > 2 ? byOperands + 2 : all.end());
 }
 
 /// Returns the assume-guarantee rules to try. If the user gives `Assumption1`, `Assumption2` and so on, but the chosen
 /// rule takes a single assumption, the rules with one assumption per side are tried.
-static std::vector<Rule> rulesFor(const VerifyOptions &options) {
+static std::vector<Rule> rulesToTry(const VerifyOptions &options) {
   bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
   if (!isAsymmetric || options.assumptionsOfSides.empty())
     return {options.rule};
@@ -85,14 +86,15 @@ static std::vector<Rule> rulesFor(const VerifyOptions &options) {
   return rules;
 }
 
-static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const MonitoredSystem &system,
-                                            StringRef property, const Budget &budget) {
-  constexpr Work FirstTurn = 400 * WorkPerMillisecond, Growth = 4;
-  std::optional<RuleEvidence> undecided;
+static Expected<AssumeGuaranteeEvidence> verifyInTurns(std::vector<DecompositionCandidate> open,
+                                                       const MonitoredSystem &system, StringRef property,
+                                                       const Budget &budget) {
+  std::optional<AssumeGuaranteeEvidence> undecided;
   std::string obstacle;
-  for (Work turn = FirstTurn; !open.empty(); turn = SaturatingMultiply(turn, Growth)) {
+  for (Work turn = tuning::FirstDecompositionTurnWork; !open.empty();
+       turn = SaturatingMultiply(turn, tuning::DecompositionTurnGrowth)) {
     bool isAlone = open.size() == 1;
-    for (Division &division : std::exchange(open, {})) {
+    for (DecompositionCandidate &division : std::exchange(open, {})) {
       Budget share;
       share.inherit(budget);
       share.onProofProgress = budget.onProofProgress;
@@ -100,7 +102,7 @@ static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const Mo
       VerifyOptions options = division.options;
       if (!isAlone)
         options.jobs = 1; // The work limit is only enforced with a single job.
-      Expected<RuleEvidence> result =
+      Expected<AssumeGuaranteeEvidence> result =
           verify(system.network, division.operands, property, system.monitor, options, isAlone ? budget : share);
       if (!result) {
         std::string why = toString(result.takeError());
@@ -119,22 +121,23 @@ static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const Mo
   return std::move(*undecided);
 }
 
-Expected<RuleEvidence> verifyAnyDecomposition(const MonitoredSystem &system, const Question &question,
-                                              const VerifyOptions &options, Lowering &lowering, const Budget &budget) {
+Expected<AssumeGuaranteeEvidence> verifyAnyDecomposition(const MonitoredSystem &system, const Question &question,
+                                                         const VerifyOptions &options, Lowering &lowering,
+                                                         const Budget &budget) {
   ActionNames names(system.network, lowering);
   VerifyOptions own = names.translateToRules(options);
   std::optional<std::vector<Operand>> savedOperands = operandsOfSavedAssumptions(system, options, names);
-  std::vector<Division> divisions;
-  for (Rule rule : rulesFor(options)) {
+  std::vector<DecompositionCandidate> divisions;
+  for (Rule rule : rulesToTry(options)) {
     own.rule = rule;
-    addDivisions(divisions, own, system, lowering.theModel().findSystem(question.system));
+    addDecompositionCandidates(divisions, own, system, lowering.theModel().findSystem(question.system));
     if (savedOperands)
       divisions.push_back({own, *savedOperands});
   }
-  Expected<RuleEvidence> result = verifyInTurns(std::move(divisions), system, question.property, budget);
+  Expected<AssumeGuaranteeEvidence> result = verifyInTurns(std::move(divisions), system, question.property, budget);
   if (result)
-    names.writeSources(*result, options);
-  else if (names.usesNames(options))
+    names.writeAssumptionSources(*result, options);
+  else if (names.usesReadableNames(options))
     return problem(
         toString(result.takeError()) +
         "; repeat any --assume or --split with which it was found, or find it anew if the model has changed");

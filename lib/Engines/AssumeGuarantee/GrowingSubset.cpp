@@ -16,7 +16,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns true if every state of the component has a step that synchronizes with no other component.
-static bool movesAlone(const PartsSystem &system, uint32_t component) {
+static bool alwaysHasLocalStep(const PartsSystem &system, uint32_t component) {
   const Lts &lts = system.lts(component);
   return all_of(seq(lts.stateCount()), [&](StateId s) {
     return any_of(lts.successors(s), [&](const Transition &t) {
@@ -26,18 +26,18 @@ static bool movesAlone(const PartsSystem &system, uint32_t component) {
 }
 
 GrowingSubset::GrowingSubset(PartsSystem &whole, std::optional<uint32_t> failing)
-    : system(whole), target(failing), isInside(whole.size()) {
+    : system(whole), targetComponent(failing), isInSubset(whole.size()) {
   for (uint32_t component = 0; component < system.size() && subsetMembers.empty(); ++component)
-    if (target ? component == target : movesAlone(system, component))
-      add(component);
+    if (targetComponent ? component == targetComponent : alwaysHasLocalStep(system, component))
+      addComponent(component);
 }
 
-void GrowingSubset::add(uint32_t component) {
-  if (isInside[component])
+void GrowingSubset::addComponent(uint32_t component) {
+  if (isInSubset[component])
     return;
-  isInside[component] = true;
+  isInSubset[component] = true;
   subsetMembers.push_back(component);
-  parts.emplace_back();
+  memberAutomata.emplace_back();
   for (LabelId label : system.lts(component).alphabet().labels())
     ++membersPerLabel[label];
 }
@@ -56,14 +56,14 @@ void GrowingSubset::addWithSimilarInstances(ArrayRef<uint32_t> components) {
     if (count_if(subsetMembers, isAlike) < 2)
       continue;
     for (uint32_t other = 0; other < system.size(); ++other)
-      if (!isInside[other] && isAlike(other) &&
+      if (!isInSubset[other] && isAlike(other) &&
           any_of(system.lts(other).alphabet().labels(), [&](LabelId label) { return membersPerLabel.contains(label); }))
         replicas.push_back(other);
   }
   for (uint32_t component : components)
-    add(component);
+    addComponent(component);
   for (uint32_t component : replicas)
-    add(component);
+    addComponent(component);
 }
 
 //===----------------------------------------------------------------------===//
@@ -73,12 +73,12 @@ void GrowingSubset::addWithSimilarInstances(ArrayRef<uint32_t> components) {
 /// Replaces a member by its minimal projection onto the labels that it shares with other members, if that is smaller.
 /// Its other steps are invisible to the subset, and their intermediate states would multiply in the product.
 void GrowingSubset::reduceMember(size_t member, ChecksError watched, const Budget &budget) {
-  Part &part = parts[member];
+  MemberAutomata &part = memberAutomata[member];
   LtsRef source = system.abstractionOf(subsetMembers[member], watched, budget);
   std::vector<LabelId> shown = source->alphabet().labels();
   budget.spend(200 + 20 * shown.size());
   erase_if(shown, [&](LabelId label) { return membersPerLabel.lookup(label) < 2; });
-  if (part.source == source && part.shown == shown.size())
+  if (part.unreduced == source && part.sharedLabelCount == shown.size())
     return;
   part = {source, source, shown.size(), part.isProjectionTooCostly};
   if (part.isProjectionTooCostly || (shown.size() == source->alphabet().size() && !source->hasTau()))
@@ -109,18 +109,18 @@ PartsOutcome GrowingSubset::checkErrors(ArrayRef<uint32_t> watched, bool mayBeWh
   std::vector<LtsRef> premise;
   for (auto [member, component] : enumerate(subsetMembers)) {
     reduceMember(member, ChecksError(is_contained(watched, component)), budget);
-    premise.push_back(parts[member].reduced);
+    premise.push_back(memberAutomata[member].reduced);
   }
-  auto isReduced = [](const Part &part) { return part.reduced != part.source; };
-  if (!mayBeWhole && subsetMembers.size() == system.size() && none_of(parts, isReduced))
+  auto isReduced = [](const MemberAutomata &part) { return part.reduced != part.unreduced; };
+  if (!mayBeWhole && subsetMembers.size() == system.size() && none_of(memberAutomata, isReduced))
     return {.limit = budget.exceeded()};
   PartsOutcome outcome = system.decidePremise(std::move(premise), /*isDeadlock=*/false, budget);
   if (!outcome.proof)
     return outcome;
   outcome.proof->components.insert(subsetMembers.begin(), subsetMembers.end());
-  for (const Part &part : parts)
-    if (system.task.certifies() && isReduced(part))
-      outcome.proof->addPremise({part.source, monitorOfProjection(*part.reduced)});
+  for (const MemberAutomata &part : memberAutomata)
+    if (system.task.wantsCertification() && isReduced(part))
+      outcome.proof->addPremise({part.unreduced, monitorOfProjection(*part.reduced)});
   return outcome;
 }
 
@@ -152,7 +152,7 @@ PartsOutcome GrowingSubset::checkDeadlock(bool mayBeWhole, const Budget &budget)
 
 /// Converts a trace of a premise to the system's component numbers, and drops the moves of components that are not
 /// `members`.
-static Trace renumbered(Trace trace, ArrayRef<uint32_t> members) {
+static Trace withSystemComponentIndices(Trace trace, ArrayRef<uint32_t> members) {
   for (Step &step : trace.steps) {
     std::map<uint32_t, StateId> moves;
     for (auto [mover, state] : zip(step.movers, step.targets))
@@ -168,44 +168,45 @@ static Trace renumbered(Trace trace, ArrayRef<uint32_t> members) {
 /// Analyzes a counterexample of the subset. Returns the final outcome if there is one; otherwise refines the
 /// abstraction and returns nullopt.
 std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &budget) {
-  // A run to ERROR comes from the members' projections, so keep only its steps with labels that several members share. A
-  // run to a deadlock comes from the unreduced members, so keep its states too.
-  DenseSet<LabelId> settledLabels;
+  // A run to ERROR comes from the members' projections, so keep only its steps with labels that several members share.
+  // A run to a deadlock comes from the unreduced members, so keep its states too.
+  DenseSet<LabelId> fixedLabels;
   for (auto [label, count] : membersPerLabel)
-    if (!target || count > 1)
-      settledLabels.insert(label);
-  if (target) {
-    erase_if(trace.steps, [&](const Step &step) { return !settledLabels.contains(step.visibleLabel); });
+    if (!targetComponent || count > 1)
+      fixedLabels.insert(label);
+  if (targetComponent) {
+    erase_if(trace.steps, [&](const Step &step) { return !fixedLabels.contains(step.visibleLabel); });
     for (Step &step : trace.steps)
       step = {LabelTable::Tau, step.visibleLabel, {}};
   } else {
-    trace = renumbered(std::move(trace), subsetMembers);
+    trace = withSystemComponentIndices(std::move(trace), subsetMembers);
   }
   budget.spend(30 * membersPerLabel.size() + 100 * trace.size() + 50 * system.size());
-  PartialRun run(system, std::move(trace), std::move(settledLabels), target.has_value(), budget);
-  for (uint32_t member : target ? members() : ArrayRef<uint32_t>()) {
-    [[maybe_unused]] bool follows = run.join(member, member == target);
-    assert((follows || run.limit() != Budget::Limit::None) && "a member can do the words of its projection");
+  PartialRun run(system, std::move(trace), std::move(fixedLabels), targetComponent.has_value(), budget);
+  for (uint32_t member : targetComponent ? members() : ArrayRef<uint32_t>()) {
+    [[maybe_unused]] bool follows = run.extendToComponent(member, member == targetComponent);
+    assert((follows || run.reachedLimit() != Budget::Limit::None) && "a member can do the words of its projection");
   }
 
   // One refuting component is often enough, but add more as the subset grows, to keep the number of iterations small.
-  std::vector<uint32_t> wanted = run.refutingComponents(isInside);
+  std::vector<uint32_t> wanted = run.refutingComponents(isInSubset);
   wanted.resize(std::min(wanted.size(), 1 + subsetMembers.size() / 4));
   bool isRefused = !wanted.empty();
-  if (!isRefused && run.limit() == Budget::Limit::None)
-    wanted = run.joinInvolved(isInside);
-  if (run.limit() != Budget::Limit::None)
-    return PartsOutcome{.limit = run.limit()};
+  if (!isRefused && run.reachedLimit() == Budget::Limit::None)
+    wanted = run.extendToInvolvedComponents(isInSubset);
+  if (run.reachedLimit() != Budget::Limit::None)
+    return PartsOutcome{.limit = run.reachedLimit()};
   if (wanted.empty())
-    return target ? PartsOutcome{.violation = run.trace()} : addEnabledComponent(run.trace(), budget);
+    return targetComponent ? PartsOutcome{.violation = run.trace()} : addParticipantsOfEnabledStep(run.trace(), budget);
   if (isRefused || !system.excludeDeadLabels(run.trace(), budget))
     addWithSimilarInstances(wanted);
   return std::nullopt;
 }
 
 /// Given a real `run` of the system after which the subset is stuck, adds the participants of a step that is still
-/// enabled. Prefers a step that involves the subset and few other components. If no step is enabled, returns the outcome.
-std::optional<PartsOutcome> GrowingSubset::addEnabledComponent(const Trace &run, const Budget &budget) {
+/// enabled. Prefers a step that involves the subset and few other components. If no step is enabled, returns the
+/// outcome.
+std::optional<PartsOutcome> GrowingSubset::addParticipantsOfEnabledStep(const Trace &run, const Budget &budget) {
   Configuration states(system.size(), Lts::initial());
   for (const Step &step : run.steps)
     for (auto [mover, state] : zip(step.movers, step.targets))
@@ -233,13 +234,13 @@ std::optional<PartsOutcome> GrowingSubset::addEnabledComponent(const Trace &run,
       }
     }
   }
-  assert((!least || !all_of(movers, [&](uint32_t mover) { return isInside[mover]; })) && "the subset cannot move");
+  assert((!least || !all_of(movers, [&](uint32_t mover) { return isInSubset[mover]; })) && "the subset cannot move");
   for (uint32_t mover : movers)
-    add(mover);
+    addComponent(mover);
   if (least)
     return std::nullopt;
   RestRule rule = system.network.restRule();
-  if (rule.mayRest([&](size_t leaf) { return rule.standing(leaf, system.lts(leaf), states[leaf]); }))
+  if (rule.mayRest([&](size_t leaf) { return rule.statusOf(leaf, system.lts(leaf), states[leaf]); }))
     return PartsOutcome();
   return PartsOutcome{.violation = run};
 }
@@ -248,7 +249,8 @@ PartsOutcome GrowingSubset::run(const Budget &budget, bool mayBeWhole) {
   while (true) {
     if (onIteration)
       onIteration();
-    PartsOutcome outcome = target ? checkErrors(*target, mayBeWhole, budget) : checkDeadlock(mayBeWhole, budget);
+    PartsOutcome outcome =
+        targetComponent ? checkErrors(*targetComponent, mayBeWhole, budget) : checkDeadlock(mayBeWhole, budget);
     if (!outcome.violation)
       return outcome;
     if (std::optional<PartsOutcome> end = refine(std::move(*outcome.violation), budget))
@@ -256,7 +258,7 @@ PartsOutcome GrowingSubset::run(const Budget &budget, bool mayBeWhole) {
   }
 }
 
-PartsProof GrowingSubset::proveOtherMembers(const Budget &budget) {
+PartsProof GrowingSubset::proveOtherMembersErrorFree(const Budget &budget) {
   std::vector<uint32_t> watched = subsetMembers;
   erase_if(watched,
            [&](uint32_t member) { return system.isProvedErrorFree(member) || !system.lts(member).hasError(); });

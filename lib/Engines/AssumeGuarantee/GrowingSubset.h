@@ -14,15 +14,17 @@ namespace tenon {
 /// system. And if each state of the subset enables a step that needs no other component, the system has no deadlock.
 class GrowingSubset {
 public:
-  /// Sets up a check of whether the component `target` can reach ERROR, or a deadlock check if there is no target.
+  /// Sets up a check of whether the component `targetComponent` can reach ERROR, or a deadlock check if there is no
+  /// target.
   GrowingSubset(PartsSystem &system, std::optional<uint32_t> target);
 
-  /// Runs the refinement loop. Gives up if a deadlock of the subset turns out to be a valid end state of the system, or if
-  /// `mayBeWhole` is false and the subset has become the whole, unreduced system. A violation may be any component's ERROR.
+  /// Runs the refinement loop. Gives up if a deadlock of the subset turns out to be a valid end state of the system, or
+  /// if `mayBeWhole` is false and the subset has become the whole, unreduced system. A violation may be any component's
+  /// ERROR.
   PartsOutcome run(const Budget &budget, bool mayBeWhole = true);
   /// After a proof for the target, checks whether the other members of the same subset can reach ERROR. Calls
   /// PartsSystem::markErrorFree() for those that cannot.
-  PartsProof proveOtherMembers(const Budget &budget);
+  PartsProof proveOtherMembersErrorFree(const Budget &budget);
 
   /// Returns the components of the subset, in the order in which they were added.
   llvm::ArrayRef<uint32_t> members() const { return subsetMembers; }
@@ -31,25 +33,26 @@ public:
 
 private:
   /// The automaton of one member of the subset, and its projection onto the labels that it shares with other members.
-  struct Part {
-    LtsRef source, reduced;
-    size_t shown = 0;
-    bool isProjectionTooCostly = false; ///< True if projecting the automaton was too expensive, and so is not tried again.
+  struct MemberAutomata {
+    LtsRef unreduced, reduced;
+    size_t sharedLabelCount = 0;
+    bool isProjectionTooCostly =
+        false; ///< True if projecting the automaton was too expensive, and so is not tried again.
   };
 
-  void add(uint32_t component);
+  void addComponent(uint32_t component);
   void addWithSimilarInstances(llvm::ArrayRef<uint32_t> components);
   void reduceMember(size_t member, ChecksError watched, const Budget &budget);
   PartsOutcome checkErrors(llvm::ArrayRef<uint32_t> watched, bool mayBeWhole, const Budget &budget);
   PartsOutcome checkDeadlock(bool mayBeWhole, const Budget &budget);
   std::optional<PartsOutcome> refine(Trace trace, const Budget &budget);
-  std::optional<PartsOutcome> addEnabledComponent(const Trace &run, const Budget &budget);
+  std::optional<PartsOutcome> addParticipantsOfEnabledStep(const Trace &run, const Budget &budget);
 
   PartsSystem &system;
-  std::optional<uint32_t> target;
+  std::optional<uint32_t> targetComponent;
   std::vector<uint32_t> subsetMembers;
-  std::vector<bool> isInside;
-  std::vector<Part> parts;
+  std::vector<bool> isInSubset;
+  std::vector<MemberAutomata> memberAutomata;
   llvm::DenseMap<LabelId, uint32_t> membersPerLabel; ///< For each label, the number of members that have it.
 };
 

@@ -8,6 +8,7 @@
 
 #include "tenon/Core/Lts/LegalLanguage.h"
 #include "tenon/Core/Search/Compose.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -214,9 +215,8 @@ bool AssumptionLearning::settle(const InterfaceWord &run) {
 }
 
 std::vector<Action> AssumptionLearning::enlarged(ArrayRef<Action> actions) {
-  constexpr uint64_t Little = 1000;
   uint64_t asked = learner->statistics().membershipQueries;
-  bool isLittle = asked - std::exchange(askedBefore, asked) < Little;
+  bool isLittle = asked - std::exchange(askedBefore, asked) < tuning::MinQueriesToWidenAsymAlphabet;
   return withReplicas(interface, visible, actions, isLittle);
 }
 

@@ -2,6 +2,7 @@
 
 #include "tenon/Engines/AssumeGuarantee/LearnedTreeAssumption.h"
 
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 using namespace llvm;
@@ -26,8 +27,7 @@ public:
         inM1(recognizer(m1, letters)), notInS(recognizer(s, letters, /*complement=*/true)) {}
 
   std::optional<bool> isMember(ContextId context, TreeId tree) override {
-    constexpr Work WorkOfQuery = 600;
-    if (!meter.spend(WorkOfQuery + m1.stateCount()))
+    if (!meter.spend(tuning::WorkPerTreeMembershipQuery + m1.stateCount()))
       return std::nullopt;
     return allows(context, tree);
   }

@@ -52,7 +52,7 @@ ArrayRef<StateId> CircularLanguages::statesAfter(uint32_t index, ArrayRef<Action
       continue;
     auto [step, isNew] = side.steps.try_emplace({at, letter});
     if (isNew)
-      step->second = side.subsets.after(at, action);
+      step->second = side.subsets.successorSet(at, action);
     at = step->second;
   }
   return side.subsets[at];

@@ -15,48 +15,48 @@ StateId ModularInvariant::nextMode(StateId mode, LabelId label) const {
 }
 
 bool ModularInvariant::forbids(StateId mode, LabelId label) const {
-  auto rule = rules.find({mode, label});
-  return label != LabelTable::Tau &&
-         (rule == rules.end() || rule->second.offerCount < system.componentsWithLabel(label).size());
+  auto rule = offersByModeAndLabel.find({mode, label});
+  return label != LabelTable::Tau && (rule == offersByModeAndLabel.end() ||
+                                      rule->second.offeringComponentCount < system.componentsWithLabel(label).size());
 }
 
 /// Records that `label` can occur, and takes the mode automaton from `mode` to another state. Components that lack the
 /// label do not move, so all states that they reach in `mode` are also reached in the new mode.
-Work ModularInvariant::allowExit(StateId mode, LabelId label) {
+Work ModularInvariant::propagateModeChange(StateId mode, LabelId label) {
   Work work = 0;
   StateId next = nextMode(mode, label);
   Mode &from = reachedModes[mode];
   from.exitLabels.push_back(label);
   for (uint32_t component = 0; component < system.size(); ++component) {
-    work += 20 + from.reached[component].size();
+    work += 20 + from.reachedStates[component].size();
     if (!system.lts(component).alphabet().contains(label))
-      for (StateId state : from.reached[component].set_bits())
+      for (StateId state : from.reachedStates[component].set_bits())
         worklist.push_back({next, component, state});
   }
   return work;
 }
 
-Work ModularInvariant::visit(Node node) {
+Work ModularInvariant::visit(WorkItem node) {
   Work work = 30;
   Mode &mode = reachedModes[node.mode];
-  for (uint32_t component = mode.reached.size(); component < system.size(); ++component) {
-    mode.reached.emplace_back(system.lts(component).stateCount());
-    mode.offered.emplace_back(system.lts(component).alphabet().size() + 1);
+  for (uint32_t component = mode.reachedStates.size(); component < system.size(); ++component) {
+    mode.reachedStates.emplace_back(system.lts(component).stateCount());
+    mode.offeredActions.emplace_back(system.lts(component).alphabet().size() + 1);
     work += 100 + system.lts(component).stateCount() / 8;
   }
-  if (node.state == ErrorState || mode.reached[node.component][node.state])
+  if (node.state == ErrorState || mode.reachedStates[node.component][node.state])
     return work;
-  mode.reached[node.component].set(node.state);
+  mode.reachedStates[node.component].set(node.state);
   const Lts &lts = system.lts(node.component);
   for (LabelId label : mode.exitLabels)
     if (!lts.alphabet().contains(label))
       worklist.push_back({nextMode(node.mode, label), node.component, node.state});
   for (const Transition &t : lts.successors(node.state)) {
     LabelId label = lts.alphabet().label(t.action);
-    Rule &rule = rules[{node.mode, label}];
-    bool isNew = !mode.offered[node.component][t.action];
-    mode.offered[node.component].set(t.action);
-    rule.offerCount += isNew;
+    LabelOffers &rule = offersByModeAndLabel[{node.mode, label}];
+    bool isNew = !mode.offeredActions[node.component][t.action];
+    mode.offeredActions[node.component].set(t.action);
+    rule.offeringComponentCount += isNew;
     rule.pendingTargets.emplace_back(node.component, t.target);
     if (forbids(node.mode, label))
       continue;
@@ -65,7 +65,7 @@ Work ModularInvariant::visit(Node node) {
       worklist.push_back({next, component, state});
     rule.pendingTargets.clear();
     if (isNew && next != node.mode)
-      work += allowExit(node.mode, label);
+      work += propagateModeChange(node.mode, label);
   }
   return work + 20 * mode.exitLabels.size() + 80 * lts.successors(node.state).size();
 }
@@ -75,7 +75,7 @@ bool ModularInvariant::compute(const Budget &budget) {
   for (uint32_t component = 0; component < system.size(); ++component)
     worklist.push_back({Lts::initial(), component, Lts::initial()});
   while (!worklist.empty()) {
-    Node node = worklist.back();
+    WorkItem node = worklist.back();
     worklist.pop_back();
     if (node.mode == ErrorState || !meter.spend(visit(node)))
       return false;
@@ -83,19 +83,21 @@ bool ModularInvariant::compute(const Budget &budget) {
   return true;
 }
 
-/// Returns a component that has the label in its alphabet but never enables it in the given mode. Chooses `preferred` if
-/// it qualifies.
+/// Returns a component that has the label in its alphabet but never enables it in the given mode. Chooses `preferred`
+/// if it qualifies.
 uint32_t ModularInvariant::blockingComponent(ModeAndLabel forbidden, uint32_t preferred) const {
   auto blocks = [&](uint32_t holder) {
-    return !reachedModes.at(forbidden.first).offered[holder][*system.lts(holder).alphabet().find(forbidden.second)];
+    return !reachedModes.at(forbidden.first)
+                .offeredActions[holder][*system.lts(holder).alphabet().find(forbidden.second)];
   };
   return blocks(preferred) ? preferred : *find_if(system.componentsWithLabel(forbidden.second), blocks);
 }
 
-/// Returns the mode automaton, with `labels` added to its alphabet. `blockers` maps each forbidden step to the component
-/// that blocks it. Such a step leads to ERROR if that component is `watched`, and is omitted otherwise.
-LtsRef ModularInvariant::monitor(std::vector<LabelId> labels, const DenseMap<ModeAndLabel, uint32_t> &blockers,
-                                 std::optional<uint32_t> watched, const Budget &budget) const {
+/// Returns the mode automaton, with `labels` added to its alphabet. `blockers` maps each forbidden step to the
+/// component that blocks it. Such a step leads to ERROR if that component is `watched`, and is omitted otherwise.
+LtsRef ModularInvariant::buildAssumptionMonitor(std::vector<LabelId> labels,
+                                                const DenseMap<ModeAndLabel, uint32_t> &blockers,
+                                                std::optional<uint32_t> watched, const Budget &budget) const {
   append_range(labels, modeAutomaton.alphabet().labels());
   Alphabet alphabet(system.network.table, std::move(labels));
   budget.spend(2000 + (500 + 60 * reachedModes.size()) * alphabet.size());
@@ -140,9 +142,9 @@ LtsRef ModularInvariant::addPremisesTo(PartsProof &proof, const Budget &budget) 
     std::vector<LabelId> own = system.lts(guarantor).alphabet().labels();
     erase_if(own, [&](LabelId label) { return !labels.contains(label); });
     proof.addPremise({trimForPremise(system.lts(guarantor), ChecksError::No, budget),
-                      monitor(std::move(own), blockers, guarantor, budget)});
+                      buildAssumptionMonitor(std::move(own), blockers, guarantor, budget)});
   }
-  LtsRef assumption = monitor({labels.begin(), labels.end()}, blockers, std::nullopt, budget);
+  LtsRef assumption = buildAssumptionMonitor({labels.begin(), labels.end()}, blockers, std::nullopt, budget);
   if (!guarantors.empty())
     proof.assumptions.push_back({assumption, system.nameOf(to_vector(guarantors))});
   return assumption;

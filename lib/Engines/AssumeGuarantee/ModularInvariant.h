@@ -22,8 +22,9 @@ public:
   ModularInvariant(const PartsSystem &system, const Lts &modeAutomaton)
       : system(system), modeAutomaton(modeAutomaton) {}
 
-  /// Computes the fixpoint. Returns false if the budget runs out, or if the mode automaton may reach ERROR. For each state
-  /// of that automaton, the time is linear in the components' transitions, plus their states for each transition out of it.
+  /// Computes the fixpoint. Returns false if the budget runs out, or if the mode automaton may reach ERROR. For each
+  /// state of that automaton, the time is linear in the components' transitions, plus their states for each transition
+  /// out of it.
   bool compute(const Budget &budget);
   bool forbids(StateId mode, LabelId label) const;
   /// Restricts the computed assumption to the labels that the components in `proof` rely on, and returns it. Adds it to
@@ -32,33 +33,34 @@ public:
 
 private:
   using ModeAndLabel = std::pair<StateId, LabelId>;
-  struct Node {
+  struct WorkItem {
     StateId mode;
     uint32_t component;
     StateId state;
   };
-  struct Rule {
-    size_t offerCount = 0;
-    std::vector<std::pair<uint32_t, StateId>>
-        pendingTargets; ///< The pairs of a component and a state that are reached once all participants offer the label.
+  struct LabelOffers {
+    size_t offeringComponentCount = 0;
+    std::vector<std::pair<uint32_t, StateId>> pendingTargets; ///< The pairs of a component and a state that are reached
+                                                              ///< once all participants offer the label.
   };
   struct Mode {
-    std::vector<llvm::BitVector> reached, offered; ///< For each component, the states that it reaches and the actions that it enables in this mode.
+    std::vector<llvm::BitVector> reachedStates, offeredActions; ///< For each component, the states that it reaches and
+                                                                ///< the actions that it enables in this mode.
     std::vector<LabelId> exitLabels; ///< The labels that can occur in this mode and lead to another one.
   };
 
   StateId nextMode(StateId mode, LabelId label) const;
-  Work visit(Node node);
-  Work allowExit(StateId mode, LabelId label);
+  Work visit(WorkItem node);
+  Work propagateModeChange(StateId mode, LabelId label);
   uint32_t blockingComponent(ModeAndLabel forbidden, uint32_t preferred) const;
-  LtsRef monitor(std::vector<LabelId> labels, const llvm::DenseMap<ModeAndLabel, uint32_t> &blockers,
-                 std::optional<uint32_t> watched, const Budget &budget) const;
+  LtsRef buildAssumptionMonitor(std::vector<LabelId> labels, const llvm::DenseMap<ModeAndLabel, uint32_t> &blockers,
+                                std::optional<uint32_t> watched, const Budget &budget) const;
 
   const PartsSystem &system;
   const Lts &modeAutomaton;
   std::map<StateId, Mode> reachedModes;
-  llvm::DenseMap<ModeAndLabel, Rule> rules;
-  std::vector<Node> worklist;
+  llvm::DenseMap<ModeAndLabel, LabelOffers> offersByModeAndLabel;
+  std::vector<WorkItem> worklist;
 };
 
 } // namespace tenon

@@ -9,6 +9,7 @@
 #include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -31,7 +32,9 @@ static Lowered<std::vector<Operand>> operandsOf(Lowering &lowering, const Networ
 /// Names each operand that is a nested composite after that composite. By default, the operands of a flattened system
 /// are named after their first component.
 static void nameNestedOperands(const SystemModel &system, const Model &model, MutableArrayRef<Operand> operands) {
-  auto isBorder = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Enclose; };
+  auto isBorder = [](const LabelOperation *operation) {
+    return operation->kind == LabelOperation::Kind::CompositeBoundary;
+  };
   for (Operand &operand : operands) {
     if (operand.components.size() < 2)
       continue;
@@ -43,14 +46,14 @@ static void nameNestedOperands(const SystemModel &system, const Model &model, Mu
 
 /// Regroups the operands of a flattened system, so that all components that `name` refers to form one operand. The name
 /// may be that of a component, a definition or a composite.
-static void gatherOperand(StringRef name, const SystemModel &system, const Model &model,
-                          std::vector<Operand> &operands) {
+static void groupComponentsIntoOperand(StringRef name, const SystemModel &system, const Model &model,
+                                       std::vector<Operand> &operands) {
   bool isLeaf = any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == name; });
   if (isLeaf && any_of(operands, [&](const Operand &operand) { return operand.name == name; }))
     return;
   StringSet<> meant;
-  // The source positions of the selected components. A buffer or shared variable has the position of one of its users, and
-  // so goes into that user's operand.
+  // The source positions of the selected components. A buffer or shared variable has the position of one of its users,
+  // and so goes into that user's operand.
   DenseSet<const char *> places;
   for (const SystemLeaf &leaf : system.leaves)
     if (const char *place = leaf.range.Start.getPointer();
@@ -69,10 +72,10 @@ static void gatherOperand(StringRef name, const SystemModel &system, const Model
 }
 
 bool hasPlainProperty(const Question &question, const Model &model) {
-  return question.aim == Goal::Kind::ErrorFree || model.findDefinition(question.property);
+  return question.goalKind == Goal::Kind::ErrorFree || model.findDefinition(question.property);
 }
 
-bool hasConditions(const Question &question, const Model &model) {
+bool hasVariableConditions(const Question &question, const Model &model) {
   const ObserverModel *observer = model.findObserver(question.property);
   return observer && !observer->conditions.empty();
 }
@@ -86,18 +89,19 @@ LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table) {
 /// Groups the components by the operand of the top-level composition that they belong to. If there is only one operand,
 /// each component forms a group by itself.
 static std::vector<Operand> operandsOfLeaves(const SystemModel &system, const Network &network) {
-  bool isSingle = all_equal(map_range(system.leaves, std::mem_fn(&SystemLeaf::operand)));
+  bool isSingle = all_equal(map_range(system.leaves, std::mem_fn(&SystemLeaf::topLevelOperandIndex)));
   MapVector<size_t, Operand> operands;
   for (auto [number, leaf, component] : enumerate(system.leaves, network.components)) {
     std::string name = isSingle || system.hasProvidersOrBuffers ? component.name : leaf.operandName(*network.table);
-    operands.insert({isSingle ? number : leaf.operand, {name, {}}}).first->second.components.push_back(component);
+    operands.insert({isSingle ? number : leaf.topLevelOperandIndex, {name, {}}})
+        .first->second.components.push_back(component);
   }
   std::vector<Operand> all;
   append_range(all, make_second_range(operands));
   return all;
 }
 
-static Lowered<MonitoredSystem> plainSystemOf(StringRef name, Lowering &lowering) {
+static Lowered<MonitoredSystem> lowerWithoutMonitor(StringRef name, Lowering &lowering) {
   std::optional<DefinitionRef> system = lowering.theModel().findDefinition(name);
   Lowered<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   if (!network)
@@ -110,11 +114,11 @@ static Lowered<MonitoredSystem> plainSystemOf(StringRef name, Lowering &lowering
 
 /// Lowers the system with a finite range for every integer. If the property has conditions on variables, also adds a
 /// monitor for them, and extra steps (probes) that report the variables' values to it.
-static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
-                                                           bool guesses, Lowering &lowering) {
+static Expected<Lowered<MonitoredSystem>> lowerWithRangesAndProbes(const Question &question, const SystemModel &system,
+                                                                   bool guesses, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::shared_ptr<const BoundObserver> conditions;
-  if (hasConditions(question, model)) {
+  if (hasVariableConditions(question, model)) {
     conditions = bindConditions(*model.findObserver(question.property), system, lowering.theDiagnostics());
     if (!conditions)
       return reportedErrors();
@@ -146,21 +150,21 @@ static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &quest
 
 /// Lowers the system of a question to a network and its operands. The result has a monitor only if the question has
 /// conditions.
-static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Lowering &lowering) {
+static Expected<Lowered<MonitoredSystem>> lowerNetworkAndOperands(const Question &question, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (data && needsGuessedRanges(*data, lowering)) {
     // Guessed ranges do not work for a `reaches` goal: exceeding a range leads to ERROR, and the search for such a goal
     // ignores steps to ERROR.
     if (isTarget(question.property))
-      return problem(whyNotFiniteParts(*data, lowering));
-    return extendedSystemOf(question, *data, /*guesses=*/true, lowering);
+      return problem(whyPartsAreNotFinite(*data, lowering));
+    return lowerWithRangesAndProbes(question, *data, /*guesses=*/true, lowering);
   }
 
-  Lowered<MonitoredSystem> plain = plainSystemOf(question.system, lowering);
-  if (!plain || !hasConditions(question, lowering.theModel()))
+  Lowered<MonitoredSystem> plain = lowerWithoutMonitor(question.system, lowering);
+  if (!plain || !hasVariableConditions(question, lowering.theModel()))
     return plain;
   Lowered<MonitoredSystem> probed = notLowered();
-  if (Error obstacle = extendedSystemOf(question, *data, /*guesses=*/false, lowering).moveInto(probed))
+  if (Error obstacle = lowerWithRangesAndProbes(question, *data, /*guesses=*/false, lowering).moveInto(probed))
     return obstacle;
   if (!probed)
     return probed;
@@ -176,12 +180,12 @@ static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Low
 Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
                                                      const VerifyOptions &options) {
   Lowered<MonitoredSystem> system = notLowered();
-  if (Error obstacle = partsFor(question, lowering).moveInto(system))
+  if (Error obstacle = lowerNetworkAndOperands(question, lowering).moveInto(system))
     return obstacle;
   if (!system)
     return system;
   auto &[network, operands, monitor] = *system;
-  if (question.aim == Goal::Kind::ErrorFree) {
+  if (question.goalKind == Goal::Kind::ErrorFree) {
     monitor = emptyProperty(network.table);
   } else if (!monitor) {
     Lowered<LtsRef> property = lowering.property(*lowering.theModel().findDefinition(question.property), network);
@@ -190,20 +194,20 @@ Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, L
     monitor = *property;
   }
   if (isTarget(question.property))
-    blockFailures(network, *monitor, operands);
+    blockStepsToError(network, *monitor, operands);
   if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->hasProvidersOrBuffers) {
-    // With `--split`, keep naming each operand after its first component, because the split uses that name for the operand.
+    // With `--split`, keep naming each operand after its first component, because the split uses that name for the
+    // operand.
     if (options.split.items.empty())
       nameNestedOperands(*data, lowering.theModel(), operands);
     for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
       for (StringRef name : llvm::split(side, '+'))
-        gatherOperand(name.trim(), *data, lowering.theModel(), operands);
+        groupComponentsIntoOperand(name.trim(), *data, lowering.theModel(), operands);
   }
   return system;
 }
 
 std::string whyNotDecomposable(StringRef system, Lowering &lowering) {
-  constexpr uint64_t TransitionsForCutting = 100'000;
   auto isMemory = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };
   const SystemModel *data = lowering.theModel().findSystem(system);
   if (std::string known = lowering.whyIndivisible(system); !known.empty() || !data || none_of(data->leaves, isMemory))
@@ -211,7 +215,7 @@ std::string whyNotDecomposable(StringRef system, Lowering &lowering) {
   // A limit of one state stops this trial lowering as soon as it begins to build a part.
   Lowering probe = lowering.sibling(lowering.theBudget());
   probe.setMaxStates(1);
-  probe.hasSmallParts(*data, TransitionsForCutting);
+  probe.hasSmallParts(*data, tuning::MaxDecomposabilityTransitions);
   return probe.whyIndivisible(system);
 }
 

@@ -9,6 +9,7 @@
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -20,24 +21,24 @@ namespace {
 class PartsSearch {
 public:
   PartsSearch(const Task &asked, const Budget &outer)
-      : task(asked), reporter(outer), system(*asked.network, asked, outer) {
+      : task(asked), outerBudget(outer), system(*asked.network, asked, outer) {
     budget.inherit(outer);
     if (task.maxStates != 0)
-      budget.limitWork(SaturatingMultiply(task.maxStates, WorkPerLimitState));
+      budget.limitWork(SaturatingMultiply(task.maxStates, WorkPerAllowedState));
   }
   Expected<Finding> run(bool isDeadlock);
 
 private:
   PartsOutcome decideErrors();
-  PartsOutcome decideTarget(uint32_t target);
-  PartsOutcome tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share);
+  PartsOutcome decideErrorOfComponent(uint32_t target);
+  PartsOutcome tryFallbackRules(uint32_t target, ArrayRef<uint32_t> members, Work share);
   PartsOutcome decideDeadlock();
-  std::vector<std::vector<uint32_t>> givenSides(uint32_t target) const;
+  std::vector<std::vector<uint32_t>> sidesOfUserSplit(uint32_t target) const;
   void showProgress(const GrowingSubset &subset) const;
-  void report(PartsProof proof, Finding &finding) const;
+  void reportProof(PartsProof proof, Finding &finding) const;
 
   const Task &task;
-  const Budget &reporter;
+  const Budget &outerBudget;
   Budget budget;
   PartsSystem system;
 };
@@ -45,42 +46,42 @@ private:
 } // namespace
 
 void PartsSearch::showProgress(const GrowingSubset &subset) const {
-  reporter.progress({.text = "a subset of " + std::to_string(subset.members().size()) + " of " +
-                             std::to_string(system.size()) + " components"});
+  outerBudget.progress({.text = "a subset of " + std::to_string(subset.members().size()) + " of " +
+                                std::to_string(system.size()) + " components"});
 }
 
 /// Returns the sides of the user's `--split`, if there is one, starting with the side of the component `target`. A
 /// component that the split does not name, such as the property, goes into the side that the user has listed first.
-std::vector<std::vector<uint32_t>> PartsSearch::givenSides(uint32_t target) const {
-  if (!task.question || task.question->sides.empty())
+std::vector<std::vector<uint32_t>> PartsSearch::sidesOfUserSplit(uint32_t target) const {
+  if (!task.question || task.question->componentPartition.empty())
     return {};
   StringMap<size_t> sideOf;
-  for (auto [side, names] : enumerate(task.question->sides))
+  for (auto [side, names] : enumerate(task.question->componentPartition))
     for (const std::string &name : names)
       sideOf[name] = side;
-  std::vector<std::vector<uint32_t>> sides(task.question->sides.size());
+  std::vector<std::vector<uint32_t>> sides(task.question->componentPartition.size());
   for (auto [number, component] : enumerate(system.network.components))
     sides[sideOf.lookup(component.name)].push_back(number);
   std::swap(sides.front(), sides[sideOf.lookup(system.network.components[target].name)]);
   return sides;
 }
 
-/// Returns the longest prefix of `members` whose product is certain to be small. The prefix has at least two components if
-/// possible, but is never the whole system.
-static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uint32_t> members) {
-  constexpr uint64_t FewStates = 1 << 16;
+/// Returns the longest prefix of `members` whose product is certain to be small. The prefix has at least two components
+/// if possible, but is never the whole system.
+static ArrayRef<uint32_t> prefixWithSmallProduct(const PartsSystem &system, ArrayRef<uint32_t> members) {
   uint64_t states = 1;
   size_t count = 0;
-  while (count < members.size() && ((states *= system.lts(members[count]).stateCount()) <= FewStates || count < 2))
+  while (count < members.size() &&
+         ((states *= system.lts(members[count]).stateCount()) <= tuning::MaxCheckedSideProductStates || count < 2))
     ++count;
   return members.take_front(std::min<size_t>(count, system.size() - 1));
 }
 
 /// Runs each rule of PartsRules.h from scratch, with a work limit proportional to `share`. Returns an empty outcome if
 /// more work would not help.
-PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share) {
-  std::vector<std::vector<uint32_t>> sides = givenSides(target);
-  std::vector<uint32_t> checked = sides.empty() ? nearestMembers(system, members).vec() : sides.front();
+PartsOutcome PartsSearch::tryFallbackRules(uint32_t target, ArrayRef<uint32_t> members, Work share) {
+  std::vector<std::vector<uint32_t>> sides = sidesOfUserSplit(target);
+  std::vector<uint32_t> checked = sides.empty() ? prefixWithSmallProduct(system, members).vec() : sides.front();
   if (sides.empty())
     for (uint32_t component = 0; component < system.size(); ++component)
       sides.push_back({component});
@@ -102,21 +103,20 @@ PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, 
   return open;
 }
 
-/// Decides whether `target` can reach ERROR. GrowingSubset succeeds far more often than the fallback rules (PartsRules.h),
-/// so it is never restarted. Each time its work has grown fourfold, the rules get a turn from within Budget::spend(). If
-/// it gives up, the rules continue alone.
-PartsOutcome PartsSearch::decideTarget(uint32_t target) {
-  constexpr Work FirstShare = 32 * WorkPerMillisecond, Growth = 4;
+/// Decides whether `target` can reach ERROR. GrowingSubset succeeds far more often than the fallback rules
+/// (PartsRules.h), so it is never restarted. Each time its work has grown fourfold, the rules get a turn from within
+/// Budget::spend(). If it gives up, the rules continue alone.
+PartsOutcome PartsSearch::decideErrorOfComponent(uint32_t target) {
   GrowingSubset subset(system, target);
   subset.onIteration = [&] { showProgress(subset); };
-  Work spent = 0, share = FirstShare;
+  Work spent = 0, share = tuning::FirstPartsFallbackWork;
   PartsOutcome ruled{.limit = Budget::Limit::States};
   auto mayRulesSucceed = [&] {
     return ruled.limit == Budget::Limit::States && budget.exceeded() == Budget::Limit::None;
   };
   auto giveRulesTurn = [&] {
-    ruled = tryRules(target, subset.members(), share);
-    share = SaturatingMultiply(share, Growth);
+    ruled = tryFallbackRules(target, subset.members(), share);
+    share = SaturatingMultiply(share, tuning::PartsFallbackWorkGrowth);
   };
   Budget own;
   own.inherit(budget);
@@ -125,7 +125,7 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
       giveRulesTurn();
     return !ruled.isDecided();
   };
-  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/!task.runsBesideOthers());
+  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/!task.isSecondaryEngine());
   while (!outcome.isDecided() && mayRulesSucceed())
     giveRulesTurn();
   if (outcome.proof || ruled.proof)
@@ -134,7 +134,7 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
     Budget more;
     more.inherit(budget);
     more.limitWork(2 * spent);
-    outcome.proof->add(subset.proveOtherMembers(more));
+    outcome.proof->merge(subset.proveOtherMembersErrorFree(more));
   }
   return outcome.isDecided() ? outcome : ruled.isDecided() ? ruled : PartsOutcome{.limit = budget.causeOfFailure()};
 }
@@ -146,16 +146,16 @@ PartsOutcome PartsSearch::decideErrors() {
   for (uint32_t target = 0; target < system.size(); ++target) {
     if (system.isProvedErrorFree(target) || !system.lts(target).hasError())
       continue;
-    PartsOutcome outcome = decideTarget(target);
+    PartsOutcome outcome = decideErrorOfComponent(target);
     if (!outcome.proof)
       return outcome;
-    proof.add(std::move(*outcome.proof));
+    proof.merge(std::move(*outcome.proof));
   }
   return {std::move(proof)};
 }
 
-/// Looks briefly for a subset of components that always has a step of its own, which rules out a deadlock. If one exists
-/// it is usually small, so further work is better spent on the whole system.
+/// Looks briefly for a subset of components that always has a step of its own, which rules out a deadlock. If one
+/// exists it is usually small, so further work is better spent on the whole system.
 PartsOutcome PartsSearch::decideDeadlock() {
   GrowingSubset subset(system, std::nullopt);
   subset.onIteration = [&] { showProgress(subset); };
@@ -166,21 +166,21 @@ PartsOutcome PartsSearch::decideDeadlock() {
   return outcome.isDecided() ? outcome : PartsOutcome{.limit = budget.exceeded()};
 }
 
-void PartsSearch::report(PartsProof proof, Finding &finding) const {
-  system.justifyExclusions(proof, budget);
+void PartsSearch::reportProof(PartsProof proof, Finding &finding) const {
+  system.addDeadLabelPremises(proof, budget);
   // The property is component 0, and is not listed.
   bool hasProperty = task.question && !task.question->property.empty();
   if (hasProperty)
     proof.components.erase(0);
   if (proof.components.size() + hasProperty < system.size())
     for (uint32_t component : proof.components)
-      finding.proofParts.components.push_back(system.network.components[component].name);
+      finding.compositionalProof.components.push_back(system.network.components[component].name);
   for (auto [index, assumption] : enumerate(proof.assumptions)) {
     std::string name = proof.assumptions.size() == 1 ? "Assumption" : "Assumption" + std::to_string(index + 1);
-    finding.proofParts.assumptions.push_back(
-        describeAssumptionIn(system.network, assumption.lts->renamed(name), assumption.about));
+    finding.compositionalProof.assumptions.push_back(
+        describeAssumptionIn(system.network, assumption.lts->renamed(name), assumption.subjectName));
   }
-  if (task.certifies())
+  if (task.wantsCertification())
     finding.certificate = [kept = std::move(proof)](const Budget &limits) { return kept.certify(limits); };
 }
 
@@ -190,19 +190,19 @@ Expected<Finding> PartsSearch::run(bool isDeadlock) {
       !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
     outcome = {};
   bool isOpen = !outcome.isDecided() && outcome.limit == Budget::Limit::None;
-  if (isOpen && !task.runsBesideOthers())
+  if (isOpen && !task.isSecondaryEngine())
     outcome = system.decidePremise(system.network, isDeadlock, budget);
   if (!system.internalError.empty())
     return make_error<InternalError>(system.internalError);
-  if (isOpen && task.runsBesideOthers())
+  if (isOpen && task.isSecondaryEngine())
     return problem("no part of the system decides the question");
   Finding finding{SafetySearch(), outcome.limit};
-  auto &search = std::get<SafetySearch>(finding.found);
+  auto &search = std::get<SafetySearch>(finding.result);
   search.limit = outcome.limit;
   search.statistics = system.statistics;
   finding.needsShortening = true;
   if (outcome.proof) {
-    report(std::move(*outcome.proof), finding);
+    reportProof(std::move(*outcome.proof), finding);
   } else if (outcome.violation && isDeadlock) {
     search.deadlock = {std::move(*outcome.violation), std::nullopt};
   } else if (outcome.violation) {
@@ -236,27 +236,27 @@ public:
       return "a premise is not divided again";
     if (task.network->components.size() < 2)
       return "the system cannot be divided";
-    // Decline to look for both ERROR and deadlock. This engine is far more likely to decide ERROR, and that answer should not
-    // have to wait for the one about deadlock.
-    const SafetyAim &aim = task.safety();
+    // Decline to look for both ERROR and deadlock. This engine is far more likely to decide ERROR, and that answer
+    // should not have to wait for the one about deadlock.
+    const SafetyAim &aim = task.safetyAim();
     return aim.wantError && aim.wantDeadlock ? "it looks for ERROR and deadlock one at a time" : "";
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    const SafetyAim &aim = task.safety();
+    const SafetyAim &aim = task.safetyAim();
     Expected<Finding> first = PartsSearch(task, budget).run(/*isDeadlock=*/!aim.wantError);
     if (!first || !aim.wantError || !aim.wantDeadlock || first->limit != Budget::Limit::None)
       return first;
-    std::optional<SafetySearch::Finding> error = std::get<SafetySearch>(first->found).error;
+    std::optional<SafetySearch::Finding> error = std::get<SafetySearch>(first->result).error;
     if (error && aim.stopAtFirst)
       return first;
     Expected<Finding> second = PartsSearch(task, budget).run(/*isDeadlock=*/true);
     if (!second)
       return second;
-    std::get<SafetySearch>(second->found).error = error;
+    std::get<SafetySearch>(second->result).error = error;
     first->engine = this;
     if (!error)
-      second->earlier = {std::make_shared<const Finding>(std::move(*first)), /*isAboutDeadlock=*/false};
+      second->earlierSearch = {std::make_shared<const Finding>(std::move(*first)), /*isAboutDeadlock=*/false};
     return second;
   }
 };

@@ -29,8 +29,8 @@ static LtsRef productOfAbstractions(std::vector<LtsRef> abstractions, const Budg
 
 /// Finds a run of the system to ERROR that projects to `word` or to a prefix of it. The caller must have shown that
 /// such a run exists.
-static PartsOutcome violationAlong(PartsSystem &system, const Alphabet &interface, ArrayRef<Action> word,
-                                   const Budget &budget) {
+static PartsOutcome findViolationAlongWord(PartsSystem &system, const Alphabet &interface, ArrayRef<Action> word,
+                                           const Budget &budget) {
   Network guided = system.network;
   guided.priority.reset();
   guided.components.push_back(
@@ -88,13 +88,13 @@ PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRe
     if (outcome.violation)
       search.error = {std::move(*outcome.violation), std::nullopt};
     if (outcome.proof)
-      others.justifyExclusions(proof = std::move(*outcome.proof), budget);
+      others.addDeadLabelPremises(proof = std::move(*outcome.proof), budget);
     return search;
   };
   Alphabet interface = interfaceAlphabet(*product, covered);
   AssumptionResult found = learnAssumption(*product, covered, interface, options, budget);
   if (found.violation)
-    return violationAlong(system, interface, *found.violation, budget);
+    return findViolationAlongWord(system, interface, *found.violation, budget);
   if (!found.assumption)
     return {.limit = found.limit};
 
@@ -112,17 +112,17 @@ PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRe
 
 /// Returns true if the component is a pure monitor: it is deterministic, blocks nothing, and shares each of its labels
 /// with another component.
-static bool onlyWatches(const PartsSystem &system, uint32_t component) {
+static bool isPureMonitor(const PartsSystem &system, uint32_t component) {
   const Lts &lts = system.lts(component);
   return lts.isDeterministic() && lts.transitionCount() == size_t(lts.stateCount()) * lts.alphabet().size() &&
          all_of(lts.alphabet().labels(), [&](LabelId label) { return system.componentsWithLabel(label).size() > 1; });
 }
 
-/// Uses the target component as the property of the circular rule. Unless the target is a pure monitor, it also stays in
-/// its side, where it stops instead of going to ERROR. The other sides can then rely on its behavior.
+/// Uses the target component as the property of the circular rule. Unless the target is a pure monitor, it also stays
+/// in its side, where it stops instead of going to ERROR. The other sides can then rely on its behavior.
 PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
                                  const Budget &budget) {
-  if (onlyWatches(system, target))
+  if (isPureMonitor(system, target))
     for (std::vector<uint32_t> &side : sides)
       llvm::erase(side, target);
   erase_if(sides, [](const std::vector<uint32_t> &side) { return side.empty(); });
@@ -134,7 +134,7 @@ PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vect
   CircularResult found = findCircularAssumptions(
       {products, *property}, {.smallest = false, .refineAlphabet = true, .improves = false}, budget);
   if (found.violation)
-    return violationAlong(system, found.interface, *found.violation, budget);
+    return findViolationAlongWord(system, found.interface, *found.violation, budget);
   if (!found.assumptions)
     return {.limit = found.limit};
 

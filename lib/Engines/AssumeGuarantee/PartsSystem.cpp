@@ -13,19 +13,19 @@ using namespace llvm;
 
 namespace tenon {
 
-static Network premiseOf(std::vector<LtsRef> parts) {
+static Network premiseNetworkOf(std::vector<LtsRef> parts) {
   std::shared_ptr<LabelTable> table = parts.front()->alphabet().table();
   return networkOf("premise", table, std::move(parts));
 }
 
-void PartsProof::add(PartsProof other) {
+void PartsProof::merge(PartsProof other) {
   components.merge(other.components);
   llvm::move(other.assumptions, std::back_inserter(assumptions));
   llvm::move(other.certificates, std::back_inserter(certificates));
 }
 
 void PartsProof::addPremise(std::vector<LtsRef> parts) {
-  certificates.emplace_back([premise = premiseOf(std::move(parts))](const Budget &budget) {
+  certificates.emplace_back([premise = premiseNetworkOf(std::move(parts))](const Budget &budget) {
     return certifyAbsence(premise, ReplayOutcome::Error, budget);
   });
 }
@@ -38,7 +38,7 @@ std::optional<bool> PartsProof::certify(const Budget &budget) const {
 }
 
 PartsSystem::PartsSystem(const Network &whole, const Task &asked, const Budget &budget)
-    : network(whole), task(asked), abstractions(size()), provedErrorFree(size()) {
+    : network(whole), task(asked), abstractionCache(size()), provedErrorFree(size()) {
   WorkMeter meter(budget);
   for (uint32_t component = 0; component < size(); ++component) {
     for (LabelId label : lts(component).alphabet().labels())
@@ -76,22 +76,23 @@ LtsRef trimForPremise(const Lts &lts, ChecksError watched, const Budget &budget,
 }
 
 LtsRef PartsSystem::abstractionOf(uint32_t component, ChecksError watched, const Budget &budget) {
-  LtsRef &known = abstractions[component][watched == ChecksError::Yes];
+  LtsRef &known = abstractionCache[component][watched == ChecksError::Yes];
   if (known)
     return known;
   const Lts &own = lts(component);
   return known = trimForPremise(own, watched, budget, [&](const Transition &t) {
-           return (t.target == ErrorState && provedErrorFree[component]) || isExcluded(own.alphabet().label(t.action));
+           return (t.target == ErrorState && provedErrorFree[component]) ||
+                  isLabelExcluded(own.alphabet().label(t.action));
          });
 }
 
 void PartsSystem::markErrorFree(uint32_t component) {
   provedErrorFree[component] = true;
-  abstractions[component] = {};
+  abstractionCache[component] = {};
 }
 
 PartsOutcome PartsSystem::decidePremise(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget) {
-  return decidePremise(premiseOf(std::move(parts)), isDeadlock, budget);
+  return decidePremise(premiseNetworkOf(std::move(parts)), isDeadlock, budget);
 }
 
 PartsOutcome PartsSystem::decidePremise(Network premise, bool isDeadlock, const Budget &budget) {
@@ -103,7 +104,7 @@ PartsOutcome PartsSystem::decidePremise(Network premise, bool isDeadlock, const 
   Finding finding = decide(asked, *task.engines, budget);
   if (internalError.empty())
     internalError = finding.reason; // decide() gives a reason only after an internal error.
-  auto &search = std::get<SafetySearch>(finding.found);
+  auto &search = std::get<SafetySearch>(finding.result);
   if (finding.verdict() != Verdict::Unknown) {
     statistics.states = std::min<uint64_t>(statistics.states + search.statistics.states, INT64_MAX);
     statistics.transitions = std::min<uint64_t>(statistics.transitions + search.statistics.transitions, INT64_MAX);
@@ -124,7 +125,7 @@ PartsOutcome PartsSystem::decidePremise(Network premise, bool isDeadlock, const 
 // Labels that never occur
 //===----------------------------------------------------------------------===//
 
-bool PartsSystem::isExcluded(LabelId label) const {
+bool PartsSystem::isLabelExcluded(LabelId label) const {
   return excludesDeadLabels && singleModeInvariant->forbids(Lts::initial(), label);
 }
 
@@ -138,11 +139,11 @@ bool PartsSystem::excludeDeadLabels(const Trace &run, const Budget &budget) {
   auto isDead = [&](const Step &step) { return singleModeInvariant->forbids(Lts::initial(), step.visibleLabel); };
   if (excludesDeadLabels || none_of(run.steps, isDead))
     return false;
-  abstractions.assign(size(), {});
+  abstractionCache.assign(size(), {});
   return excludesDeadLabels = true;
 }
 
-void PartsSystem::justifyExclusions(PartsProof &proof, const Budget &budget) const {
+void PartsSystem::addDeadLabelPremises(PartsProof &proof, const Budget &budget) const {
   if (excludesDeadLabels)
     singleModeInvariant->addPremisesTo(proof, budget);
 }

@@ -14,13 +14,13 @@ namespace tenon {
 struct PartsProof {
   struct Assumption {
     LtsRef lts;
-    std::string about;
+    std::string subjectName;
   };
   std::set<uint32_t> components;
   std::vector<Assumption> assumptions;
   std::vector<decltype(Finding::certificate)> certificates; ///< The certificate of each premise.
 
-  void add(PartsProof other);
+  void merge(PartsProof other);
   /// Adds a certificate for the premise that the composition of `parts` cannot reach ERROR. certify() checks it later.
   void addPremise(std::vector<LtsRef> parts);
   /// Returns true if all certificates are valid, or nullopt if the budget runs out.
@@ -36,8 +36,8 @@ struct PartsOutcome {
   bool isDecided() const { return proof || violation; }
 };
 
-/// Whether a premise checks a component's ERROR. If not, its transitions to ERROR lead to a state without successors. They
-/// cannot be removed, because a checked component may fail in the same step.
+/// Whether a premise checks a component's ERROR. If not, its transitions to ERROR lead to a state without successors.
+/// They cannot be removed, because a checked component may fail in the same step.
 enum class ChecksError : bool { No, Yes };
 
 /// Returns the LTS without END, idle states and the transitions that `isDropped` selects. States keep their numbers.
@@ -59,8 +59,8 @@ public:
   /// Returns a name like `A || B`. If there are many components, a count replaces most names.
   std::string nameOf(llvm::ArrayRef<uint32_t> components) const;
 
-  /// Returns the component's LTS for use in premises, without the transitions that have been proved never to be taken. The
-  /// result is cached until more has been proved.
+  /// Returns the component's LTS for use in premises, without the transitions that have been proved never to be taken.
+  /// The result is cached until more has been proved.
   LtsRef abstractionOf(uint32_t component, ChecksError watched, const Budget &budget);
   /// Records that the component has been proved not to reach ERROR.
   void markErrorFree(uint32_t component);
@@ -69,9 +69,9 @@ public:
   /// If the run contains a label that can never occur, removes all such labels from later results of abstractionOf().
   /// Returns true if they were not already excluded.
   bool excludeDeadLabels(const Trace &run, const Budget &budget);
-  bool isExcluded(LabelId label) const;
+  bool isLabelExcluded(LabelId label) const;
   /// If excludeDeadLabels() has removed labels, adds to `proof` the assumption that they never occur, and its premises.
-  void justifyExclusions(PartsProof &proof, const Budget &budget) const;
+  void addDeadLabelPremises(PartsProof &proof, const Budget &budget) const;
 
   /// Asks the engines whether the composition of `parts` can reach ERROR or, with `isDeadlock`, a deadlock. A violation
   /// is a run of these parts, and a proof lists no components.
@@ -82,11 +82,11 @@ public:
   const Network &network;
   const Task &task;
   SearchStatistics statistics; ///< The totals over all questions that decidePremise() has decided.
-  std::string internalError; ///< The message of the first internal error of an engine in decidePremise().
+  std::string internalError;   ///< The message of the first internal error of an engine in decidePremise().
 
 private:
   llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> componentsByLabel;
-  std::vector<std::array<LtsRef, 2>> abstractions;
+  std::vector<std::array<LtsRef, 2>> abstractionCache;
   std::vector<bool> provedErrorFree;
   Lts trivialModeAutomaton;
   std::shared_ptr<const ModularInvariant>

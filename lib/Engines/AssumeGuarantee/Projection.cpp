@@ -18,8 +18,8 @@ namespace tenon {
 
 /// Projects `side` onto `letters` by the subset construction, omitting the empty set. Returns nullopt if that exceeds
 /// `maxWork` or the budget, or if the empty word leads to ERROR.
-static std::optional<Lts> projectedSubsets(const Lts &side, const Alphabet &letters, uint64_t maxWork,
-                                           const Budget &budget) {
+static std::optional<Lts> projectBySubsetConstruction(const Lts &side, const Alphabet &letters, uint64_t maxWork,
+                                                      const Budget &budget) {
   Alphabet alphabet = lettersOf(side, letters);
   std::vector<Action> letterOf(side.alphabet().size() + size_t(1), TauAction);
   for (Action action = 1; action <= side.alphabet().size(); ++action)
@@ -30,7 +30,7 @@ static std::optional<Lts> projectedSubsets(const Lts &side, const Alphabet &lett
   Subsets subsets(side, Subsets::OnError::Absorb, silentActions(letterOf));
   uint64_t work = 0;
   auto close = [&](llvm::ArrayRef<StateId> states) {
-    Subsets::Id set = subsets.close(states);
+    Subsets::Id set = subsets.closureOf(states);
     llvm::ArrayRef<StateId> visited = subsets.lastClosureCost().states;
     uint64_t before = work;
     for (StateId s : visited)
@@ -53,13 +53,13 @@ static std::optional<Lts> projectedSubsets(const Lts &side, const Alphabet &lett
 }
 
 std::optional<Lts> projectedLts(const Lts &side, const Alphabet &letters, uint64_t maxWork, const Budget &budget) {
-  std::optional<Lts> subsets = projectedSubsets(side, letters, maxWork, budget);
+  std::optional<Lts> subsets = projectBySubsetConstruction(side, letters, maxWork, budget);
   return subsets ? llvm::expectedToStdOptional(minimized(*subsets, Equivalence::Strong, budget)) : std::nullopt;
 }
 
 std::optional<Conjecture> projectedAutomaton(const Lts &side, const Alphabet &letters, uint64_t maxWork,
                                              const Budget &budget) {
-  std::optional<Lts> subsets = projectedSubsets(side, letters, maxWork, budget);
+  std::optional<Lts> subsets = projectBySubsetConstruction(side, letters, maxWork, budget);
   if (!subsets)
     return std::nullopt;
   budget.spend(150 * subsets->transitionCount() + size_t(subsets->stateCount()) * subsets->alphabet().size());
@@ -95,11 +95,11 @@ Alphabet lettersOf(const Lts &side, const Alphabet &letters) {
 //===----------------------------------------------------------------------===//
 
 /// Maps each label to the sides that have it and have not been projected yet. The property counts as an extra side.
-using UnprojectedOwners = llvm::DenseMap<LabelId, std::vector<size_t>>;
+using UnprojectedSidesByLabel = llvm::DenseMap<LabelId, std::vector<size_t>>;
 
 /// Counts the neighbors of the side with alphabet `own`: the distinct sets of unprojected sides with which it shares a
 /// label. A side at the end of a pipeline has one.
-static size_t linkCount(const Alphabet &own, const UnprojectedOwners &owners) {
+static size_t countNeighborGroups(const Alphabet &own, const UnprojectedSidesByLabel &owners) {
   std::set<std::vector<size_t>> groups;
   for (LabelId label : own.labels())
     if (owners.at(label).size() > 1)
@@ -108,7 +108,7 @@ static size_t linkCount(const Alphabet &own, const UnprojectedOwners &owners) {
 }
 
 /// Extends a conjecture from the alphabet `shown` to the larger alphabet `own`. The new letters are always allowed.
-static Conjecture widenedTo(const Alphabet &own, const Conjecture &conjecture, const Alphabet &shown) {
+static Conjecture extendedToAlphabet(const Alphabet &own, const Conjecture &conjecture, const Alphabet &shown) {
   Conjecture wide{conjecture.stateCount, static_cast<Action>(own.size()), {}};
   for (uint32_t s = 0; s < wide.stateCount; ++s)
     for (Action letter = 1; letter <= wide.letterCount; ++letter) {
@@ -134,7 +134,7 @@ static std::optional<Conjecture> projectedProduct(std::vector<LtsRef> parts, con
 std::optional<std::vector<Conjecture>> chainedProjections(llvm::ArrayRef<LtsRef> sides, const Lts &property,
                                                           const Alphabet &letters, const CircularEffort &effort,
                                                           const Budget &budget) {
-  UnprojectedOwners owners;
+  UnprojectedSidesByLabel owners;
   std::vector<Alphabet> own;
   std::vector<size_t> open;
   for (size_t side = 0; side < sides.size(); ++side) {
@@ -152,8 +152,9 @@ std::optional<std::vector<Conjecture>> chainedProjections(llvm::ArrayRef<LtsRef>
       work += 150 * own[other].size();
     if (budget.spend(work) != Budget::Limit::None)
       return std::nullopt;
-    size_t side = *llvm::min_element(
-        open, [&](size_t a, size_t b) { return linkCount(own[a], owners) < linkCount(own[b], owners); });
+    size_t side = *llvm::min_element(open, [&](size_t a, size_t b) {
+      return countNeighborGroups(own[a], owners) < countNeighborGroups(own[b], owners);
+    });
     llvm::erase(open, side);
     std::vector<LabelId> inner, outer;
     for (LabelId label : own[side].labels()) {
@@ -169,7 +170,7 @@ std::optional<std::vector<Conjecture>> chainedProjections(llvm::ArrayRef<LtsRef>
     if (!projected)
       return std::nullopt;
     earlier.push_back(std::make_shared<const Lts>(conjectureLts(*projected, shown)));
-    conjectures[side] = widenedTo(own[side], *projected, shown);
+    conjectures[side] = extendedToAlphabet(own[side], *projected, shown);
   }
   return conjectures;
 }

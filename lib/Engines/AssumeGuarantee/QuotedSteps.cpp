@@ -12,21 +12,21 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns true if source text can refer to the variable directly, as a number, Boolean, mutex or zero-based array.
-static bool hasSourceName(const ProgramVariable &variable) {
-  if (variable.isScratch || !variable.written || !variable.written->type.isNumeric())
+static bool isPrintableVariable(const ProgramVariable &variable) {
+  if (variable.isScratch || !variable.sourcePath || !variable.sourcePath->variableType.isNumeric())
     return false;
-  DataType type = variable.written->type;
-  return !type.isArray() || (type.index() == DataType::positions(type.size()) && !variable.written->isMutex);
+  DataType type = variable.sourcePath->variableType;
+  return !type.isArray() || (type.index() == DataType::zeroBasedRange(type.size()) && !variable.sourcePath->isMutex);
 }
 
-static bool hasSourceNames(const ProgramAction &action, const Program &part) {
+static bool usesOnlyPrintableVariables(const ProgramAction &action, const Program &part) {
   return all_of(sharedVariablesOf(action, part.variables),
-                [&](VariableId id) { return hasSourceName(part.variables[id]); });
+                [&](VariableId id) { return isPrintableVariable(part.variables[id]); });
 }
 
 static bool usesMutex(const ProgramAction &action, const Program &part) {
   return any_of(sharedVariablesOf(action, part.variables),
-                [&](VariableId id) { return part.variables[id].written && part.variables[id].written->isMutex; });
+                [&](VariableId id) { return part.variables[id].sourcePath && part.variables[id].sourcePath->isMutex; });
 }
 
 /// Returns true if a step only locks or unlocks a mutex. printPart() can print no other use of a mutex.
@@ -40,38 +40,40 @@ static bool isMutexCall(const ProgramAction &action) {
 QuotedSteps::QuotedSteps(const Program &part, LabelTable &labels) : part(part), labels(labels) {
   // Saved assumptions refer to steps by these names, so the order in which they are numbered is part of the format.
   for (const ProgramTransition &step : part.transitions)
-    if (step.action.label == LabelTable::Tau && !hasSourceNames(step.action, part))
-      addName(step);
+    if (step.action.label == LabelTable::Tau && !usesOnlyPrintableVariables(step.action, part))
+      addPlaceholderAction(step);
   for (const ProgramTransition &step : part.transitions)
-    if (isOfferedOperation(step.action) || !sharedVariablesOf(step.action, part.variables).empty())
-      addName(step);
+    if (isIncomingCall(step.action) || !sharedVariablesOf(step.action, part.variables).empty())
+      addPlaceholderAction(step);
 }
 
-void QuotedSteps::addName(const ProgramTransition &step) {
-  if (any_of(make_second_range(steps), [&](const ProgramTransition *other) { return other->action == step.action; }))
+void QuotedSteps::addPlaceholderAction(const ProgramTransition &step) {
+  if (any_of(make_second_range(stepOfPlaceholder),
+             [&](const ProgramTransition *other) { return other->action == step.action; }))
     return;
   std::string stem = "does.";
   if (step.action.label == LabelTable::Tau)
-    stem += accessNameOf(step, part);
+    stem += nameOfSharedAccess(step, part);
   else if (const PathPart &first = labels.path(step.action.label).front(); !first.isNumber())
     stem += first.text();
   else
     stem += "action";
   LabelId action = labels.intern(stem);
-  for (unsigned number = 2; steps.contains(action) || is_contained(part.events, action); ++number)
+  for (unsigned number = 2; stepOfPlaceholder.contains(action) || is_contained(part.events, action); ++number)
     action = labels.intern(stem + std::to_string(number));
-  steps[action] = &step;
+  stepOfPlaceholder[action] = &step;
 }
 
 bool QuotedSteps::isPrintable(const ProgramAction &action, bool partnersUseMemory) const {
-  if (!hasSourceNames(action, part))
+  if (!usesOnlyPrintableVariables(action, part))
     return false;
   if (usesMutex(action, part))
     return isMutexCall(action);
   // An incoming call of an operation can only be printed if it is enabled at the initial location. That excludes the
   // operations of a thread, which accepts no calls before its start.
-  if (isOfferedOperation(action))
-    return any_of(part.from(part.initial), [&](const ProgramTransition &first) { return first.action == action; });
+  if (isIncomingCall(action))
+    return any_of(part.transitionsFrom(part.initial),
+                  [&](const ProgramTransition &first) { return first.action == action; });
   // A printed step performs all its stores after the communication. That matters only if a partner uses shared
   // variables in the same step.
   return action.label == LabelTable::Tau || !partnersUseMemory;
@@ -80,7 +82,7 @@ bool QuotedSteps::isPrintable(const ProgramAction &action, bool partnersUseMemor
 std::string QuotedSteps::quoteUnprintableSteps(Program &assumption, const ProgramSystem &system) const {
   bool partnersUseMemory = doPartnersShareVariables(system);
   std::string comments;
-  for (auto [action, step] : steps) {
+  for (auto [action, step] : stepOfPlaceholder) {
     if (isPrintable(step->action, partnersUseMemory))
       continue;
     std::string meaning = step->shownText();

@@ -4,6 +4,8 @@
 
 #include "RuleReport.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <map>
@@ -41,18 +43,19 @@ static LtsRef withMergedStates(const Lts &lts, const Partition &partition) {
 QuotientAssumption findQuotientAssumption(const LtsRef &checked, const LtsRef &covered, const Lts &specification,
                                           const Budget &budget) {
   // Limit the depth, because a long counter gains only one block per iteration, which would take quadratic time.
-  constexpr unsigned MaxDepth = 32;
   QuotientAssumption found;
   auto isEnough = [&](LtsRef candidate) {
     ++found.candidateCount;
     found.assumption = std::move(candidate);
-    found.premise = searchSimulation(networkOf("premise", checked->alphabet().table(), {checked, found.assumption}),
-                                     specification, PremiseSimulation, budget);
-    return found.premise.limit == Budget::Limit::None && found.premise.simulated;
+    found.premiseResult =
+        searchSimulation(networkOf("premise", checked->alphabet().table(), {checked, found.assumption}), specification,
+                         PremiseSimulationOptions, budget);
+    return found.premiseResult.limit == Budget::Limit::None && found.premiseResult.simulated;
   };
   Partition partition{std::vector<uint32_t>(covered->stateCount()), 1, std::nullopt};
-  for (unsigned depth = 0; depth < MaxDepth && partition.blockCount <= covered->stateCount() / 2 &&
-                           budget.exceeded() == Budget::Limit::None;
+  for (unsigned depth = 0;
+       depth < tuning::MaxQuotientRefinements && partition.blockCount <= covered->stateCount() / 2 &&
+       budget.exceeded() == Budget::Limit::None;
        ++depth) {
     bool hasDoubled = !found.assumption || partition.blockCount / 2 >= found.assumption->stateCount();
     if (hasDoubled && isEnough(withMergedStates(*covered, partition)))

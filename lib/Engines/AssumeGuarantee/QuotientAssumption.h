@@ -13,11 +13,12 @@
 namespace tenon {
 
 /// The simulation relation that the premises of the assume-guarantee rule `simulation` are checked with.
-constexpr SimulationOptions PremiseSimulation{/*weak=*/true, /*ignoreForeign=*/true};
+constexpr SimulationOptions PremiseSimulationOptions{/*weak=*/true, /*ignoreForeign=*/true};
 
 struct QuotientAssumption {
-  LtsRef assumption; ///< The last quotient that was tried. It simulates the side that it was built from.
-  SimulationSearch premise; ///< The result of checking that the specification simulates the other side composed with `assumption`.
+  LtsRef assumption;              ///< The last quotient that was tried. It simulates the side that it was built from.
+  SimulationSearch premiseResult; ///< The result of checking that the specification simulates the other side composed
+                                  ///< with `assumption`.
   uint64_t candidateCount = 0;
 };
 

@@ -31,20 +31,20 @@ public:
     const Question *question = task.question;
     if (!question)
       return "it is for systems of a model";
-    if (takesData(task))
+    if (usesDataRule(task))
       return "";
-    bool isProbed = hasConditions(*question, task.lowering->theModel());
+    bool isProbed = hasVariableConditions(*question, task.lowering->theModel());
     if (!isProbed && task.lowering->theModel().findObserver(question->property))
       return "the property has constraints on data";
-    bool namesProperty = question->aim == Goal::Kind::Satisfies || question->aim == Goal::Kind::Repair;
-    bool isAboutStates = question->aim == Goal::Kind::ErrorFree || question->aim == Goal::Kind::Reaches;
+    bool namesProperty = question->goalKind == Goal::Kind::Satisfies || question->goalKind == Goal::Kind::Repair;
+    bool isAboutStates = question->goalKind == Goal::Kind::ErrorFree || question->goalKind == Goal::Kind::Reaches;
     if ((!namesProperty && !isAboutStates) || (!isProbed && !hasPlainProperty(*question, task.lowering->theModel())))
       return "it is for assertions, invariants and property processes";
     return "";
   }
 
   FeatureSet features(const Task &task) const override {
-    return takesData(task) ? FeaturesOfDataRule : FeaturesOfRules;
+    return usesDataRule(task) ? FeaturesOfDataRule : FeaturesOfRules;
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
@@ -52,24 +52,24 @@ public:
     Lowering &lowering = *task.lowering;
     VerifyOptions own = options;
     own.jobs = task.jobs;
-    own.certify = task.certifies();
+    own.certify = task.wantsCertification();
     own.assumption = question.assumption;
-    if (takesData(task)) {
+    if (usesDataRule(task)) {
       if (std::optional<Finding> finding =
-              prefersAutomata(task) ? proveBySmallAutomata(question, own, lowering, budget) : std::nullopt)
+              shouldTryAutomataFirst(task) ? proveBySmallAutomata(question, own, lowering, budget) : std::nullopt)
         return std::move(*finding);
       if (hasSinglePart(question.system, lowering.theModel()))
         return make_error<UnsuitableSystem>("'" + question.system + "' cannot be divided: it has a single component");
-      std::optional<RuleEvidence> result = verifyWithData(question, lowering, own);
+      std::optional<AssumeGuaranteeEvidence> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
     return proveByAutomata(question, own, lowering, budget);
   }
 
 private:
-  /// Returns true if the task goes to verifyWithData(): the rule is `asym-learn`, no assumption is given, and the system or
-  /// the property is not a plain transition system.
-  bool takesData(const Task &task) const {
+  /// Returns true if the task goes to verifyWithData(): the rule is `asym-learn`, no assumption is given, and the
+  /// system or the property is not a plain transition system.
+  bool usesDataRule(const Task &task) const {
     const Model &model = task.lowering->theModel();
     const SystemModel *data = model.findSystem(task.question->system);
     return options.rule == Rule::AsymLearn && !task.question->assumption && options.assumptionsOfSides.empty() &&
@@ -78,14 +78,14 @@ private:
             (hasPlainProperty(*task.question, model) && !whyNotExplicit(*data).empty()));
   }
 
-  /// Returns true if proveBySmallAutomata() should be tried before verifyWithData(). The latter keeps all steps of a thread,
-  /// whereas an automaton keeps only the steps that other threads can observe.
-  static bool prefersAutomata(const Task &task) {
+  /// Returns true if proveBySmallAutomata() should be tried before verifyWithData(). The latter keeps all steps of a
+  /// thread, whereas an automaton keeps only the steps that other threads can observe.
+  static bool shouldTryAutomataFirst(const Task &task) {
     const Model &model = task.lowering->theModel();
     const Question &question = *task.question;
     return spawnsThreads(*model.findSystem(question.system)) &&
            featuresOf(question.system, question.property, model).isSubsetOf(FeaturesOfRules) &&
-           (hasConditions(question, model) || !model.findObserver(question.property));
+           (hasVariableConditions(question, model) || !model.findObserver(question.property));
   }
 
   VerifyOptions options;
@@ -111,7 +111,8 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   if (options.split.items.empty() || model.findObserver(question.property) || !hasPlainProperty(question, model) ||
-      (data && (!whyNotFiniteParts(*data, lowering).empty() || !whyNotDecomposable(question.system, lowering).empty())))
+      (data &&
+       (!whyPartsAreNotFinite(*data, lowering).empty() || !whyNotDecomposable(question.system, lowering).empty())))
     return true;
   Lowered<MonitoredSystem> system = cantFail(monitoredSystemOf(question, lowering, options));
   if (!system)
@@ -123,7 +124,7 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
     return false;
   }
   for (const Decomposition::Side &side : parts->sides) {
-    std::vector<std::string> &names = question.sides.emplace_back();
+    std::vector<std::string> &names = question.componentPartition.emplace_back();
     for (const Component &component : side.components)
       names.push_back(component.name);
   }

@@ -52,7 +52,7 @@ LabelId RuleApplication::unusedLabel(StringRef stem, size_t number) const {
   }
 }
 
-LtsRef RuleApplication::withoutError(const LtsRef &side) {
+LtsRef RuleApplication::withErrorAsAction(const LtsRef &side) {
   if (!side->hasError())
     return side;
   LabelId label = unusedLabel("error", errorLabels.size() + 1);
@@ -97,7 +97,7 @@ Expected<LtsRef> RuleApplication::composedSide(const Decomposition::Side &side) 
   return std::make_shared<const Lts>(std::move(*minimal));
 }
 
-Error RuleApplication::checkGivenSides(function_ref<const Alphabet &(size_t)> actionsOf) const {
+Error RuleApplication::validateGivenAssumptions(function_ref<const Alphabet &(size_t)> actionsOf) const {
   for (const auto &[number, given] : options.assumptionsOfSides) {
     if (number == 0 || number > decomposition.sides.size())
       return problem("the assumption '" + given->name() + "' is for side " + Twine(number) + ", and the system has " +
@@ -124,14 +124,14 @@ Expected<LtsRef> RuleApplication::composeAllSides(std::vector<LtsRef> &sides) {
     Expected<LtsRef> composed = composedSide(side);
     if (!composed)
       return composed.takeError();
-    sides.push_back(withoutError(*composed));
+    sides.push_back(withErrorAsAction(*composed));
   }
   if (LtsRef watcher = errorMonitor())
     return composeAll(decomposition.propertyName, {decomposition.property, watcher}, budget);
   return decomposition.property;
 }
 
-RuleEvidence RuleApplication::outOfBudget(Error error) {
+AssumeGuaranteeEvidence RuleApplication::outOfBudgetEvidence(Error error) {
   consumeError(std::move(error));
   result.reason = budget.describe(budget.causeOfFailure());
   return result;
@@ -183,10 +183,10 @@ Lts withLabels(const Lts &assumption, function_ref<LabelId(Action, LabelTable &)
 
 AssumptionReport describe(Lts assumption, std::string about) {
   AssumptionReport report;
-  report.about = std::move(about);
+  report.satisfyingPart = std::move(about);
   report.automaton.name = assumption.name();
-  report.automaton.states = assumption.stateCount();
-  report.automaton.transitions = assumption.transitionCount();
+  report.automaton.stateCount = assumption.stateCount();
+  report.automaton.transitionCount = assumption.transitionCount();
   for (Action action = 1; action <= assumption.alphabet().size(); ++action)
     report.automaton.alphabet.push_back(assumption.alphabet().text(action).str());
   raw_string_ostream source(report.automaton.source);
@@ -219,8 +219,8 @@ static SafetySearch searchAlong(const Network &whole, const Alphabet &interface,
 void RuleApplication::reportTrace(const SafetySearch::Finding &finding) {
   result.verdict = Verdict::Violated;
   result.counterexample = runOf(decomposition.whole, finding.trace.steps);
-  if (result.counterexample->culprit != decomposition.propertyName)
-    result.reason = "the system itself reaches ERROR, in " + result.counterexample->culprit;
+  if (result.counterexample->failingComponent != decomposition.propertyName)
+    result.reason = "the system itself reaches ERROR, in " + result.counterexample->failingComponent;
   if (options.certify)
     result.certified = canReplayTo(decomposition.whole, finding.trace, ReplayOutcome::Error);
 }

@@ -38,22 +38,22 @@ protected:
   LabelId unusedLabel(llvm::StringRef stem, size_t number) const;
   /// Replaces the ERROR of a side by a fresh action that then stays enabled, so that a failure of the side can be told
   /// from one of the property. A side without ERROR is returned unchanged.
-  LtsRef withoutError(const LtsRef &side);
+  LtsRef withErrorAsAction(const LtsRef &side);
   /// Returns a monitor that goes to ERROR on the actions made by withErrorAsAction(), or null if there are none.
   LtsRef errorMonitor() const;
   /// Composes the components of a side. A side with threads has many internal steps, so it is minimized, unless the
   /// proof is to be certified.
   llvm::Expected<LtsRef> composedSide(const Decomposition::Side &side) const;
-  /// Validates the user's numbered assumptions (VerifyOptions::assumptionsOfSides). Fails if there is no side with such a
-  /// number, or if the assumption has an action outside `actionsOf(side)`.
-  llvm::Error checkGivenSides(llvm::function_ref<const Alphabet &(size_t side)> actionsOf) const;
+  /// Validates the user's numbered assumptions (VerifyOptions::assumptionsOfSides). Fails if there is no side with such
+  /// a number, or if the assumption has an action outside `actionsOf(side)`.
+  llvm::Error validateGivenAssumptions(llvm::function_ref<const Alphabet &(size_t side)> actionsOf) const;
   /// Returns the actions of a run as user-visible text.
   std::string textOfWord(const Alphabet &alphabet, llvm::ArrayRef<Action> word) const;
   /// Composes each side without its ERROR, and returns the property composed with errorMonitor().
   llvm::Expected<LtsRef> composeAllSides(std::vector<LtsRef> &sides);
 
   /// Returns the evidence to report when a composition has exhausted the budget.
-  RuleEvidence outOfBudget(llvm::Error error);
+  AssumeGuaranteeEvidence outOfBudgetEvidence(llvm::Error error);
   /// Reports that the property holds, but that certifying it exceeds the budget.
   void reportUncertified();
   /// Certifies that none of the listed compositions can reach ERROR, with an interpreter that is independent of the
@@ -68,25 +68,26 @@ protected:
   const Decomposition &decomposition;
   const VerifyOptions &options;
   const Budget &budget;
-  std::vector<LabelId> errorLabels; ///< The actions that withErrorAsAction() has substituted for the ERROR states of sides.
-  RuleEvidence result;
+  std::vector<LabelId>
+      errorLabels; ///< The actions that withErrorAsAction() has substituted for the ERROR states of sides.
+  AssumeGuaranteeEvidence result;
 };
 
 /// Each of these functions applies one assume-guarantee rule. The caller, verify(), adds the rule's name to the result.
-llvm::Expected<RuleEvidence> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
-                                                 const Budget &budget);
-llvm::Expected<RuleEvidence> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
-                                                const Budget &budget);
-llvm::Expected<RuleEvidence> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
-                                               const Budget &budget);
+llvm::Expected<AssumeGuaranteeEvidence> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                                            const Budget &budget);
+llvm::Expected<AssumeGuaranteeEvidence> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                                           const Budget &budget);
+llvm::Expected<AssumeGuaranteeEvidence> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
+                                                          const Budget &budget);
 /// Unlike the other rules, this one also accepts a single side.
-llvm::Expected<RuleEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
-                                                 const Budget &budget);
+llvm::Expected<AssumeGuaranteeEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
+                                                            const Budget &budget);
 
 /// Returns how the options ask to divide the operands of a composition into sides.
 Split splitFor(llvm::ArrayRef<Operand> operands, const VerifyOptions &options);
 
-inline std::string oneSideNote(const std::string &cause) {
+inline std::string undividedSystemNote(const std::string &cause) {
   return "the whole system is one side, so the rule saves nothing: " + cause;
 }
 

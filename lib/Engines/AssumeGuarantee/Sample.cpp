@@ -54,7 +54,7 @@ void Sample::addWord(NodeId parent, Action letter) {
   if (letter == TauAction) {
     word.covered = subsets.initial();
   } else {
-    word.covered = subsets.after(words[parent].covered, view.action(letter));
+    word.covered = subsets.successorSet(words[parent].covered, view.action(letter));
     word.legal = legal.step(words[parent].legal, letter);
     steps.push_back({parent, letter, size()});
   }

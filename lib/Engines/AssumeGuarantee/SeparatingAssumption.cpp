@@ -16,14 +16,13 @@
 #include "Projection.h"
 #include "ViolationSearch.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include <cassert>
 
 namespace tenon {
 
 namespace {
-
-constexpr size_t PairsAtOnce = 1000;
-constexpr size_t PairsForNode = 16;
 
 class SeparatingSearch {
 public:
@@ -68,7 +67,8 @@ void SeparatingSearch::search(Sample &sample, AssumptionEncoding &encoding) {
       return;
     }
     // Not more work than the rest; so a proof pays little for it.
-    result.violation = violations.advance(PairsAtOnce + PairsForNode * sample.size());
+    result.violation =
+        violations.advance(tuning::ViolationPairsPerConjecture + tuning::ViolationPairsPerSampleNode * sample.size());
     if (result.violation)
       return;
     encoding.addNodes();

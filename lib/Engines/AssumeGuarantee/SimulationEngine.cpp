@@ -18,6 +18,7 @@
 #include "tenon/Lower/Ranges/GuessedRanges.h"
 #include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -25,7 +26,7 @@ namespace tenon {
 
 namespace {
 
-constexpr const char *LargeParts = "its parts are too large by themselves";
+constexpr const char *PartsTooLargeReason = "its parts are too large by themselves";
 
 /// Answers one question with the assume-guarantee rule `simulation`, from lowering the model to building the evidence.
 class SimulationTask {
@@ -34,7 +35,7 @@ public:
       : question(*task.question), lowering(*task.lowering), budget(budget), options(std::move(given)) {
     options.rule = Rule::Simulation;
     options.jobs = task.jobs;
-    options.certify = task.certifies();
+    options.certify = task.wantsCertification();
     options.assumption = question.assumption;
     options.asksForRun = !model.findDefinition(question.property) || isTarget(question.property);
     options.allowsEnd = options.asksForRun || isDeclaredProperty(question.property, model);
@@ -44,22 +45,23 @@ public:
 
 private:
   bool isDividedByUser() const { return !options.assume.empty() || !options.split.items.empty(); }
-  bool isWholeCheaper();
-  bool isLikeOtherRules();
+  bool isWholeSystemCheaper();
+  bool shouldTryAutomataProof();
   std::string whyUndivided();
   Lowered<MonitoredSystem> lowerSides();
-  Lowered<MonitoredSystem> lowerWhole();
+  Lowered<MonitoredSystem> lowerAsSingleSide();
   Lowered<LtsRef> lowerWithMonitor(const Budget &limits);
-  void showRunOfPrograms(RuleEvidence &result) const;
+  void replaceTraceByProgramRun(AssumeGuaranteeEvidence &result) const;
 
   const Question &question;
   Lowering &lowering;
   const Budget &budget;
   VerifyOptions options;
   const Model &model = lowering.theModel();
-  const SystemModel *data = model.findSystem(question.system);
-  std::string undivided;                ///< The reason why the system is treated as a single side, or empty.
-  std::optional<ProgramSystem> watched; ///< The undivided system with the property as its monitor, if lowerWithMonitor() has built it.
+  const SystemModel *systemWithData = model.findSystem(question.system);
+  std::string undividedReason; ///< The reason why the system is treated as a single side, or empty.
+  std::optional<ProgramSystem>
+      monitoredPrograms; ///< The undivided system with the property as its monitor, if lowerWithMonitor() has built it.
 };
 
 class SimulationEngine : public Engine {
@@ -76,7 +78,7 @@ public:
       return "it is for systems of a model";
     const Model &model = task.lowering->theModel();
     const SystemModel *data = model.findSystem(question->system);
-    if (!is_contained({Aim::Satisfies, Aim::Repair, Aim::ErrorFree, Aim::Reaches}, question->aim) ||
+    if (!is_contained({Aim::Satisfies, Aim::Repair, Aim::ErrorFree, Aim::Reaches}, question->goalKind) ||
         !(hasPlainProperty(*question, model) || (data && model.findObserver(question->property))))
       return "it is for ERROR, properties, invariants and targets";
     return "";
@@ -99,13 +101,13 @@ private:
 
 /// Returns true if lowering the whole system is cheaper than lowering its parts. In isolation, a shared variable or
 /// buffer takes every value of its type, such as every set of messages.
-bool SimulationTask::isWholeCheaper() {
-  constexpr Work WorkOfState = 1000;
-  if (!data || !data->hasProvidersOrBuffers || !options.allowsEnd || isDividedByUser())
+bool SimulationTask::isWholeSystemCheaper() {
+  if (!systemWithData || !systemWithData->hasProvidersOrBuffers || !options.allowsEnd || isDividedByUser())
     return false;
-  for (uint64_t allowance = FirstStateLimit;
-       allowance <= DefaultGraphStates && budget.exceeded() == Budget::Limit::None; allowance *= StateLimitGrowth) {
-    if (lowering.hasQuickParts(*data, allowance * WorkOfState))
+  for (uint64_t allowance = tuning::FirstSimulationStateLimit;
+       allowance <= DefaultMaxGraphStates && budget.exceeded() == Budget::Limit::None;
+       allowance *= tuning::SimulationStateLimitGrowth) {
+    if (lowering.hasQuickParts(*systemWithData, allowance * tuning::PartsLoweringWorkPerState))
       return false;
     if (!lowerWithMonitor(StateLimitedBudget(budget, allowance)).error_or({}).isLimit())
       return true;
@@ -119,47 +121,49 @@ std::string SimulationTask::whyUndivided() {
     return why;
   if (const CompositeModel *whole = model.findComposite(question.system); whole && whole->modifiers.deterministic)
     return "a `deterministic` composition has other choices than its parts";
-  if (model.findObserver(question.property) && !hasConditions(question, model))
+  if (model.findObserver(question.property) && !hasVariableConditions(question, model))
     return "the property has constraints on data";
   return "";
 }
 
-/// Returns true if the question should first go to proveByAutomata(), which the other assume-guarantee rules use. That is
-/// the case for safety questions about threads, or about integers without ranges.
-bool SimulationTask::isLikeOtherRules() {
-  return data && whyUndivided().empty() &&
-         (needsGuessedRanges(*data, lowering) ? options.allowsEnd : options.asksForRun && spawnsThreads(*data));
+/// Returns true if the question should first go to proveByAutomata(), which the other assume-guarantee rules use. That
+/// is the case for safety questions about threads, or about integers without ranges.
+bool SimulationTask::shouldTryAutomataProof() {
+  return systemWithData && whyUndivided().empty() &&
+         (needsGuessedRanges(*systemWithData, lowering) ? options.allowsEnd
+                                                        : options.asksForRun && spawnsThreads(*systemWithData));
 }
 
 /// Lowers the system to separate sides. If that is not possible, sets `undividedReason`, and the result is meaningless.
 Lowered<MonitoredSystem> SimulationTask::lowerSides() {
   Lowered<MonitoredSystem> system = notLowered();
-  if (undivided = whyUndivided(); !undivided.empty())
+  if (undividedReason = whyUndivided(); !undividedReason.empty())
     return system;
-  if (data && needsGuessedRanges(*data, lowering))
-    undivided = whyNotFiniteParts(*data, lowering);
-  else if (undivided = whyNotDecomposable(question.system, lowering); !undivided.empty())
+  if (systemWithData && needsGuessedRanges(*systemWithData, lowering))
+    undividedReason = whyPartsAreNotFinite(*systemWithData, lowering);
+  else if (undividedReason = whyNotDecomposable(question.system, lowering); !undividedReason.empty())
     return system;
-  else if (isWholeCheaper())
-    undivided = LargeParts;
+  else if (isWholeSystemCheaper())
+    undividedReason = PartsTooLargeReason;
   else if (Error obstacle = monitoredSystemOf(question, lowering, options).moveInto(system))
-    undivided = toString(std::move(obstacle));
+    undividedReason = toString(std::move(obstacle));
   else if (system && system->network.priority)
-    undivided = "it has priority";
+    undividedReason = "it has priority";
   else if (system && system->network.components.size() < 2)
-    undivided = data && data->leaves.size() > 1 ? LargeParts : "it has a single component";
-  else if (data && !system && system.error().hasTooManyStates())
-    undivided = LargeParts;
+    undividedReason =
+        systemWithData && systemWithData->leaves.size() > 1 ? PartsTooLargeReason : "it has a single component";
+  else if (systemWithData && !system && system.error().hasTooManyStates())
+    undividedReason = PartsTooLargeReason;
   return system;
 }
 
 Lowered<LtsRef> SimulationTask::lowerWithMonitor(const Budget &limits) {
-  Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
+  Lowered<ProgramSystem> programs = lowerSystem(*systemWithData, lowering);
   if (!programs)
     return std::unexpected(programs.error());
-  programs->reading = question.meaning.reading;
-  if (question.aim != Goal::Kind::ErrorFree) {
-    if (Lowered<void> added = addMonitor(*programs, *data, question.property, nullptr, lowering); !added)
+  programs->reading = question.semantics.constraintSemantics;
+  if (question.goalKind != Goal::Kind::ErrorFree) {
+    if (Lowered<void> added = addMonitor(*programs, *systemWithData, question.property, nullptr, lowering); !added)
       return std::unexpected(added.error());
     if (!checkMonitorConstraints(*programs, lowering.theDiagnostics(), budget))
       return reportedErrors();
@@ -167,57 +171,57 @@ Lowered<LtsRef> SimulationTask::lowerWithMonitor(const Budget &limits) {
   Expected<Lts> whole = lowerToLts(*programs, limits);
   if (!whole)
     return std::unexpected(LoweringFailure{budget.causeOfFailure(), toString(whole.takeError())});
-  watched = std::move(*programs);
+  monitoredPrograms = std::move(*programs);
   return std::make_shared<const Lts>(std::move(*whole));
 }
 
-Lowered<MonitoredSystem> SimulationTask::lowerWhole() {
-  Lowered<LtsRef> whole = data && options.allowsEnd
-                         ? lowerWithMonitor(budget)
-                         : orExploreWhole(lowering.ltsNamed(question.system), question.system, lowering);
+Lowered<MonitoredSystem> SimulationTask::lowerAsSingleSide() {
+  Lowered<LtsRef> whole = systemWithData && options.allowsEnd
+                              ? lowerWithMonitor(budget)
+                              : fallBackToWholeSystemLts(lowering.ltsNamed(question.system), question.system, lowering);
   if (!whole)
     return std::unexpected(whole.error());
-  Network network = networkOfOne(std::make_shared<const Lts>((*whole)->renamed(question.system)));
+  Network network = singleComponentNetwork(std::make_shared<const Lts>((*whole)->renamed(question.system)));
   Lowered<LtsRef> property = emptyProperty(network.table);
-  if (!watched && question.aim != Goal::Kind::ErrorFree) {
+  if (!monitoredPrograms && question.goalKind != Goal::Kind::ErrorFree) {
     property = lowering.property(*model.findDefinition(question.property), network);
     if (!property)
       return std::unexpected(property.error());
     if (isTarget(question.property))
-      blockFailures(network, **property);
+      blockStepsToError(network, **property);
   }
   return MonitoredSystem{network, {{question.system, network.components}}, *property};
 }
 
 /// Replaces the counterexample by a run of the programs, because a run of the transition system shows neither
 /// statements nor values.
-void SimulationTask::showRunOfPrograms(RuleEvidence &result) const {
+void SimulationTask::replaceTraceByProgramRun(AssumeGuaranteeEvidence &result) const {
   result.reason.clear();
   result.counterexample.reset();
   result.certified.reset();
-  ProgramAnswer answer = checkProgram(*watched, {}, budget);
+  ProgramAnswer answer = checkProgram(*monitoredPrograms, {}, budget);
   if (!answer.run)
     return markUnconfirmed(result, Verdict::Violated, "the trace was not found: " + answer.reason);
-  result.counterexample = runOf(*watched, *answer.run);
+  result.counterexample = runOf(*monitoredPrograms, *answer.run);
   if (options.certify)
     result.certified = isConfirmedByReplay(*answer.run, /*isDeadlock=*/false);
 }
 
 Expected<Finding> SimulationTask::run() {
-  if (isLikeOtherRules()) {
+  if (shouldTryAutomataProof()) {
     options.asksForRun = true;
     if (isDividedByUser())
       return proveByAutomata(question, options, lowering, budget);
     if (std::optional<Finding> finding = proveBySmallAutomata(question, options, lowering, budget))
       return std::move(*finding);
   }
-  if (std::string why = data ? whyUnbounded(*data, lowering) : ""; !why.empty())
+  if (std::string why = systemWithData ? whyUnbounded(*systemWithData, lowering) : ""; !why.empty())
     return createStringError(why);
   Lowered<MonitoredSystem> system = lowerSides();
-  if (!undivided.empty()) {
+  if (!undividedReason.empty()) {
     if (isDividedByUser())
-      return make_error<UnsuitableSystem>("'" + question.system + "' cannot be divided: " + undivided);
-    system = lowerWhole();
+      return make_error<UnsuitableSystem>("'" + question.system + "' cannot be divided: " + undividedReason);
+    system = lowerAsSingleSide();
     options.asksForRun |= options.allowsEnd;
   }
   if (!system)
@@ -227,14 +231,14 @@ Expected<Finding> SimulationTask::run() {
   if (!sides)
     return make_error<UnsuitableSystem>(toString(sides.takeError()));
   ActionNames names(system->network, lowering);
-  Expected<RuleEvidence> result = applySimulationRule(*sides, names.translateToRules(options), budget);
+  Expected<AssumeGuaranteeEvidence> result = applySimulationRule(*sides, names.translateToRules(options), budget);
   if (!result)
     return make_error<UnsuitableSystem>(toString(result.takeError()));
-  names.writeSources(*result, options);
+  names.writeAssumptionSources(*result, options);
   if (sides->sides.size() < 2)
-    result->notes.push_back(oneSideNote(undivided.empty() ? "the split has no other" : undivided));
-  if (watched && result->counterexample)
-    showRunOfPrograms(*result);
+    result->notes.push_back(undividedSystemNote(undividedReason.empty() ? "the split has no other" : undividedReason));
+  if (monitoredPrograms && result->counterexample)
+    replaceTraceByProgramRun(*result);
   Budget::Limit limit = result->verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
   return Finding{std::move(*result), limit};
 }

@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Creates the engine of the assume-guarantee rule `simulation`, which accepts any safety or simulation question about a
-/// finite system. A system that cannot be decomposed is treated as a single side.
+/// Creates the engine of the assume-guarantee rule `simulation`, which accepts any safety or simulation question about
+/// a finite system. A system that cannot be decomposed is treated as a single side.
 std::unique_ptr<Engine> simulationEngine(VerifyOptions options);
 
 } // namespace tenon

@@ -15,6 +15,7 @@
 #include "tenon/Engines/AssumeGuarantee/LearnedTreeAssumption.h"
 #include "tenon/Lower/Finite/WholeSystem.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -30,41 +31,42 @@ namespace {
 class SimulationRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
-  Expected<RuleEvidence> run();
+  Expected<AssumeGuaranteeEvidence> run();
 
 private:
   /// One of the two sides of the system M1 || M2. If the system can terminate, the side has an action for END.
   struct Side : Decomposition::Side {
     LtsRef composed = {};
-    LtsRef seen = {};    ///< The side with ERROR as an action, and all actions outside `letters` silent.
-    LtsRef minimal = {}; ///< `projected`, minimized by branching bisimulation, which preserves its tree language.
+    LtsRef projected = {}; ///< The side with ERROR as an action, and all actions outside `letters` silent.
+    LtsRef minimal = {};   ///< `projected`, minimized by branching bisimulation, which preserves its tree language.
   };
 
   Error chooseSides();
-  void nameEnd();
-  void nameInitialChoice();
+  void addEndAction();
+  void addInitialChoiceAction();
   bool composeSides();
   Error reduceSides();
-  TreeSide sideOf(const LtsRef &lts) const;
+  TreeSide asTreeSide(const LtsRef &lts) const;
   bool decideByLearning(uint64_t allowance);
   bool decideByQuotients(uint64_t allowance);
-  void decideWithFailures();
-  Expected<RuleEvidence> checkGiven();
-  void addProcess();
+  void decideOnOriginalSides();
+  Expected<AssumeGuaranteeEvidence> checkGivenAssumption();
+  void attachSavableQuotient();
   AutomatonReport &reportProof();
-  void reportLearned(const TreeDfa &automaton);
+  void reportTreeAutomaton(const TreeDfa &automaton);
   void reportQuotient(const Lts &quotient);
-  void reportTree(SpelledTree tree);
-  void noteCertificate(std::optional<bool> holds);
+  void reportCounterexampleTree(SpelledTree tree);
+  void recordCertification(std::optional<bool> holds);
   std::optional<bool> certifyPremise(std::vector<LtsRef> parts, const Lts &follower,
                                      const SimulationSearch &found) const;
-  bool replays(const LtsRef &lts, const SpelledTree &tree) const;
+  bool canPerformTree(const LtsRef &lts, const SpelledTree &tree) const;
 
   const std::shared_ptr<LabelTable> &table = decomposition.whole.table;
-  bool asksForRun = options.asksForRun;
-  Side checked, covered;
+  bool wantsLinearCounterexample = options.asksForRun;
+  Side checkedSide, abstractedSide;
   LtsRef specification = decomposition.property;
-  LtsRef allowed; ///< The specification without its ERROR. It also forbids the ERROR actions of the sides.
+  LtsRef
+      errorFreeSpecification; ///< The specification without its ERROR. It also forbids the ERROR actions of the sides.
   std::vector<LabelId> letters; ///< The actions of the tree languages, in label order.
 };
 
@@ -85,8 +87,8 @@ static LtsRef withEndAction(const Lts &lts, LabelId label, function_ref<bool(Sta
   return std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
 }
 
-/// Chooses the side M2 that the assumption describes: the one that `--assume` names, or else the composition of all sides
-/// but the first. The remaining side, if there is one, becomes M1.
+/// Chooses the side M2 that the assumption describes: the one that `--assume` names, or else the composition of all
+/// sides but the first. The remaining side, if there is one, becomes M1.
 Error SimulationRule::chooseSides() {
   std::vector<const Decomposition::Side *> sides;
   for (const Decomposition::Side &side : decomposition.sides)
@@ -99,27 +101,29 @@ Error SimulationRule::chooseSides() {
     std::iter_swap(about, std::prev(sides.end()));
   }
   for (const Decomposition::Side *side : sides) {
-    Side &own = side == sides.front() && sides.size() > 1 ? checked : covered;
+    Side &own = side == sides.front() && sides.size() > 1 ? checkedSide : abstractedSide;
     own.name += (own.name.empty() ? "" : " || ") + side->name;
     append_range(own.components, side->components);
   }
   return Error::success();
 }
 
-void SimulationRule::nameEnd() {
+void SimulationRule::addEndAction() {
   Network both = decomposition.whole;
-  both.components = checked.components;
-  append_range(both.components, covered.components);
+  both.components = checkedSide.components;
+  append_range(both.components, abstractedSide.components);
   RestRule rule = both.restRule();
   if (!rule.canEnd() || options.allowsEnd)
     return;
   LabelId end = table->intern(EndAction);
   size_t number = 0;
-  for (Component &component : concat<Component>(checked.components, covered.components)) {
-    // A component without an END state enables the END action in each state where it may validly stop and has no silent step.
-    unsigned standings = rule.allowed(number) & RestRule::AtEnd ? unsigned(RestRule::AtEnd) : rule.allowed(number);
+  for (Component &component : concat<Component>(checkedSide.components, abstractedSide.components)) {
+    // A component without an END state enables the END action in each state where it may validly stop and has no silent
+    // step.
+    unsigned standings =
+        rule.allowedStatuses(number) & RestRule::AtEnd ? unsigned(RestRule::AtEnd) : rule.allowedStatuses(number);
     component.lts = withEndAction(*component.lts, end, [&](StateId s) {
-      return (standings & rule.standing(number, *component.lts, s)) && component.lts->successors(s, TauAction).empty();
+      return (standings & rule.statusOf(number, *component.lts, s)) && component.lts->successors(s, TauAction).empty();
     });
     ++number;
   }
@@ -128,11 +132,11 @@ void SimulationRule::nameEnd() {
 
 /// Makes all components choose their initial values in one common first action. Otherwise a side could choose late, and
 /// so branch where the system does not. Only a nondeterministic specification can observe that.
-void SimulationRule::nameInitialChoice() {
+void SimulationRule::addInitialChoiceAction() {
   if (specification->isDeterministic() || none_of(decomposition.whole.components, hasInitialChoice))
     return;
   LabelId choice = table->intern(InitialChoiceAction);
-  for (Component &component : concat<Component>(checked.components, covered.components)) {
+  for (Component &component : concat<Component>(checkedSide.components, abstractedSide.components)) {
     LtsBuilder builder(table);
     builder.copy(*component.lts);
     StateId start = builder.addState();
@@ -152,21 +156,23 @@ void SimulationRule::nameInitialChoice() {
 bool SimulationRule::composeSides() {
   Side nothing, whole;
   whole.name = decomposition.system;
-  append_range(whole.components, concat<Component>(checked.components, covered.components));
+  append_range(whole.components, concat<Component>(checkedSide.components, abstractedSide.components));
   LtsBuilder stop(table);
   stop.addState();
   nothing.composed = std::make_shared<const Lts>(stop.build("nothing"));
-  if (checked.components.empty())
-    checked = nothing;
-  for (uint64_t allowance = FirstStateLimit; allowance <= LastStateLimit; allowance *= StateLimitGrowth) {
+  if (checkedSide.components.empty())
+    checkedSide = nothing;
+  for (uint64_t allowance = tuning::FirstSimulationStateLimit; allowance <= tuning::LastSimulationStateLimit;
+       allowance *= tuning::SimulationStateLimitGrowth) {
     auto fits = [&](Side &side) {
       return side.composed ||
              !errorToBool(
                  composeSide(decomposition, side, StateLimitedBudget(budget, allowance)).moveInto(side.composed));
     };
-    if (fits(checked) && fits(covered))
+    if (fits(checkedSide) && fits(abstractedSide))
       return true;
-    if (asksForRun) { // Look briefly for a violation, since most states of the sides may be reachable only after one.
+    if (wantsLinearCounterexample) { // Look briefly for a violation, since most states of the sides may be reachable
+                                     // only after one.
       SafetySearch found = searchSafety(decomposition.whole, {.wantDeadlock = false, .jobs = options.jobs},
                                         StateLimitedBudget(budget, allowance));
       if (found.error) {
@@ -175,9 +181,9 @@ bool SimulationRule::composeSides() {
       }
     }
     if (fits(whole)) {
-      result.notes.push_back(oneSideNote("a side by itself is larger than the whole"));
-      checked = nothing;
-      covered = whole;
+      result.notes.push_back(undividedSystemNote("a side by itself is larger than the whole"));
+      checkedSide = nothing;
+      abstractedSide = whole;
       return true;
     }
     if (budget.exceeded() != Budget::Limit::None || allowance >= budget.stateLimit())
@@ -187,7 +193,7 @@ bool SimulationRule::composeSides() {
 }
 
 /// Returns a copy of the LTS without END and idle states, in which all labels outside `letters` are silent.
-static LtsRef seenThrough(const Lts &lts, const Alphabet &letters) {
+static LtsRef hideLabelsOutside(const Lts &lts, const Alphabet &letters) {
   LtsBuilder builder(letters.table());
   builder.copy(mapLabels(lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
     images.push_back(letters.contains(label) ? label : LabelTable::Tau);
@@ -197,25 +203,25 @@ static LtsRef seenThrough(const Lts &lts, const Alphabet &letters) {
 
 /// Hides all actions except those that the sides share or the specification observes, and minimizes each side.
 Error SimulationRule::reduceSides() {
-  for (Side *side : {&checked, &covered})
-    side->seen = withoutError(side->composed);
+  for (Side *side : {&checkedSide, &abstractedSide})
+    side->projected = withErrorAsAction(side->composed);
   LtsBuilder builder(table);
   builder.copy(*specification, [](StateId, const Transition &t) {
     return t.target == ErrorState ? std::nullopt : std::optional(t.target);
   });
   for (LabelId label : errorLabels)
     builder.addLabel(label);
-  allowed = std::make_shared<const Lts>(builder.build(specification->name()));
-  std::vector<LabelId> labels = allowed->alphabet().labels();
-  for (LabelId label : checked.seen->alphabet().labels())
-    if (covered.seen->alphabet().contains(label))
+  errorFreeSpecification = std::make_shared<const Lts>(builder.build(specification->name()));
+  std::vector<LabelId> labels = errorFreeSpecification->alphabet().labels();
+  for (LabelId label : checkedSide.projected->alphabet().labels())
+    if (abstractedSide.projected->alphabet().contains(label))
       labels.push_back(label);
   Alphabet alphabet(table, std::move(labels));
   letters = alphabet.labels();
-  for (Side *side : {&checked, &covered}) {
-    side->composed = seenThrough(*side->composed, alphabet);
-    side->seen = seenThrough(*side->seen, alphabet);
-    Expected<Lts> minimal = minimized(*side->seen, Equivalence::Branching, budget);
+  for (Side *side : {&checkedSide, &abstractedSide}) {
+    side->composed = hideLabelsOutside(*side->composed, alphabet);
+    side->projected = hideLabelsOutside(*side->projected, alphabet);
+    Expected<Lts> minimal = minimized(*side->projected, Equivalence::Branching, budget);
     if (!minimal)
       return minimal.takeError();
     side->minimal = std::make_shared<const Lts>(std::move(*minimal));
@@ -223,7 +229,7 @@ Error SimulationRule::reduceSides() {
   return Error::success();
 }
 
-TreeSide SimulationRule::sideOf(const LtsRef &lts) const {
+TreeSide SimulationRule::asTreeSide(const LtsRef &lts) const {
   TreeSide side{lts, {std::nullopt}, {}};
   for (LabelId label : lts->alphabet().labels()) {
     auto place = find(letters, label);
@@ -241,7 +247,7 @@ TreeSide SimulationRule::sideOf(const LtsRef &lts) const {
 //===----------------------------------------------------------------------===//
 
 /// Prints the transition tables of a tree automaton as a source comment.
-static std::string tables(const TreeDfa &automaton, ArrayRef<std::string> letters) {
+static std::string printTransitionTables(const TreeDfa &automaton, ArrayRef<std::string> letters) {
   std::string text;
   raw_string_ostream os(text);
   std::vector<std::string> accepting;
@@ -264,38 +270,39 @@ static std::string tables(const TreeDfa &automaton, ArrayRef<std::string> letter
 AutomatonReport &SimulationRule::reportProof() {
   result.verdict = Verdict::Holds;
   AssumptionReport &report = result.assumptions.emplace_back();
-  report.about = covered.name;
+  report.satisfyingPart = abstractedSide.name;
   report.automaton.name = "Assumption";
   for (LabelId label : letters)
     report.automaton.alphabet.push_back(table->text(label).str());
   return report.automaton;
 }
 
-void SimulationRule::noteCertificate(std::optional<bool> holds) {
+void SimulationRule::recordCertification(std::optional<bool> holds) {
   result.certified = holds;
   if (!holds && result.verdict == Verdict::Holds)
     reportUncertified();
 }
 
-void SimulationRule::reportLearned(const TreeDfa &automaton) {
+void SimulationRule::reportTreeAutomaton(const TreeDfa &automaton) {
   AutomatonReport &report = reportProof();
-  report.states = automaton.stateCount();
-  report.transitions = automaton.forward.size() + automaton.cross.size();
+  report.stateCount = automaton.stateCount();
+  report.transitionCount = automaton.forward.size() + automaton.cross.size();
   std::vector<std::string> names = report.alphabet;
   if (options.nameOf)
     llvm::transform(letters, names.begin(), options.nameOf);
-  report.source = tables(automaton, names);
+  report.source = printTransitionTables(automaton, names);
   if (!options.certify)
     return;
-  std::optional<bool> first = certifyImplied(automaton, sideOf(checked.seen), sideOf(allowed), budget);
-  noteCertificate(first == true ? certifyAccepted(sideOf(covered.seen), automaton, budget) : first);
+  std::optional<bool> first =
+      certifyImplied(automaton, asTreeSide(checkedSide.projected), asTreeSide(errorFreeSpecification), budget);
+  recordCertification(first == true ? certifyAccepted(asTreeSide(abstractedSide.projected), automaton, budget) : first);
 }
 
 void SimulationRule::reportQuotient(const Lts &quotient) {
   result.notes.emplace_back("the assumption is its side with merged states, since no small tree automaton was found");
   AutomatonReport &report = reportProof();
-  report.states = quotient.stateCount();
-  report.transitions = quotient.transitionCount();
+  report.stateCount = quotient.stateCount();
+  report.transitionCount = quotient.transitionCount();
   raw_string_ostream os(report.source);
   os << "// The trees of a transition system that begins in 0. A property could only give its traces.\n";
   for (StateId s = 0; s < quotient.stateCount(); ++s) {
@@ -314,12 +321,12 @@ std::optional<bool> SimulationRule::certifyPremise(std::vector<LtsRef> parts, co
   if (!whole)
     return std::nullopt;
   if (found.simulated)
-    return certifySimulation(**whole, follower, PremiseSimulation, budget);
-  return certifyTree(**whole, follower, PremiseSimulation, found.tree);
+    return certifySimulation(**whole, follower, PremiseSimulationOptions, budget);
+  return certifyTree(**whole, follower, PremiseSimulationOptions, found.tree);
 }
 
 /// Returns true if the LTS can perform the tree, with any steps outside `letters` in between.
-bool SimulationRule::replays(const LtsRef &lts, const SpelledTree &tree) const {
+bool SimulationRule::canPerformTree(const LtsRef &lts, const SpelledTree &tree) const {
   TreeReplay replay;
   replay.weak = true;
   for (LabelId label : letters)
@@ -328,17 +335,17 @@ bool SimulationRule::replays(const LtsRef &lts, const SpelledTree &tree) const {
   return canDoTree(*lts, tree, replay);
 }
 
-void SimulationRule::reportTree(SpelledTree tree) {
+void SimulationRule::reportCounterexampleTree(SpelledTree tree) {
   result.verdict = Verdict::Violated;
-  result.reason = (checked.name.empty() ? "" : checked.name + " and ") + covered.name + " can do this tree, and " +
-                  decomposition.propertyName + " cannot";
+  result.reason = (checkedSide.name.empty() ? "" : checkedSide.name + " and ") + abstractedSide.name +
+                  " can do this tree, and " + decomposition.propertyName + " cannot";
   StringMap<StringRef> plain;
   for (LabelId label : letters)
     plain[table->text(label)] = table->plainText(label);
   for (std::string &letter : tree.letters)
     if (auto known = plain.find(letter); known != plain.end())
       letter = known->second.str();
-  result.tree = unfoldTree(tree);
+  result.counterexampleTree = unfoldTree(tree);
 }
 
 //===----------------------------------------------------------------------===//
@@ -346,168 +353,177 @@ void SimulationRule::reportTree(SpelledTree tree) {
 //===----------------------------------------------------------------------===//
 
 /// Decides the question on the original sides, in which ERROR is still a state. With ERROR turned into an action, a
-/// counterexample tree may be spurious: the sides continue after that action, and the specification's own ERROR does not
-/// match it.
-void SimulationRule::decideWithFailures() {
-  if (asksForRun) {
+/// counterexample tree may be spurious: the sides continue after that action, and the specification's own ERROR does
+/// not match it.
+void SimulationRule::decideOnOriginalSides() {
+  if (wantsLinearCounterexample) {
     SafetySearch found = searchSafety(decomposition.whole, {.wantDeadlock = false, .jobs = options.jobs}, budget);
     if (found.error)
       return reportTrace(*found.error);
     return markUnconfirmed(result, Verdict::Violated, "the trace was not found: " + budget.describe(found.limit));
   }
-  std::vector<LtsRef> both{checked.composed, covered.composed};
+  std::vector<LtsRef> both{checkedSide.composed, abstractedSide.composed};
   SimulationSearch found =
-      searchSimulation(networkOf("premise", table, both), *specification, PremiseSimulation, budget);
+      searchSimulation(networkOf("premise", table, both), *specification, PremiseSimulationOptions, budget);
   if (found.limit != Budget::Limit::None) {
     result.reason = budget.describe(found.limit);
     return;
   }
   if (found.simulated)
-    reportQuotient(*covered.composed);
+    reportQuotient(*abstractedSide.composed);
   else
-    reportTree(found.tree);
+    reportCounterexampleTree(found.tree);
   if (options.certify)
-    noteCertificate(certifyPremise(both, *specification, found));
+    recordCertification(certifyPremise(both, *specification, found));
 }
 
-/// Finds a quotient of the side M2 that also proves the goal, and attaches it to the reported assumption. The quotient can
-/// be saved as a process, whereas the learned tree automaton cannot.
-void SimulationRule::addProcess() {
-  QuotientAssumption found = findQuotientAssumption(checked.minimal, covered.minimal, *allowed, budget);
-  if (found.premise.limit == Budget::Limit::None && found.premise.simulated)
+/// Finds a quotient of the side M2 that also proves the goal, and attaches it to the reported assumption. The quotient
+/// can be saved as a process, whereas the learned tree automaton cannot.
+void SimulationRule::attachSavableQuotient() {
+  QuotientAssumption found =
+      findQuotientAssumption(checkedSide.minimal, abstractedSide.minimal, *errorFreeSpecification, budget);
+  if (found.premiseResult.limit == Budget::Limit::None && found.premiseResult.simulated)
     result.assumptions.back().lts = found.assumption;
 }
 
 /// Checks both premises with the user's assumption. The assumption forbids those actions of its side that are not in
 /// its alphabet.
-Expected<RuleEvidence> SimulationRule::checkGiven() {
+Expected<AssumeGuaranteeEvidence> SimulationRule::checkGivenAssumption() {
   const Alphabet &named = options.assumption->alphabet();
   for (Action action : named.actions())
-    if (!covered.seen->alphabet().contains(named.label(action)))
+    if (!abstractedSide.projected->alphabet().contains(named.label(action)))
       return problem("the assumption '" + options.assumption->name() + "' speaks of '" + textOfWord(named, action) +
-                     "', which is no action that " + covered.name + " shares");
+                     "', which is no action that " + abstractedSide.name + " shares");
   LtsBuilder builder(table);
   builder.copy(*options.assumption);
-  for (LabelId label : covered.seen->alphabet().labels())
+  for (LabelId label : abstractedSide.projected->alphabet().labels())
     builder.addLabel(label);
   auto given = std::make_shared<const Lts>(builder.build(options.assumption->name()));
 
-  SimulationSearch first =
-      searchSimulation(networkOf("premise", table, {checked.minimal, given}), *allowed, PremiseSimulation, budget);
-  SimulationSearch second = searchSimulation(networkOfOne(covered.minimal), *given, PremiseSimulation, budget);
+  SimulationSearch first = searchSimulation(networkOf("premise", table, {checkedSide.minimal, given}),
+                                            *errorFreeSpecification, PremiseSimulationOptions, budget);
+  SimulationSearch second =
+      searchSimulation(singleComponentNetwork(abstractedSide.minimal), *given, PremiseSimulationOptions, budget);
   if (first.limit != Budget::Limit::None || second.limit != Budget::Limit::None)
-    return outOfBudget(Error::success());
+    return outOfBudgetEvidence(Error::success());
   if (!first.simulated || !second.simulated) {
-    result.reason = first.simulated ? "premise 2 fails: the assumption does not simulate " + covered.name
+    result.reason = first.simulated ? "premise 2 fails: the assumption does not simulate " + abstractedSide.name
                                     : "premise 1 fails: the assumption allows more than the goal";
     return result;
   }
   AutomatonReport &report = reportProof();
-  report.states = given->stateCount();
-  report.transitions = given->transitionCount();
+  report.stateCount = given->stateCount();
+  report.transitionCount = given->transitionCount();
   result.assumptions.back().lts = given;
   if (options.certify) {
-    std::optional<bool> isKept = certifySimulation(*covered.seen, *given, PremiseSimulation, budget);
-    noteCertificate(isKept == true ? certifyPremise({checked.seen, given}, *allowed, first) : isKept);
+    std::optional<bool> isKept = certifySimulation(*abstractedSide.projected, *given, PremiseSimulationOptions, budget);
+    recordCertification(isKept == true ? certifyPremise({checkedSide.projected, given}, *errorFreeSpecification, first)
+                                       : isKept);
   }
   return result;
 }
 
 bool SimulationRule::decideByLearning(uint64_t allowance) {
-  constexpr Work WorkOfState = 100;
   StateLimitedBudget limits(budget, allowance);
-  limits.limitWork(allowance * WorkOfState);
-  TreeSide first = sideOf(checked.minimal), second = sideOf(covered.minimal), third = sideOf(allowed);
+  limits.limitWork(allowance * tuning::TreeLearningWorkPerState);
+  TreeSide first = asTreeSide(checkedSide.minimal), second = asTreeSide(abstractedSide.minimal),
+           third = asTreeSide(errorFreeSpecification);
   TreeAssumption found = learnTreeAssumption({first, second, third, static_cast<uint32_t>(letters.size())}, limits);
   *result.equivalenceQueries += found.statistics.equivalenceQueries;
   *result.membershipQueries += found.statistics.membershipQueries;
   if (found.limit != Budget::Limit::None)
     return false;
   if (found.assumption) {
-    reportLearned(*found.assumption);
+    reportTreeAutomaton(*found.assumption);
     if (options.savedAs)
-      addProcess();
-  } else if (asksForRun || !errorLabels.empty()) {
-    decideWithFailures();
+      attachSavableQuotient();
+  } else if (wantsLinearCounterexample || !errorLabels.empty()) {
+    decideOnOriginalSides();
   } else {
     SpelledTree tree{found.trees, *found.violation, {}};
     for (LabelId label : letters)
       tree.letters.push_back(table->text(label).str());
     if (options.certify)
-      result.certified = replays(checked.seen, tree) && replays(covered.seen, tree) && !replays(allowed, tree);
-    reportTree(std::move(tree));
+      result.certified = canPerformTree(checkedSide.projected, tree) &&
+                         canPerformTree(abstractedSide.projected, tree) &&
+                         !canPerformTree(errorFreeSpecification, tree);
+    reportCounterexampleTree(std::move(tree));
   }
   return true;
 }
 
 bool SimulationRule::decideByQuotients(uint64_t allowance) {
-  QuotientAssumption found =
-      findQuotientAssumption(checked.minimal, covered.minimal, *allowed, StateLimitedBudget(budget, allowance));
+  QuotientAssumption found = findQuotientAssumption(checkedSide.minimal, abstractedSide.minimal,
+                                                    *errorFreeSpecification, StateLimitedBudget(budget, allowance));
   *result.equivalenceQueries += found.candidateCount;
-  if (found.premise.limit != Budget::Limit::None)
+  if (found.premiseResult.limit != Budget::Limit::None)
     return false;
-  if (found.premise.simulated) {
+  if (found.premiseResult.simulated) {
     reportQuotient(*found.assumption);
     if (options.savedAs) {
       result.assumptions.back().lts = found.assumption;
       result.assumptions.back().automaton.source.clear();
     }
     if (options.certify) {
-      std::optional<bool> second = certifySimulation(*covered.seen, *found.assumption, PremiseSimulation, budget);
-      noteCertificate(second == true ? certifyPremise({checked.seen, found.assumption}, *allowed, found.premise)
-                                     : second);
+      std::optional<bool> second =
+          certifySimulation(*abstractedSide.projected, *found.assumption, PremiseSimulationOptions, budget);
+      recordCertification(second == true ? certifyPremise({checkedSide.projected, found.assumption},
+                                                          *errorFreeSpecification, found.premiseResult)
+                                         : second);
     }
-  } else if (asksForRun || !errorLabels.empty()) {
-    decideWithFailures();
+  } else if (wantsLinearCounterexample || !errorLabels.empty()) {
+    decideOnOriginalSides();
   } else {
-    reportTree(found.premise.tree);
+    reportCounterexampleTree(found.premiseResult.tree);
     if (options.certify)
-      noteCertificate(certifyPremise({checked.seen, covered.seen}, *allowed, found.premise));
+      recordCertification(certifyPremise({checkedSide.projected, abstractedSide.projected}, *errorFreeSpecification,
+                                         found.premiseResult));
   }
   return true;
 }
 
-Expected<RuleEvidence> SimulationRule::run() {
+Expected<AssumeGuaranteeEvidence> SimulationRule::run() {
   if (Error error = chooseSides())
     return error;
   result.rule = ruleName(Rule::Simulation);
-  result.isSimulation = !asksForRun;
+  result.isSimulation = !wantsLinearCounterexample;
   if (options.allowsEnd) { // Determinize, because a property is violated if any of its runs fails.
     Expected<Lts> property = determinized(*specification, budget);
     if (!property)
-      return outOfBudget(property.takeError());
+      return outOfBudgetEvidence(property.takeError());
     specification = std::make_shared<const Lts>(std::move(*property));
   }
-  nameEnd();
-  nameInitialChoice();
+  addEndAction();
+  addInitialChoiceAction();
   if (!composeSides())
-    return result.counterexample ? result : outOfBudget(Error::success());
+    return result.counterexample ? result : outOfBudgetEvidence(Error::success());
   if (Error error = reduceSides())
-    return outOfBudget(std::move(error));
-  if (!checked.name.empty())
-    result.notes.push_back("checked: " + checked.name + "; assumption about: " + covered.name);
+    return outOfBudgetEvidence(std::move(error));
+  if (!checkedSide.name.empty())
+    result.notes.push_back("checked: " + checkedSide.name + "; assumption about: " + abstractedSide.name);
   bool failsAtOnce = options.allowsEnd && specification->hasTau();
-  asksForRun |= failsAtOnce || (options.allowsEnd && !errorLabels.empty());
-  result.isSimulation = !asksForRun;
+  wantsLinearCounterexample |= failsAtOnce || (options.allowsEnd && !errorLabels.empty());
+  result.isSimulation = !wantsLinearCounterexample;
   if (failsAtOnce) {
-    decideWithFailures();
+    decideOnOriginalSides();
     return result;
   }
   if (options.assumption)
-    return checkGiven();
+    return checkGivenAssumption();
   result.equivalenceQueries = result.membershipQueries = 0;
-  for (uint64_t allowance = FirstStateLimit; allowance <= LastStateLimit && budget.exceeded() == Budget::Limit::None;
-       allowance *= StateLimitGrowth) {
+  for (uint64_t allowance = tuning::FirstSimulationStateLimit;
+       allowance <= tuning::LastSimulationStateLimit && budget.exceeded() == Budget::Limit::None;
+       allowance *= tuning::SimulationStateLimitGrowth) {
     bool isDecided = decideByLearning(allowance) || decideByQuotients(allowance);
     result.iterations = result.equivalenceQueries;
     if (isDecided)
       return result;
   }
-  return outOfBudget(Error::success());
+  return outOfBudgetEvidence(Error::success());
 }
 
-Expected<RuleEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
-                                           const Budget &budget) {
+Expected<AssumeGuaranteeEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
+                                                      const Budget &budget) {
   return SimulationRule(system, options, budget).run();
 }
 

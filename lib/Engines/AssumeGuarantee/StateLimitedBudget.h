@@ -9,8 +9,6 @@
 
 namespace tenon {
 
-constexpr uint64_t FirstStateLimit = 1 << 18, StateLimitGrowth = 8, LastStateLimit = uint64_t(1) << 36;
-
 class StateLimitedBudget : public Budget {
 public:
   StateLimitedBudget(const Budget &outer, uint64_t allowance) {

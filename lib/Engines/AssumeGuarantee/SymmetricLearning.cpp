@@ -16,6 +16,7 @@
 #include "WordAutomaton.h"
 
 #include "tenon/Core/Lts/LegalLanguage.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -127,10 +128,9 @@ private:
 
 std::optional<bool> SideLearning::isMember(ArrayRef<Letter> word) {
   constexpr uint64_t CheckInterval = 4096;
-  constexpr Work WorkOfQuery = 400;
   bool answer = isLegal(word);
   if (++asked % CheckInterval == 0)
-    limitReached = budget.spend(CheckInterval * WorkOfQuery);
+    limitReached = budget.spend(CheckInterval * tuning::WorkPerSymmetricRuleQuery);
   return limit() == Budget::Limit::None ? std::optional(answer) : std::nullopt;
 }
 
@@ -274,10 +274,9 @@ std::vector<Action> SymmetricLearning::differences(ArrayRef<Word> runs) const {
 }
 
 void SymmetricLearning::show(std::vector<Action> actions) {
-  constexpr uint64_t Little = 1000;
   assert(!actions.empty() && "runs without hidden actions are the word, which is illegal for all");
   uint64_t asked = queries();
-  bool isLittle = asked - std::exchange(askedBefore, asked) < Little;
+  bool isLittle = asked - std::exchange(askedBefore, asked) < tuning::MinQueriesToWidenSymAlphabet;
   actions = withReplicas(problem.interface, visible, actions, isLittle);
   append_range(visible, actions);
   for (const std::unique_ptr<SideLearning> &side : sides)

@@ -18,13 +18,13 @@ namespace {
 class SymmetricRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
-  Expected<RuleEvidence> run();
+  Expected<AssumeGuaranteeEvidence> run();
 
 private:
   Error composeSides();
   std::vector<std::vector<LtsRef>> premisesOf(ArrayRef<Lts> assumptions) const;
   void reportProof(ArrayRef<Lts> assumptions);
-  Expected<RuleEvidence> checkGiven();
+  Expected<AssumeGuaranteeEvidence> checkGivenAssumptions();
 
   std::vector<LtsRef> sides; ///< The composition of each side, with an action in place of its ERROR state.
   SymmetricProblem problem;
@@ -65,8 +65,8 @@ void SymmetricRule::reportProof(ArrayRef<Lts> assumptions) {
     certifyPremises(premisesOf(assumptions));
 }
 
-Expected<RuleEvidence> SymmetricRule::checkGiven() {
-  if (Error error = checkGivenSides([&](size_t) -> const Alphabet & { return problem.interface; }))
+Expected<AssumeGuaranteeEvidence> SymmetricRule::checkGivenAssumptions() {
+  if (Error error = validateGivenAssumptions([&](size_t) -> const Alphabet & { return problem.interface; }))
     return error;
   std::vector<Lts> given(sides.size(), *emptyProperty(problem.interface.table()));
   for (const auto &[number, assumption] : options.assumptionsOfSides)
@@ -76,7 +76,7 @@ Expected<RuleEvidence> SymmetricRule::checkGiven() {
     if (!found.error && found.limit == Budget::Limit::None)
       continue;
     if (!found.error)
-      return outOfBudget(Error::success());
+      return outOfBudgetEvidence(Error::success());
     std::string word = textOfWord(problem.interface, projection(found.error->trace, problem.interface));
     result.reason = "premise " + std::to_string(i + 1) + " fails: " +
                     (i < sides.size() ? "under its assumption, " + decomposition.sides[i].name + " allows a violation"
@@ -88,11 +88,11 @@ Expected<RuleEvidence> SymmetricRule::checkGiven() {
   return result;
 }
 
-Expected<RuleEvidence> SymmetricRule::run() {
+Expected<AssumeGuaranteeEvidence> SymmetricRule::run() {
   if (Error error = composeSides())
-    return outOfBudget(std::move(error));
+    return outOfBudgetEvidence(std::move(error));
   if (!options.assumptionsOfSides.empty())
-    return checkGiven();
+    return checkGivenAssumptions();
   SymmetricResult found = learnSymmetricAssumptions(problem, options.learning, budget);
   result.iterations = found.iterations;
   result.membershipQueries = found.membershipQueries;
@@ -109,8 +109,8 @@ Expected<RuleEvidence> SymmetricRule::run() {
   return result;
 }
 
-Expected<RuleEvidence> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
-                                          const Budget &budget) {
+Expected<AssumeGuaranteeEvidence> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                                     const Budget &budget) {
   return SymmetricRule(system, options, budget).run();
 }
 

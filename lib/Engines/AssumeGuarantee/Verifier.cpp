@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon {
 
 /// The name and summary of each rule, indexed by Rule.
-static constexpr std::pair<const char *, const char *> RuleWords[] = {
+static constexpr std::pair<const char *, const char *> RuleNamesAndSummaries[] = {
     {"asym-learn", "learn an assumption about one side of the system"},
     {"asym-sat", "find the smallest assumption with a SAT solver"},
     {"symmetric", "learn an assumption for each side"},
@@ -19,15 +19,15 @@ static constexpr std::pair<const char *, const char *> RuleWords[] = {
 };
 
 StringRef ruleName(Rule rule) {
-  return RuleWords[static_cast<size_t>(rule)].first;
+  return RuleNamesAndSummaries[static_cast<size_t>(rule)].first;
 }
 
 StringRef ruleSummary(Rule rule) {
-  return RuleWords[static_cast<size_t>(rule)].second;
+  return RuleNamesAndSummaries[static_cast<size_t>(rule)].second;
 }
 
-static Expected<RuleEvidence> apply(const Decomposition &decomposition, const VerifyOptions &options,
-                                    const Budget &budget) {
+static Expected<AssumeGuaranteeEvidence> applyChosenRule(const Decomposition &decomposition,
+                                                         const VerifyOptions &options, const Budget &budget) {
   if (decomposition.sides.size() < 2) {
     bool hasParts = decomposition.whole.components.size() > 2; // One component is the property.
     return createStringError(hasParts
@@ -59,12 +59,12 @@ Split splitFor(ArrayRef<Operand> operands, const VerifyOptions &options) {
   return split;
 }
 
-Expected<RuleEvidence> verify(const Network &network, ArrayRef<Operand> operands, StringRef property,
-                              const LtsRef &monitor, const VerifyOptions &options, const Budget &budget) {
+Expected<AssumeGuaranteeEvidence> verify(const Network &network, ArrayRef<Operand> operands, StringRef property,
+                                         const LtsRef &monitor, const VerifyOptions &options, const Budget &budget) {
   Expected<Decomposition> decomposition = decompose(network, operands, property, monitor, splitFor(operands, options));
   if (!decomposition)
     return decomposition.takeError();
-  Expected<RuleEvidence> result = apply(*decomposition, options, budget);
+  Expected<AssumeGuaranteeEvidence> result = applyChosenRule(*decomposition, options, budget);
   if (!result)
     return result.takeError();
   result->rule = ruleName(options.rule);

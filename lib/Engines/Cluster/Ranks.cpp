@@ -16,8 +16,8 @@
 namespace tenon {
 
 struct Ranks::Requests {
-  std::vector<MPI_Request> open;
-  MPI_Request *add() { return &open.emplace_back(); }
+  std::vector<MPI_Request> pending;
+  MPI_Request *add() { return &pending.emplace_back(); }
 };
 
 Ranks::Ranks() : requests(std::make_unique<Requests>()) {
@@ -34,10 +34,10 @@ Ranks::~Ranks() {
 }
 
 /// Calls `start` on pieces of `words` that are small enough for MPI, whose counts have type `int`.
-template <typename Start> static void inPieces(llvm::MutableArrayRef<uint64_t> words, Start start) {
-  constexpr size_t Piece = size_t(1) << 27;
-  for (size_t at = 0; at < words.size(); at += Piece)
-    start(&words[at], static_cast<int>(std::min(Piece, words.size() - at)));
+template <typename Start> static void forEachMpiChunk(llvm::MutableArrayRef<uint64_t> words, Start start) {
+  constexpr size_t MaxChunkWords = size_t(1) << 27;
+  for (size_t at = 0; at < words.size(); at += MaxChunkWords)
+    start(&words[at], static_cast<int>(std::min(MaxChunkWords, words.size() - at)));
 }
 
 void Ranks::broadcast(std::vector<uint64_t> &words) {
@@ -46,7 +46,7 @@ void Ranks::broadcast(std::vector<uint64_t> &words) {
   start(&size, 1);
   wait();
   words.resize(size);
-  inPieces(words, start);
+  forEachMpiChunk(words, start);
   wait();
 }
 
@@ -65,7 +65,7 @@ std::vector<uint64_t> Ranks::gatherOnThisMachine(llvm::ArrayRef<uint64_t> words)
 }
 
 void Ranks::reduceBitwiseOr(llvm::MutableArrayRef<uint64_t> bits) {
-  inPieces(bits, [&](uint64_t *piece, int n) {
+  forEachMpiChunk(bits, [&](uint64_t *piece, int n) {
     MPI_Iallreduce(MPI_IN_PLACE, piece, n, MPI_UINT64_T, MPI_BOR, MPI_COMM_WORLD, requests->add());
   });
   wait();
@@ -83,9 +83,9 @@ void Ranks::startExchange(unsigned rank, llvm::ArrayRef<uint64_t> out, llvm::Mut
 
 bool Ranks::poll() {
   int isDone = 0;
-  MPI_Testall(static_cast<int>(requests->open.size()), requests->open.data(), &isDone, MPI_STATUSES_IGNORE);
+  MPI_Testall(static_cast<int>(requests->pending.size()), requests->pending.data(), &isDone, MPI_STATUSES_IGNORE);
   if (isDone)
-    requests->open.clear();
+    requests->pending.clear();
   return isDone;
 }
 

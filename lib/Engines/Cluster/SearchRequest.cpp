@@ -13,7 +13,7 @@ namespace tenon::detail {
 
 namespace {
 
-using PassBytes = std::array<uint8_t, sizeof(StepPasses)>;
+using SerializedStepPasses = std::array<uint8_t, sizeof(StepPasses)>;
 
 struct RequestWriter {
   std::vector<uint64_t> words;
@@ -35,7 +35,7 @@ struct RequestWriter {
       putList(tag.purpose);
     }
   }
-  void putHead(bool hasPrograms, const SafetyOptions &options, const LabelTable &table) {
+  void putHeader(bool hasPrograms, const SafetyOptions &options, const LabelTable &table) {
     put(hasPrograms, options.wantError, options.wantDeadlock, options.stopAtFirst, options.maxStates, table.size());
     for (LabelId label = 0; label < table.size(); ++label)
       putLabel(table.parts(label));
@@ -47,7 +47,7 @@ struct RequestWriter {
         matched.push_back(label);
     putList(matched);
   }
-  void putProfile(const RestProfile &profile) {
+  void putRestProfile(const RestProfile &profile) {
     const auto &[hasEnd, hasIdle, needsIdleState, endCounts, labels, awaited, inner, offersOutside] = profile;
     put(hasEnd, hasIdle, needsIdleState, endCounts);
     for (const std::vector<LabelId> *list : {&labels, &awaited, &inner})
@@ -75,11 +75,11 @@ struct RequestWriter {
   void putAction(const ProgramAction &action, TermContext &context) {
     put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.acceptsUndefined,
         action.blocksOutOfRange, action.message != nullptr, action.isOperation());
-    for (Term term :
-         {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits, action.overwrites})
+    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter, action.staysInRange,
+                      action.blindWriteCondition})
       putTerm(term);
-    put(action.sent.size());
-    for (Term term : action.sent)
+    put(action.sentValues.size());
+    for (Term term : action.sentValues)
       putTerm(term);
     put(action.inputs.size());
     for (const StepInput &input : action.inputs) {
@@ -96,8 +96,8 @@ struct RequestWriter {
     for (const StepChoice &choice : action.choices)
       for (Term term : {choice.index, choice.low, choice.high})
         putTerm(term);
-    put(action.duties.size());
-    for (const FairnessDuty &duty : action.duties) {
+    put(action.fairnessDuties.size());
+    for (const FairnessDuty &duty : action.fairnessDuties) {
       put(duty.values.size());
       for (Term term : duty.values)
         putTerm(term);
@@ -108,7 +108,7 @@ struct RequestWriter {
   }
   void putProgram(const Program &program, TermContext &context) {
     put(program.initial, program.isLibrary, program.isBuffer, program.isShared, program.isSpawned,
-        !program.process.empty());
+        !program.sourceLtsName.empty());
     putList(program.name);
     putList(program.channels);
     putList(program.events);
@@ -118,8 +118,8 @@ struct RequestWriter {
     put(program.transitions.size());
     for (const ProgramTransition &transition : program.transitions) {
       put(transition.from, transition.to, transition.onlyPassesValue, transition.testsCutSteps);
-      putList(transition.memories);
-      putTerm(transition.breach);
+      putList(transition.sharedVariableOwners);
+      putTerm(transition.stepViolation);
       putAction(transition.action, context);
     }
   }
@@ -160,25 +160,25 @@ struct RequestWriter {
     put(servers.size());
     for (const auto &[component, profile] : servers) {
       put(component);
-      putProfile(profile);
+      putRestProfile(profile);
     }
   }
 };
 
 struct RequestReader {
-  const uint64_t *next;
+  const uint64_t *nextWord;
   std::shared_ptr<LabelTable> table = std::make_shared<LabelTable>();
 
   std::vector<Term> terms{nullptr};
 
-  uint64_t get() { return *next++; }
+  uint64_t get() { return *nextWord++; }
   bool getFlag() { return get() != 0; }
   template <typename List = std::vector<LabelId>> List getList() {
     size_t size = get();
-    next += size;
-    return List(next - size, next);
+    nextWord += size;
+    return List(nextWord - size, nextWord);
   }
-  std::shared_ptr<const RestProfile> getProfile() {
+  std::shared_ptr<const RestProfile> getRestProfile() {
     return std::make_shared<const RestProfile>(RestProfile{getFlag(), getFlag(), getFlag(), getFlag(), getList(),
                                                            getList(), getList(), getList<std::vector<bool>>()});
   }
@@ -211,11 +211,11 @@ struct RequestReader {
     bool hasMessage = getFlag();
     auto message = std::make_shared<MessageType>(getFlag(), std::vector<DataType>(), std::nullopt);
     action.message = hasMessage ? message : nullptr;
-    for (Term *term :
-         {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.fits, &action.overwrites})
+    for (Term *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.staysInRange,
+                       &action.blindWriteCondition})
       *term = getTerm();
-    action.sent.resize(get());
-    for (Term &term : action.sent)
+    action.sentValues.resize(get());
+    for (Term &term : action.sentValues)
       term = getTerm();
     action.inputs.resize(get());
     for (StepInput &input : action.inputs) {
@@ -228,8 +228,8 @@ struct RequestReader {
     action.choices.resize(get());
     for (StepChoice &choice : action.choices)
       choice = {getTerm(), getTerm(), getTerm()};
-    action.duties.resize(get());
-    for (FairnessDuty &duty : action.duties) {
+    action.fairnessDuties.resize(get());
+    for (FairnessDuty &duty : action.fairnessDuties) {
       duty.values.resize(get());
       for (Term &term : duty.values)
         term = getTerm();
@@ -242,7 +242,7 @@ struct RequestReader {
     program.initial = get();
     for (bool *flag : {&program.isLibrary, &program.isBuffer, &program.isShared, &program.isSpawned})
       *flag = getFlag();
-    program.process = getFlag() ? "process" : ""; // A search only tests whether this name is empty.
+    program.sourceLtsName = getFlag() ? "process" : ""; // A search only tests whether this name is empty.
     program.name = getList<std::string>();
     program.channels = getList();
     program.events = getList();
@@ -256,8 +256,8 @@ struct RequestReader {
       transition.to = get();
       transition.onlyPassesValue = getFlag();
       transition.testsCutSteps = getFlag();
-      llvm::append_range(transition.memories, getList());
-      transition.breach = getTerm();
+      llvm::append_range(transition.sharedVariableOwners, getList());
+      transition.stepViolation = getTerm();
       getAction(transition.action);
     }
   }
@@ -295,7 +295,7 @@ struct RequestReader {
     system.reading = static_cast<ConstraintReading>(get());
     if (getFlag()) {
       getProgram(system.monitor.emplace().program);
-      system.monitor->partial = getFlag();
+      system.monitor->isObserver = getFlag();
       system.monitor->role = static_cast<Monitor::Role>(get());
     }
     for (size_t left = get(); left > 0; --left) {
@@ -306,7 +306,7 @@ struct RequestReader {
       system.buffered.insert(label);
     for (size_t left = get(); left > 0; --left) {
       uint32_t component = get();
-      system.servers[component] = *getProfile();
+      system.servers[component] = *getRestProfile();
     }
     return system;
   }
@@ -318,12 +318,12 @@ std::vector<uint64_t> encodeRequest(const Network &network, const SafetyOptions 
   // This binding stops compiling when Network gains a member, as a reminder to serialize it.
   const auto &[name, table, components, priority, hiding, ltsaEndRule, observer, seenAs] = network;
   RequestWriter out;
-  out.putHead(/*hasPrograms=*/false, options, *table);
+  out.putHeader(/*hasPrograms=*/false, options, *table);
   out.put(ltsaEndRule);
   out.put(components.size());
   for (const Component &component : components) {
     out.putLts(*component.lts);
-    out.putProfile(component.rest ? *component.rest : restProfileOf(*component.lts));
+    out.putRestProfile(component.restProfile ? *component.restProfile : restProfileOf(*component.lts));
   }
   out.put(seenAs.size());
   for (auto [rule, label] : seenAs)
@@ -355,8 +355,8 @@ std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasse
   TermWriter writer(os);
   for (Term term : body.terms)
     writer.write(term);
-  head.putHead(/*hasPrograms=*/true, options, *system.labels);
-  head.putList(std::bit_cast<PassBytes>(passes));
+  head.putHeader(/*hasPrograms=*/true, options, *system.labels);
+  head.putList(std::bit_cast<SerializedStepPasses>(passes));
   head.putList(text);
   llvm::append_range(head.words, body.words);
   return std::move(head.words);
@@ -385,7 +385,7 @@ SearchRequest decodeRequest(llvm::ArrayRef<uint64_t> words) {
   for (size_t left = in.get(); left > 0; --left)
     readLabel(in);
   if (hasPrograms) {
-    PassBytes passes;
+    SerializedStepPasses passes;
     llvm::copy(in.getList<std::vector<uint8_t>>(), passes.begin());
     return {{}, options, in.getSystem(), std::bit_cast<StepPasses>(passes)};
   }
@@ -393,10 +393,10 @@ SearchRequest decodeRequest(llvm::ArrayRef<uint64_t> words) {
   network.table = in.table;
   network.ltsaEndRule = in.getFlag();
   for (size_t left = in.get(); left > 0; --left)
-    network.components.push_back({"", in.getLts(), in.getProfile()});
+    network.components.push_back({"", in.getLts(), in.getRestProfile()});
   for (size_t left = in.get(); left > 0; --left) {
     LabelId rule = in.get();
-    network.seenAs[rule] = in.get();
+    network.labelOfRenamedRule[rule] = in.get();
   }
   if (in.getFlag())
     network.priority = Priority{LabelMatcher(in.table, in.getList()), in.getFlag()};

@@ -4,6 +4,7 @@
 
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/Tuning.h"
 
 #include "Interference.h"
 #include "Nesting.h"
@@ -19,13 +20,13 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-struct MissingActions {
+struct MissingActionPolicy {
   bool areTolerated = false;
 };
 } // namespace
 
 void tolerateMissingActions(Lowering &lowering) {
-  lowering.memo<MissingActions>().areTolerated = true;
+  lowering.memo<MissingActionPolicy>().areTolerated = true;
 }
 
 const Goal *findContract(const Model &model, StringRef definition, StringRef title) {
@@ -52,16 +53,16 @@ std::vector<DefinitionUse> instancesToCheck(const ContractModel &contract, Array
   return instances;
 }
 
-Expected<Finding> worstOfCases(ArrayRef<std::string> notes, function_ref<Expected<Finding>(size_t)> check) {
-  auto badness = [](const RuleEvidence &one) {
+Expected<Finding> worstFindingOfCases(ArrayRef<std::string> notes, function_ref<Expected<Finding>(size_t)> check) {
+  auto badness = [](const AssumeGuaranteeEvidence &one) {
     return std::tuple(one.certified == false, one.verdict == Verdict::Violated, one.verdict == Verdict::Unknown,
                       one.contracts && one.contracts->whyVacuous.empty());
   };
-  std::optional<RuleEvidence> worst;
+  std::optional<AssumeGuaranteeEvidence> worst;
   std::optional<bool> certified = true;
   for (auto [number, note] : enumerate(notes)) {
     Expected<Finding> finding = check(number);
-    auto *evidence = finding ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
+    auto *evidence = finding ? std::get_if<AssumeGuaranteeEvidence>(&finding->result) : nullptr;
     if (!evidence)
       return finding;
     if (evidence->verdict != Verdict::Holds && !note.empty())
@@ -83,22 +84,22 @@ std::string noteOnInstance(const DefinitionUse &instance, StringRef definition, 
                                        " in " + instance.system;
 }
 
-static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &contract, ArrayRef<Value> arguments,
-                       const Task &task, const Budget &budget) {
+static Finding checkContractOnNetwork(const Lowered<LeafNetwork> &alone, const ContractModel &contract,
+                                      ArrayRef<Value> arguments, const Task &task, const Budget &budget) {
   Lowering &lowering = *task.lowering;
   if (!alone)
     return Finding{alone.error()};
-  Copy copy = isolatedCopyOf(contract.definition.text, arguments, *alone, lowering);
-  Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, !lowering.memo<MissingActions>().areTolerated);
+  DefinitionCopy copy = isolatedCopyOf(contract.definition.text, arguments, *alone, lowering);
+  Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, !lowering.memo<MissingActionPolicy>().areTolerated);
   if (clauses)
-    clauses = clausesInSystem(*clauses, copy, *alone, budget);
+    clauses = relabelClausesForSystem(*clauses, copy, *alone, budget);
   if (!clauses)
     return Finding{clauses.error()};
   auto [result, report] = ContractChecker(*alone, task).decide(copy, *clauses, budget);
   if (result.verdict == Verdict::Holds)
     if (Lowered<Clauses> strict = clausesOf(contract, copy, lowering, /*isStrict=*/true); !strict)
       return Finding{strict.error()};
-  RuleEvidence evidence;
+  AssumeGuaranteeEvidence evidence;
   evidence.verdict = result.verdict;
   evidence.reason = result.reason;
   evidence.certified = result.certified;
@@ -106,8 +107,7 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
   forVacuity.inherit(budget);
   if (!report.premises.empty()) {
     // Limit the vacuity check, which would otherwise compose the parts that the proof has kept separate.
-    constexpr Work ShortSearch = 500 * WorkPerMillisecond;
-    forVacuity.limitWork(ShortSearch);
+    forVacuity.limitWork(tuning::MaxNestedContractVacuityWork);
     evidence.rule = ContractsMethod;
   }
   report.premises.push_back(reportOf(result, copy.name));
@@ -120,7 +120,7 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
     if (result.violation->culprit >= clauses->guarantees.size())
       evidence.reason = "it reaches ERROR, although no assumption is broken";
     else if (LabelId last = result.violation->trace.steps.back().visibleLabel;
-             last != ruleInSystem(last, *premise.table))
+             last != originalSyncRule(last, *premise.table))
       evidence.notes.emplace_back("an assumption excuses only what happens after the step that breaks it");
   }
   return Finding{std::move(evidence)};
@@ -142,7 +142,7 @@ static Expected<Finding> checkInIsolation(const ContractModel &contract, ArrayRe
   Lowered<LeafNetwork> alone = notLowered(), disturbed = notLowered();
   if (Error obstacle = isolatedLeafNetwork(name, arguments, lowering).moveInto(alone))
     return obstacle;
-  Finding finding = checkOn(alone, contract, arguments, task, budget);
+  Finding finding = checkContractOnNetwork(alone, contract, arguments, task, budget);
   if (finding.verdict() != Verdict::Holds)
     return finding;
   std::vector<ChangedVariable> changed = variablesChangedByOthers(name, alone->system, model);
@@ -150,13 +150,13 @@ static Expected<Finding> checkInIsolation(const ContractModel &contract, ArrayRe
     return finding;
   if (Error obstacle = isolatedLeafNetwork(name, arguments, lowering, changed).moveInto(disturbed))
     return obstacle;
-  finding = checkOn(disturbed, contract, arguments, task, budget);
+  finding = checkContractOnNetwork(disturbed, contract, arguments, task, budget);
   if (finding.verdict() != Verdict::Violated)
     return finding;
   SetVector<StringRef> names;
   for (const ChangedVariable &variable : changed)
-    names.insert(variable.declared->written.root);
-  auto &evidence = std::get<RuleEvidence>(finding.found);
+    names.insert(variable.declaration->sourcePath.variableName);
+  auto &evidence = std::get<AssumeGuaranteeEvidence>(finding.result);
   evidence.verdict = Verdict::Unknown;
   evidence.counterexample.reset();
   evidence.certified.reset();
@@ -173,8 +173,8 @@ static Expected<Finding> checkAllCopies(const ContractModel &contract, const Tas
   std::vector<std::string> notes;
   for (const DefinitionUse &instance : instances)
     notes.push_back(noteOnInstance(instance, name, model));
-  return worstOfCases(notes,
-                      [&](size_t i) { return checkInIsolation(contract, instances[i].arguments, task, budget); });
+  return worstFindingOfCases(
+      notes, [&](size_t i) { return checkInIsolation(contract, instances[i].arguments, task, budget); });
 }
 
 namespace {
@@ -182,17 +182,18 @@ namespace {
 /// A proof of one goal by contracts. Decides the premises in order, until one fails.
 class ContractProof {
 public:
-  ContractProof(const SystemWithContracts &argument, const Task &task, const Budget &budget)
-      : argument(argument), task(task), budget(budget), checker(argument.whole, task) {}
+  ContractProof(const SystemWithContracts &contractSystem, const Task &task, const Budget &budget)
+      : contractSystem(contractSystem), task(task), budget(budget), checker(contractSystem.wholeSystem, task) {}
 
-  RuleEvidence run() {
+  AssumeGuaranteeEvidence run() {
     evidence.rule = ContractsMethod;
-    if (task.certifies())
+    if (task.wantsCertification())
       evidence.certified = true;
-    if (argument.copies.empty())
+    if (contractSystem.copies.empty())
       evidence.notes.push_back("no part of " + task.question->system + " has a contract, so all stand for themselves");
-    addReliances(report, argument.copies, argument.obligations, argument.whole);
-    if (all_of(argument.obligations, [&](const Obligation &one) { return isKept(one); }) && isEnough())
+    addDependenciesToReport(report, contractSystem.copies, contractSystem.obligations, contractSystem.wholeSystem);
+    if (all_of(contractSystem.obligations, [&](const Obligation &one) { return proveObligation(one); }) &&
+        proveFinalPremise())
       evidence.verdict = Verdict::Holds;
     else if (evidence.verdict == Verdict::Unknown)
       evidence.certified.reset();
@@ -201,41 +202,43 @@ public:
   }
 
 private:
-  bool isKept(const Obligation &obligation) {
-    const Copy &copy = argument.copies[obligation.copy];
+  bool proveObligation(const Obligation &obligation) {
+    const DefinitionCopy &copy = contractSystem.copies[obligation.copyIndex];
     PremiseResult result = checker.decideAndReport(obligation, copy, report, budget);
     mergeCertified(evidence.certified, result.certified);
     if (result.verdict == Verdict::Unknown)
       evidence.reason = "the contract of " + copy.name + " is undecided: " + result.reason;
     if (!result.violation)
       return result.verdict == Verdict::Holds;
-    Network premise = inductivePremise(copy, obligation.clauses, argument.whole);
+    Network premise = inductivePremise(copy, obligation.clauses, contractSystem.wholeSystem);
     uint32_t culprit = *result.violation->culprit;
-    std::string role = culprit < obligation.clauses.followed ? "protocol " : "guarantee ";
+    std::string role = culprit < obligation.clauses.protocolCount ? "protocol " : "guarantee ";
     evidence.reason = "the part " + copy.name +
                       (culprit < obligation.clauses.guarantees.size()
                            ? " breaks the " + role + premise.components[culprit].name + " of its contract"
                            : " reaches ERROR under the assumptions of its contract");
-    tryRun(result.violation->trace, premise, obligation.clauses);
+    replayCounterexample(result.violation->trace, premise, obligation.clauses);
     if (report.isRealRun == false)
-      evidence.notes.push_back("the contract of " + copy.border.definition + " has to assume more, or guarantee less");
+      evidence.notes.push_back("the contract of " + copy.instantiation.definition +
+                               " has to assume more, or guarantee less");
     return false;
   }
 
   /// Explains why the guarantees are insufficient, given the component of the final premise that reached ERROR.
-  std::string describeFault(size_t culprit, const Network &premise) const {
+  std::string explainWeakGuarantees(size_t culprit, const Network &premise) const {
     if (culprit == 0)
-      return "they do not imply " + argument.goalMonitor.name;
+      return "they do not imply " + contractSystem.goalMonitor.name;
     size_t number = 0;
-    for (const Obligation &obligation : argument.obligations)
+    for (const Obligation &obligation : contractSystem.obligations)
       for (const Component &assumption : obligation.clauses.assumptions)
         if (++number == culprit)
-          return "they do not give " + argument.copies[obligation.copy].name + " its assumption " + assumption.name;
+          return "they do not give " + contractSystem.copies[obligation.copyIndex].name + " its assumption " +
+                 assumption.name;
     return "they do not keep " + premise.components[culprit].name + " from ERROR";
   }
 
-  bool isEnough() {
-    Network premise = withoutUnrelatedParts(argument.finalPremise());
+  bool proveFinalPremise() {
+    Network premise = withoutUnrelatedParts(contractSystem.finalPremise());
     PremiseResult result = decidePremiseInGroups(premise, task, budget);
     report.premises.push_back(reportOf(result, task.question->system));
     mergeCertified(evidence.certified, result.certified);
@@ -243,26 +246,28 @@ private:
       evidence.reason = "it is undecided whether the guarantees are enough: " + result.reason;
     if (!result.violation)
       return result.verdict == Verdict::Holds;
-    tryRun(result.violation->trace, premise);
-    if (evidence.counterexample && argument.copies.empty())
+    replayCounterexample(result.violation->trace, premise);
+    if (evidence.counterexample && contractSystem.copies.empty())
       return false;
     evidence.reason = (report.isRealRun == true ? "all contracts are kept, but " : "the guarantees are too weak: ") +
-                      describeFault(*result.violation->culprit, premise);
+                      explainWeakGuarantees(*result.violation->culprit, premise);
     if (!report.blockingParts.empty())
       evidence.notes.push_back("a stronger guarantee of " + join(report.blockingParts, " or ") + " could rule it out");
     else if (report.isRealRun == false)
-      blameTogether(copiesRefutingTogether(result.violation->trace, premise, argument, *task.engines, budget));
+      suggestStrongerGuarantees(
+          copiesRefutingTogether(result.violation->trace, premise, contractSystem, *task.engines, budget));
     if (report.isRealRun != true && userHasCommandLine)
-      evidence.notes.push_back("`tenon verify MODEL --system " + task.question->system + " --property " +
-                               (argument.goalMonitor.name.empty() ? "errorfree" : argument.goalMonitor.name) +
-                               " --method contracts --emit-contracts FILE` drafts what is missing");
+      evidence.notes.push_back(
+          "`tenon verify MODEL --system " + task.question->system + " --property " +
+          (contractSystem.goalMonitor.name.empty() ? "errorfree" : contractSystem.goalMonitor.name) +
+          " --method contracts --emit-contracts FILE` drafts what is missing");
     return false;
   }
 
-  void blameTogether(ArrayRef<size_t> copies) {
+  void suggestStrongerGuarantees(ArrayRef<size_t> copies) {
     constexpr size_t MaxNamed = 4;
     for (size_t copy : copies)
-      report.blockingParts.push_back(argument.copies[copy].name);
+      report.blockingParts.push_back(contractSystem.copies[copy].name);
     std::string names = join(ArrayRef(report.blockingParts).take_front(MaxNamed), ", ");
     if (copies.size() > MaxNamed)
       names += " and " + std::to_string(copies.size() - MaxNamed) + " more";
@@ -276,23 +281,24 @@ private:
   /// by the ERROR of its own monitor.
   bool violatesGoal(const Trace &trace) const {
     const Step &last = trace.steps.back();
-    StringRef property = argument.goalMonitor.name;
+    StringRef property = contractSystem.goalMonitor.name;
     return property.empty() || task.lowering->theModel().findDefinition(property) ||
            all_of(zip(last.movers, last.targets),
                   [](auto move) { return std::get<0>(move) == 0 || std::get<1>(move) != ErrorState; });
   }
 
-  void tryRun(const Trace &run, const Network &premise, const Clauses &clauses = {}) {
-    ReplayResult trial = replayInSystem(run, premise, argument, *task.engines, budget);
+  void replayCounterexample(const Trace &run, const Network &premise, const Clauses &clauses = {}) {
+    ReplayResult trial = replayInSystem(run, premise, contractSystem, *task.engines, budget);
     const std::string &system = task.question->system;
     report.run = premiseRunOf(clauses, premise, run);
     report.isRealRun = trial.isRealRun;
     for (size_t copy : trial.blockingParts)
-      report.blockingParts.push_back(argument.copies[copy].name);
+      report.blockingParts.push_back(contractSystem.copies[copy].name);
     if (trial.violation && violatesGoal(*trial.violation)) {
       evidence.verdict = Verdict::Violated;
-      evidence.counterexample = runOf(argument.monitoredNetwork(), trial.violation->steps);
-      evidence.certified = task.certifies() ? std::optional(true) : std::nullopt; // replayInSystem() has already confirmed the run.
+      evidence.counterexample = runOf(contractSystem.monitoredNetwork(), trial.violation->steps);
+      evidence.certified = task.wantsCertification() ? std::optional(true)
+                                                     : std::nullopt; // replayInSystem() has already confirmed the run.
       evidence.notes.push_back("the run is real in " + system);
     } else if (trial.isRealRun == true) {
       evidence.notes.push_back("the run is real in " + system + ", but no violation of the goal was found after it");
@@ -305,11 +311,11 @@ private:
     }
   }
 
-  const SystemWithContracts &argument;
+  const SystemWithContracts &contractSystem;
   const Task &task;
   const Budget &budget;
   ContractChecker checker;
-  RuleEvidence evidence;
+  AssumeGuaranteeEvidence evidence;
   ContractReport report;
 };
 
@@ -324,41 +330,43 @@ public:
       return "it is for systems of a model";
     const Question &question = *task.question;
     const Model &model = task.lowering->theModel();
-    if (question.aim == Goal::Kind::Contract)
+    if (question.goalKind == Goal::Kind::Contract)
       return findContract(model, question.system, question.property) ? "" : "there is no such contract";
     if (model.findObserver(question.property))
       return "contracts speak of actions, and the goal looks at variables";
-    bool isSafety = (question.aim == Goal::Kind::Satisfies || question.aim == Goal::Kind::Repair) &&
+    bool isSafety = (question.goalKind == Goal::Kind::Satisfies || question.goalKind == Goal::Kind::Repair) &&
                     (model.findDefinition(question.property) || model.findAssertion(question.property));
-    return isSafety || question.aim == Goal::Kind::ErrorFree ? ""
-                                                             : "it is for properties, safety formulas and errorfree";
+    return isSafety || question.goalKind == Goal::Kind::ErrorFree
+               ? ""
+               : "it is for properties, safety formulas and errorfree";
   }
 
   /// `initially` and `bound` are allowed when checking a contract, because they do not apply to a definition in
   /// isolation.
   FeatureSet features(const Task &task) const override {
-    bool isIsolated = task.question->aim == Goal::Kind::Contract;
-    return isIsolated ? FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound} : FeaturesOfParts;
+    bool isIsolated = task.question->goalKind == Goal::Kind::Contract;
+    return isIsolated ? FeaturesKeptByDecomposition | FeatureSet{Feature::Initially, Feature::Bound}
+                      : FeaturesKeptByDecomposition;
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     const Question &question = *task.question;
-    if (question.aim == Goal::Kind::Contract)
+    if (question.goalKind == Goal::Kind::Contract)
       return checkAllCopies(*findContract(task.lowering->theModel(), question.system, question.property)->contract,
                             task, budget);
-    Lowered<SystemWithContracts> argument = notLowered();
-    bool isStrict = !task.lowering->memo<MissingActions>().areTolerated;
-    if (Error obstacle = systemWithContractsFor(question, *task.lowering, isStrict).moveInto(argument))
+    Lowered<SystemWithContracts> contractSystem = notLowered();
+    bool isStrict = !task.lowering->memo<MissingActionPolicy>().areTolerated;
+    if (Error obstacle = systemWithContractsFor(question, *task.lowering, isStrict).moveInto(contractSystem))
       return obstacle;
-    if (!argument)
-      return Finding{argument.error()};
-    RuleEvidence evidence = ContractProof(*argument, task, budget).run();
-    // If no contract was violated, now report the guarantees that mention actions which their definitions lack. Such actions
-    // are tolerated only so that a repair can start from a violating run.
+    if (!contractSystem)
+      return Finding{contractSystem.error()};
+    AssumeGuaranteeEvidence evidence = ContractProof(*contractSystem, task, budget).run();
+    // If no contract was violated, now report the guarantees that mention actions which their definitions lack. Such
+    // actions are tolerated only so that a repair can start from a violating run.
     if (!isStrict && evidence.contracts->premises.back().copies.empty())
-      for (const Obligation &one : argument->obligations)
-        if (auto strict = clausesOf(*task.lowering->theModel().goals[one.goal].contract, argument->copies[one.copy],
-                                    *task.lowering, /*isStrict=*/true);
+      for (const Obligation &one : contractSystem->obligations)
+        if (auto strict = clausesOf(*task.lowering->theModel().goals[one.goalIndex].contract,
+                                    contractSystem->copies[one.copyIndex], *task.lowering, /*isStrict=*/true);
             !strict)
           return Finding{strict.error()};
     return Finding{std::move(evidence)};

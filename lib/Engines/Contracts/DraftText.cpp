@@ -63,22 +63,22 @@ std::string withAllReplaced(StringRef text, StringRef old, StringRef replacement
 
 namespace {
 
-/// Identifies where an index occurs: the parts of the label with all numbers blanked, and the position of one number. For
-/// the 3 in `in.3.ack`, that is `({"in", "", "ack"}, 1)`.
-using IndexPlace = std::pair<std::vector<StringRef>, size_t>;
+/// Identifies where an index occurs: the parts of the label with all numbers blanked, and the position of one number.
+/// For the 3 in `in.3.ack`, that is `({"in", "", "ack"}, 1)`.
+using IndexPositionInLabel = std::pair<std::vector<StringRef>, size_t>;
 
 /// Prints the clauses of several instances, expressing the indices in which they differ by one parameter, as in
 /// `in[I+1]`. During printing, a placeholder word stands for each expression.
-class IndexFolder {
+class IndexParameterizer {
 public:
   /// If `allowsModulo` is set, an index may be printed as in `(I+1)%4`, which suits the neighbors in a ring.
-  IndexFolder(ArrayRef<LtsRef> clauses, ArrayRef<DraftedContract> instances, size_t parameter, bool wraps)
-      : clauses(clauses), name(parameterName(parameter)), wraps(wraps) {
+  IndexParameterizer(ArrayRef<LtsRef> clauses, ArrayRef<DraftedContract> instances, size_t parameter, bool allowsModulo)
+      : clauses(clauses), variableName(parameterName(parameter)), allowsModulo(allowsModulo) {
     for (size_t i = 0; i < clauses.size(); ++i) {
-      values.push_back(instances[i].arguments[parameter].number());
+      parameterValues.push_back(instances[i].arguments[parameter].number());
       for (Action action : clauses[i]->alphabet().actions())
-        mapIndices(clauses[i]->alphabet().path(action), [&](const IndexPlace &place, int64_t index) {
-          indices.try_emplace(place, clauses.size()).first->second[i].insert(index);
+        mapIndices(clauses[i]->alphabet().path(action), [&](const IndexPositionInLabel &place, int64_t index) {
+          indexValuesAtPosition.try_emplace(place, clauses.size()).first->second[i].insert(index);
           return std::string();
         });
     }
@@ -86,8 +86,8 @@ public:
 
   std::string textOf(size_t instance, StringRef title) {
     LabelTable &labels = *clauses[instance]->alphabet().table();
-    auto fold = [&](const IndexPlace &place, int64_t index) {
-      return wordFor(indices.at(place), index, values[instance]);
+    auto fold = [&](const IndexPositionInLabel &place, int64_t index) {
+      return placeholderForIndex(indexValuesAtPosition.at(place), index, parameterValues[instance]);
     };
     auto foldLabel = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
       std::vector<std::string> parts = mapIndices(labels.path(label), fold);
@@ -97,7 +97,7 @@ public:
       images.push_back(labels.withPath(label, path));
     };
     std::string text = propertyText(mapLabels(*clauses[instance], foldLabel), title);
-    for (const auto &[expression, word] : words) {
+    for (const auto &[expression, word] : placeholderOfExpression) {
       std::string index = "[" + expression + "]", inLabel = "folded" + word + "Index",
                   inState = "Folded" + word + "Index";
       text = withAllReplaced(withAllReplaced(text, join_items("", ".", inLabel), index), inLabel, index);
@@ -109,7 +109,7 @@ public:
 private:
   /// Returns the parts of a label, with each number replaced by the result of `map`.
   static std::vector<std::string> mapIndices(LabelPath label,
-                                             function_ref<std::string(const IndexPlace &, int64_t)> map) {
+                                             function_ref<std::string(const IndexPositionInLabel &, int64_t)> map) {
     std::vector<StringRef> pattern;
     append_range(pattern,
                  map_range(label, [](const PathPart &part) { return part.number() ? StringRef() : part.text(); }));
@@ -120,29 +120,31 @@ private:
     return parts;
   }
 
-  std::string wordFor(ArrayRef<std::set<int64_t>> used, int64_t index, int64_t value) {
+  std::string placeholderForIndex(ArrayRef<std::set<int64_t>> used, int64_t index, int64_t value) {
     if (all_equal(used))
       return std::to_string(index);
     std::set<int64_t> all;
     for (const std::set<int64_t> &some : used)
       all.insert(some.begin(), some.end());
     int64_t low = *all.begin(), size = *all.rbegin() - low + 1, shift = ((index - low - value) % size + size) % size;
-    std::string expression = withOffset(name, index - value);
-    if (wraps && value >= 0 &&
-        any_of(values, [&](int64_t other) { return (other + shift) % size + low - other != index - value; }))
-      expression =
-          withOffset((shift == 0 ? name : "(" + withOffset(name, shift) + ")") + "%" + std::to_string(size), low);
-    size_t others = words.size() - words.count(name);
-    std::string word = expression == name ? "Own" : "Other" + (others == 0 ? "" : std::to_string(others + 1));
-    return "folded" + words.try_emplace(expression, word).first->second + "Index";
+    std::string expression = withOffset(variableName, index - value);
+    if (allowsModulo && value >= 0 &&
+        any_of(parameterValues, [&](int64_t other) { return (other + shift) % size + low - other != index - value; }))
+      expression = withOffset(
+          (shift == 0 ? variableName : "(" + withOffset(variableName, shift) + ")") + "%" + std::to_string(size), low);
+    size_t others = placeholderOfExpression.size() - placeholderOfExpression.count(variableName);
+    std::string word = expression == variableName ? "Own" : "Other" + (others == 0 ? "" : std::to_string(others + 1));
+    return "folded" + placeholderOfExpression.try_emplace(expression, word).first->second + "Index";
   }
 
   ArrayRef<LtsRef> clauses;
-  std::string name;
-  bool wraps;
-  std::vector<int64_t> values;                                  ///< The parameter's value in each instance.
-  std::map<IndexPlace, std::vector<std::set<int64_t>>> indices; ///< For each place in a label, the index values that each instance uses there.
-  std::map<std::string, std::string> words; ///< The placeholder word that stands for each index expression, such as `I+1`, during printing.
+  std::string variableName;
+  bool allowsModulo;
+  std::vector<int64_t> parameterValues; ///< The parameter's value in each instance.
+  std::map<IndexPositionInLabel, std::vector<std::set<int64_t>>>
+      indexValuesAtPosition; ///< For each place in a label, the index values that each instance uses there.
+  std::map<std::string, std::string> placeholderOfExpression; ///< The placeholder word that stands for each index
+                                                              ///< expression, such as `I+1`, during printing.
 };
 
 class DraftWriter {
@@ -154,67 +156,71 @@ public:
     std::vector<std::string> guarantees;
     auto saysNothing = [](const DraftedContract &one) { return one.guarantee->alphabet().empty(); };
     for (const auto &[definition, instances] : drafts)
-      guarantees.push_back(
-          protocols.followed.contains(definition) && all_of(instances, saysNothing)
-              ? ""
-              : family(definition + "_Does", instances, [](const DraftedContract &one) { return one.guarantee; }));
+      guarantees.push_back(protocols.protocolsByDefinition.contains(definition) && all_of(instances, saysNothing)
+                               ? ""
+                               : emitClauseForInstances(definition + "_Does", instances,
+                                                        [](const DraftedContract &one) { return one.guarantee; }));
     auto behind = [](const char *word, const std::string &clauses) { return clauses.empty() ? "" : word + clauses; };
     std::string contracts;
     for (auto [draft, guarantee] : zip(drafts, guarantees)) {
       std::vector<std::string> assumptions;
       auto hasMore = [&](const DraftedContract &one) { return assumptions.size() < one.assumptions.size(); };
       while (any_of(draft.second, hasMore))
-        assumptions.push_back(family(draft.first + "_Needs", draft.second, [&](const DraftedContract &one) {
-          return hasMore(one) ? one.assumptions[assumptions.size()] : universalProperty(model.labels);
-        }));
-      contracts += join_items("", "contract ", draft.first, parameters(draft.second.front()),
-                              behind(" follows ", join(protocols.followed.lookup(draft.first), ", ")),
+        assumptions.push_back(
+            emitClauseForInstances(draft.first + "_Needs", draft.second, [&](const DraftedContract &one) {
+              return hasMore(one) ? one.assumptions[assumptions.size()] : universalProperty(model.labels);
+            }));
+      contracts += join_items("", "contract ", draft.first, parametersWithDefaults(draft.second.front()),
+                              behind(" follows ", join(protocols.protocolsByDefinition.lookup(draft.first), ", ")),
                               behind(" assumes ", join(assumptions, ", ")), behind(" guarantees ", guarantee), ";\n");
     }
-    return isSpelled ? protocols.properties + properties + contracts : "";
+    return areAllLabelsPrintable ? protocols.propertySource + propertySource + contracts : "";
   }
 
 private:
-  static constexpr StringLiteral Unnamed = "UnnamedClause";
+  static constexpr StringLiteral PlaceholderName = "UnnamedClause";
 
   /// Prints an instance's parameters, with `sign` between each name and its value: `(I=0, I2=1)` for `=`. If `sign` is
   /// empty, prints only the names: `(I, I2)`.
-  std::string listed(const DraftedContract &instance, StringRef sign, StringRef separator) const {
+  std::string printParameterList(const DraftedContract &instance, StringRef sign, StringRef separator) const {
     std::vector<std::string> items;
     for (auto [position, value] : enumerate(instance.arguments))
       items.push_back(parameterName(position) + (sign.empty() ? "" : sign.str() + argumentText(value, *model.labels)));
     return items.empty() ? "" : "(" + join(items, separator) + ")";
   }
-  std::string parameters(const DraftedContract &instance) const { return listed(instance, "=", ", "); }
+  std::string parametersWithDefaults(const DraftedContract &instance) const {
+    return printParameterList(instance, "=", ", ");
+  }
 
   /// Emits a property unless an equal one has been emitted, and returns the text by which a contract refers to it.
-  std::string define(const Twine &wanted, const std::string &text, const DraftedContract *instance) {
-    isSpelled &= !text.empty();
-    std::string arguments = instance ? listed(*instance, "", ", ") : "";
-    auto [known, isNew] = names.try_emplace(text + arguments);
+  std::string emitProperty(const Twine &wanted, const std::string &text, const DraftedContract *instance) {
+    areAllLabelsPrintable &= !text.empty();
+    std::string arguments = instance ? printParameterList(*instance, "", ", ") : "";
+    auto [known, isNew] = nameOfPropertyText.try_emplace(text + arguments);
     if (isNew) {
-      bool isTrivial = text == propertyText(*universalProperty(model.labels), Unnamed);
-      known->second = unusedName(isTrivial ? "Anything" : wanted.str(), model, taken);
-      auto [front, rest] = StringRef(text).split(Unnamed);
-      properties += join_items("", front, known->second, instance ? parameters(*instance) : "",
-                               withAllReplaced(rest, Unnamed, known->second), "\n");
+      bool isTrivial = text == propertyText(*universalProperty(model.labels), PlaceholderName);
+      known->second = unusedName(isTrivial ? "Anything" : wanted.str(), model, usedNames);
+      auto [front, rest] = StringRef(text).split(PlaceholderName);
+      propertySource += join_items("", front, known->second, instance ? parametersWithDefaults(*instance) : "",
+                                   withAllReplaced(rest, PlaceholderName, known->second), "\n");
     }
     return known->second + arguments;
   }
 
-  /// Returns the text of each instance's clause, with its indices expressed by a parameter, as in `in[I+1]`. Chooses the
-  /// parameter that leaves the fewest distinct texts. `best` holds the texts with literal indices, which are the fallback.
-  static std::vector<std::string> foldedTexts(std::vector<std::string> best, ArrayRef<LtsRef> clauses,
-                                              ArrayRef<DraftedContract> instances) {
+  /// Returns the text of each instance's clause, with its indices expressed by a parameter, as in `in[I+1]`. Chooses
+  /// the parameter that leaves the fewest distinct texts. `best` holds the texts with literal indices, which are the
+  /// fallback.
+  static std::vector<std::string> parameterizedTexts(std::vector<std::string> best, ArrayRef<LtsRef> clauses,
+                                                     ArrayRef<DraftedContract> instances) {
     auto variety = [](ArrayRef<std::string> texts) { return std::set(texts.begin(), texts.end()).size(); };
     for (size_t parameter = 0; parameter < instances.front().arguments.size(); ++parameter)
-      for (bool wraps : {false, true}) {
+      for (bool allowsModulo : {false, true}) {
         if (any_of(instances, [&](const DraftedContract &one) { return one.arguments[parameter].isLabel(); }))
           continue;
-        IndexFolder folder(clauses, instances, parameter, wraps);
+        IndexParameterizer folder(clauses, instances, parameter, allowsModulo);
         std::vector<std::string> texts(clauses.size());
         for (auto [instance, text] : enumerate(texts))
-          text = folder.textOf(instance, Unnamed);
+          text = folder.textOf(instance, PlaceholderName);
         if (variety(texts) < variety(best))
           best = std::move(texts);
       }
@@ -222,29 +228,31 @@ private:
   }
 
   /// Emits one clause that covers all instances, and returns the text by which their contract refers to it.
-  std::string family(const Twine &wanted, ArrayRef<DraftedContract> instances,
-                     function_ref<LtsRef(const DraftedContract &)> clauseOf) {
+  std::string emitClauseForInstances(const Twine &wanted, ArrayRef<DraftedContract> instances,
+                                     function_ref<LtsRef(const DraftedContract &)> clauseOf) {
     std::vector<LtsRef> clauses;
     std::vector<std::string> plain, uses;
     for (const DraftedContract &instance : instances)
-      plain.push_back(propertyText(*clauses.emplace_back(clauseOf(instance)), Unnamed));
-    std::vector<std::string> texts = foldedTexts(plain, clauses, instances);
+      plain.push_back(propertyText(*clauses.emplace_back(clauseOf(instance)), PlaceholderName));
+    std::vector<std::string> texts = parameterizedTexts(plain, clauses, instances);
     for (auto [instance, text, unfolded] : zip(instances, texts, plain))
-      uses.push_back(define(wanted + (all_equal(texts) ? "" : "Case"), text, text == unfolded ? nullptr : &instance));
+      uses.push_back(
+          emitProperty(wanted + (all_equal(texts) ? "" : "Case"), text, text == unfolded ? nullptr : &instance));
     if (all_equal(uses))
       return uses.front();
     std::string usual = std::ranges::max(uses, {}, [&](const std::string &use) { return count(uses, use); }), choice;
     for (auto [instance, use] : zip(instances, uses))
       if (use != usual)
-        choice += formatv("if {0} then {1} else ", listed(instance, " == ", " && "), use);
-    return define(wanted, formatv("property ||{0} = {1}{2}.\n", Unnamed, choice, usual), &instances.front());
+        choice += formatv("if {0} then {1} else ", printParameterList(instance, " == ", " && "), use);
+    return emitProperty(wanted, formatv("property ||{0} = {1}{2}.\n", PlaceholderName, choice, usual),
+                        &instances.front());
   }
 
   const Model &model;
-  std::string properties;
-  StringMap<std::string> names; ///< The name of each emitted property, by its text.
-  StringSet<> taken;
-  bool isSpelled = true;
+  std::string propertySource;
+  StringMap<std::string> nameOfPropertyText; ///< The name of each emitted property, by its text.
+  StringSet<> usedNames;
+  bool areAllLabelsPrintable = true;
 };
 
 } // namespace

@@ -17,13 +17,13 @@ using DraftedContracts = llvm::MapVector<llvm::StringRef, std::vector<DraftedCon
 
 /// The source text of some protocols, and the names of those that each definition's contract follows.
 struct DraftedProtocols {
-  std::string properties;
-  llvm::StringMap<std::vector<std::string>> followed;
+  std::string propertySource;
+  llvm::StringMap<std::vector<std::string>> protocolsByDefinition;
 };
 
-/// Prints one contract for each definition, and the properties that it refers to, under names that the model does not use.
-/// Equal properties are printed once. If instances differ only in an index, a parameter expresses it, as in `in[I+1]`. Other
-/// differences become an `if`. Returns an empty string if a label has no spelling in FSP.
+/// Prints one contract for each definition, and the properties that it refers to, under names that the model does not
+/// use. Equal properties are printed once. If instances differ only in an index, a parameter expresses it, as in
+/// `in[I+1]`. Other differences become an `if`. Returns an empty string if a label has no spelling in FSP.
 std::string writeDrafts(const DraftedContracts &drafts, const Model &model, const DraftedProtocols &protocols = {});
 
 /// Prints a deterministic LTS without ERROR as a property. Returns an empty string if a label has no spelling in FSP.

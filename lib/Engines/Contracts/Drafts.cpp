@@ -9,6 +9,7 @@
 #include "tenon/Engines/AssumeGuarantee/Verifier.h"
 #include "tenon/Lower/LoadedModel.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -16,62 +17,62 @@ namespace tenon {
 
 namespace {
 
-class Drafter {
+class ContractDrafter {
 public:
-  Drafter(SystemWithContracts given, const EngineTable &engines, Lowering &lowering,
-          function_ref<bool(StringRef)> proves)
-      : argument(std::move(given)), engines(engines), lowering(lowering), budget(lowering.theBudget()), proves(proves) {
-  }
+  ContractDrafter(SystemWithContracts given, const EngineTable &engines, Lowering &lowering,
+                  function_ref<bool(StringRef)> proves)
+      : contractSystem(std::move(given)), engines(engines), lowering(lowering), budget(lowering.theBudget()),
+        draftProvesGoal(proves) {}
 
   std::string run(const Answer &answer) {
-    if (!argument.obligations.empty()) {
-      std::vector<size_t> opened = tooWeak();
-      offer(solve(opened));
-      if (best.empty())
-        offer(interfacesOf(opened), /*onlyExact=*/true);
-      return best;
+    if (!contractSystem.obligations.empty()) {
+      std::vector<size_t> opened = copiesWithWeakGuarantees();
+      tryDraftsFromClaims(findClaimsByNWayRule(opened));
+      if (bestDraft.empty())
+        tryDraftsFromClaims(trivialClaimsOnSharedLabels(opened), /*onlyExact=*/true);
+      return bestDraft;
     }
-    if (protocols = byLinks(); !protocols.empty() && proves(protocols))
-      best = protocols;
-    if (!isGood())
-      offer(claimsOf(answer));
+    if (protocolDraft = draftFromLinkProtocols(); !protocolDraft.empty() && draftProvesGoal(protocolDraft))
+      bestDraft = protocolDraft;
+    if (!hasShortDraft())
+      tryDraftsFromClaims(claimsFromAssumptions(answer));
     for (bool byOperands : {false, true})
-      if (!isGood() && (!byOperands || any_of(argument.whole.system.leaves, outermostOf)) &&
-          choose(definitions(byOperands)))
-        offer(solve(neededBy(answer)));
+      if (!hasShortDraft() && (!byOperands || any_of(contractSystem.wholeSystem.system.leaves, outermostCompositeOf)) &&
+          selectCopiesOfDefinitions(candidateDefinitions(byOperands)))
+        tryDraftsFromClaims(findClaimsByNWayRule(copiesNeededByProof(answer)));
     for (bool byOperands : {true, false})
-      if (best.empty() && choose(definitions(byOperands)))
-        offer(interfacesOf(neededBy(answer)), /*onlyExact=*/true);
-    return best;
+      if (bestDraft.empty() && selectCopiesOfDefinitions(candidateDefinitions(byOperands)))
+        tryDraftsFromClaims(trivialClaimsOnSharedLabels(copiesNeededByProof(answer)), /*onlyExact=*/true);
+    return bestDraft;
   }
 
-  bool hasProtocols() const { return best == protocols; }
+  bool bestDraftUsesProtocols() const { return bestDraft == protocolDraft; }
 
-  /// Drafts contracts that consist of one protocol for each link (the channels between two parts). Parts without channels
-  /// get no contract.
-  std::string byLinks() {
-    StringSet<> names = definitions(/*ofOperands=*/false);
-    for (const SystemLeaf &leaf : argument.whole.system.leaves)
+  /// Drafts contracts that consist of one protocol for each link (the channels between two parts). Parts without
+  /// channels get no contract.
+  std::string draftFromLinkProtocols() {
+    StringSet<> names = candidateDefinitions(/*ofOperands=*/false);
+    for (const SystemLeaf &leaf : contractSystem.wholeSystem.system.leaves)
       if (!leaf.component || (leaf.component->reads.empty() && leaf.component->writes.empty()))
         names.erase(leaf.definition);
-    return choose(names) ? draftLinks(argument, engines, lowering) : "";
+    return selectCopiesOfDefinitions(names) ? draftLinkProtocols(contractSystem, engines, lowering) : "";
   }
 
 private:
   /// Returns true if the best draft fits on a screen, so that another search is not worthwhile.
-  bool isGood() const {
-    constexpr size_t Screen = 24;
-    return !best.empty() && StringRef(best).count('\n') <= Screen;
+  bool hasShortDraft() const {
+    return !bestDraft.empty() && StringRef(bestDraft).count('\n') <= tuning::MaxLinesOfShortDraft;
   }
 
-  void offer(const std::optional<PartClaims> &claims, bool onlyExact = false) {
+  void tryDraftsFromClaims(const std::optional<PartClaims> &claims, bool onlyExact = false) {
     for (bool exact : {false, true}) {
       if (!claims || (onlyExact && !exact))
         continue;
       std::string text =
-          writeDrafts(contractsFromClaims(*claims, exact, argument, engines, lowering), lowering.theModel());
-      if (!text.empty() && !isGood() && (best.empty() || text.size() < best.size()) && proves(text))
-        best = std::move(text);
+          writeDrafts(contractsFromClaims(*claims, exact, contractSystem, engines, lowering), lowering.theModel());
+      if (!text.empty() && !hasShortDraft() && (bestDraft.empty() || text.size() < bestDraft.size()) &&
+          draftProvesGoal(text))
+        bestDraft = std::move(text);
     }
   }
 
@@ -79,61 +80,63 @@ private:
   // Which parts get contracts
   //===--------------------------------------------------------------------===//
 
-  static const CompositeModel *outermostOf(const SystemLeaf &leaf) {
+  static const CompositeModel *outermostCompositeOf(const SystemLeaf &leaf) {
     for (const LabelOperation *operation : reverse(leaf.operations))
-      if (operation->kind == LabelOperation::Kind::Enclose)
+      if (operation->kind == LabelOperation::Kind::CompositeBoundary)
         return operation->composite;
     return nullptr;
   }
 
-  StringSet<> definitions(bool ofOperands) const {
+  StringSet<> candidateDefinitions(bool ofOperands) const {
     StringSet<> names;
-    for (const SystemLeaf &leaf : argument.whole.system.leaves)
-      if (const CompositeModel *operand = outermostOf(leaf); operand && ofOperands)
+    for (const SystemLeaf &leaf : contractSystem.wholeSystem.system.leaves)
+      if (const CompositeModel *operand = outermostCompositeOf(leaf); operand && ofOperands)
         names.insert(operand->name.text);
       else if (!isBufferOrMemory(leaf) && !leaf.isProperty && leaf.kind != DefinitionKind::Constraint)
         names.insert(leaf.definition);
     return names;
   }
 
-  /// Selects the instances of the `wanted` definitions as the parts that get contracts. Skips a definition whose instances
-  /// share variables with other parts. Returns false if no instance is left.
-  bool choose(const StringSet<> &wanted) {
+  /// Selects the instances of the `wanted` definitions as the parts that get contracts. Skips a definition whose
+  /// instances share variables with other parts. Returns false if no instance is left.
+  bool selectCopiesOfDefinitions(const StringSet<> &wanted) {
     StringSet<> fit;
     for (StringRef name : wanted.keys())
-      if (!errorToBool(copiesOf({name}, argument.whole, lowering).takeError()))
+      if (!errorToBool(copiesOf({name}, contractSystem.wholeSystem, lowering).takeError()))
         fit.insert(name);
-    return !errorToBool(copiesOf(fit, argument.whole, lowering).moveInto(argument.copies)) && !argument.copies.empty();
+    return !errorToBool(copiesOf(fit, contractSystem.wholeSystem, lowering).moveInto(contractSystem.copies)) &&
+           !contractSystem.copies.empty();
   }
 
-  std::vector<size_t> neededBy(const Answer &answer) const {
+  std::vector<size_t> copiesNeededByProof(const Answer &answer) const {
     auto isNeeded = [&](const Component &part) {
-      return answer.components.empty() || part.lts->hasError() || is_contained(answer.components, part.name);
+      return answer.componentsInProof.empty() || part.lts->hasError() ||
+             is_contained(answer.componentsInProof, part.name);
     };
     std::vector<size_t> needed;
-    for (auto [number, copy] : enumerate(argument.copies))
-      if (any_of(copy.componentsIn(argument.whole), isNeeded))
+    for (auto [number, copy] : enumerate(contractSystem.copies))
+      if (any_of(copy.componentsIn(contractSystem.wholeSystem), isNeeded))
         needed.push_back(number);
     return needed;
   }
 
-  /// Returns the instances whose guarantees are too weak: the goal can only be proved if their actual behavior is added to
-  /// the final premise.
-  std::vector<size_t> tooWeak() const {
+  /// Returns the instances whose guarantees are too weak: the goal can only be proved if their actual behavior is added
+  /// to the final premise.
+  std::vector<size_t> copiesWithWeakGuarantees() const {
     std::vector<size_t> opened;
     while (true) {
-      Network premise = withoutUnrelatedParts(argument.finalPremise(opened));
+      Network premise = withoutUnrelatedParts(contractSystem.finalPremise(opened));
       Budget share;
-      limit(share);
+      initSearchBudget(share);
       PremiseResult result = decidePremise(premise, {.aim = SafetyAim(), .engines = &engines}, share);
       if (!result.violation)
         return opened;
-      std::vector<size_t> more = copiesRefuting(result.violation->trace, premise, argument, engines, budget);
+      std::vector<size_t> more = copiesRefuting(result.violation->trace, premise, contractSystem, engines, budget);
       if (more.empty())
-        return neededBy({});
+        return copiesNeededByProof({});
       // A contract belongs to a definition, so strengthen it for all copies of that definition.
-      for (auto [number, copy] : enumerate(argument.copies))
-        if (copy.border.definition == argument.copies[more.front()].border.definition)
+      for (auto [number, copy] : enumerate(contractSystem.copies))
+        if (copy.instantiation.definition == contractSystem.copies[more.front()].instantiation.definition)
           opened.push_back(number);
     }
   }
@@ -142,25 +145,24 @@ private:
   // Claims
   //===--------------------------------------------------------------------===//
 
-  void limit(Budget &share) const {
-    constexpr Work ForAnyDraft = 10'000 * WorkPerMillisecond, ForShorterDraft = 2'000 * WorkPerMillisecond;
+  void initSearchBudget(Budget &share) const {
     share.inherit(budget);
-    share.limitWork(best.empty() ? ForAnyDraft : ForShorterDraft);
+    share.limitWork(bestDraft.empty() ? tuning::MaxFirstDraftWork : tuning::MaxShorterDraftWork);
   }
 
-  /// Relabels an assumption with the synchronization rules of the system; its `lock` may stand for the rule `lock#1`. Drops
-  /// its transitions to ERROR, and actions that match no rule, such as those that stand for a side's ERROR.
-  LtsRef overRules(const Lts &claim) const {
-    const LabelTable &labels = *argument.whole.network.table, &own = *claim.alphabet().table();
+  /// Relabels an assumption with the synchronization rules of the system; its `lock` may stand for the rule `lock#1`.
+  /// Drops its transitions to ERROR, and actions that match no rule, such as those that stand for a side's ERROR.
+  LtsRef relabelWithSyncRules(const Lts &claim) const {
+    const LabelTable &labels = *contractSystem.wholeSystem.network.table, &own = *claim.alphabet().table();
     DenseMap<LabelId, SmallVector<LabelId, 1>> rules;
-    for (LabelId rule : make_first_range(argument.whole.names)) {
+    for (LabelId rule : make_first_range(contractSystem.wholeSystem.topLevelLabelsOfRule)) {
       std::optional<LabelId> name = own.find(labels.parts(rule));
       if (!name || !claim.alphabet().contains(*name))
         name = own.find(labels.path(rule));
       if (name)
         rules[*name].push_back(rule);
     }
-    LtsBuilder builder(argument.whole.network.table); // The claim may use another label table.
+    LtsBuilder builder(contractSystem.wholeSystem.network.table); // The claim may use another label table.
     builder.reserveStates(claim.stateCount());
     for (Action action : claim.alphabet().actions())
       for (LabelId rule : rules.lookup(claim.alphabet().label(action))) {
@@ -173,42 +175,44 @@ private:
     return std::make_shared<const Lts>(builder.build(claim.name()));
   }
 
-  std::optional<PartClaims> claimsOf(const Answer &answer) {
-    StringSet<> named = answer.method == ruleName(Rule::NWay) ? definitions(/*ofOperands=*/false) : StringSet<>();
+  std::optional<PartClaims> claimsFromAssumptions(const Answer &answer) {
+    StringSet<> named =
+        answer.method == ruleName(Rule::NWay) ? candidateDefinitions(/*ofOperands=*/false) : StringSet<>();
     for (const AssumptionReport &assumption : answer.assumptions) {
-      auto leaf =
-          find_if(argument.whole.system.leaves, [&](const SystemLeaf &one) { return one.name == assumption.about; });
-      named.insert(leaf == argument.whole.system.leaves.end() ? definitionName(assumption.about)
-                                                              : StringRef(leaf->definition));
+      auto leaf = find_if(contractSystem.wholeSystem.system.leaves,
+                          [&](const SystemLeaf &one) { return one.name == assumption.satisfyingPart; });
+      named.insert(leaf == contractSystem.wholeSystem.system.leaves.end() ? definitionName(assumption.satisfyingPart)
+                                                                          : StringRef(leaf->definition));
     }
-    if (!choose(named))
+    if (!selectCopiesOfDefinitions(named))
       return std::nullopt;
-    PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
+    PartClaims claims{std::vector<LtsRef>(contractSystem.copies.size()), {}};
     for (const AssumptionReport &assumption : answer.assumptions) {
       if (!assumption.lts)
         return std::nullopt;
-      auto copy = find_if(argument.copies, [&](const Copy &one) {
-        return one.name == assumption.about ||
+      auto copy = find_if(contractSystem.copies, [&](const DefinitionCopy &one) {
+        return one.name == assumption.satisfyingPart ||
                (one.leaves.size() == 1 &&
-                argument.whole.network.components[one.leaves.front()].name == assumption.about);
+                contractSystem.wholeSystem.network.components[one.leaves.front()].name == assumption.satisfyingPart);
       });
-      (copy == argument.copies.end() ? claims.otherClaims.emplace_back()
-                                     : claims.copyClaims[copy - argument.copies.begin()]) = overRules(*assumption.lts);
+      (copy == contractSystem.copies.end() ? claims.claimsAboutOtherParts.emplace_back()
+                                           : claims.claimOfCopy[copy - contractSystem.copies.begin()]) =
+          relabelWithSyncRules(*assumption.lts);
     }
     return claims;
   }
 
   /// Finds assumptions by the n-way circular rule. Its sides are the `opened` instances and the components of the final
   /// premise. Each side is named by its index.
-  std::optional<PartClaims> solve(ArrayRef<size_t> opened) const {
-    Network rest = argument.finalPremise(), network{rest.name, rest.table, {}, {}, {}};
+  std::optional<PartClaims> findClaimsByNWayRule(ArrayRef<size_t> opened) const {
+    Network rest = contractSystem.finalPremise(), network{rest.name, rest.table, {}, {}, {}};
     std::vector<Operand> sides;
     auto addSide = [&](const LtsRef &lts) {
       std::string name = std::to_string(sides.size());
       sides.push_back({name, {network.components.emplace_back(Component{name, lts})}});
     };
     for (size_t copy : opened) {
-      LtsRef lts = composedIfSmall(argument.copies[copy].componentsIn(argument.whole), budget);
+      LtsRef lts = composedIfSmall(contractSystem.copies[copy].componentsIn(contractSystem.wholeSystem), budget);
       if (!lts)
         return std::nullopt;
       addSide(lts);
@@ -218,27 +222,27 @@ private:
     // Add a side for the remaining copies, which may perform the property's other actions at any time.
     const Component &goalMonitor = rest.components.front();
     Alphabet known = network.rules();
-    addSide(allowingOnly(goalMonitor.lts->alphabet(), [&](LabelId rule) { return !known.contains(rule); }));
+    addSide(selfLoopAutomaton(goalMonitor.lts->alphabet(), [&](LabelId rule) { return !known.contains(rule); }));
     VerifyOptions options;
     options.rule = Rule::NWay;
     options.shortestTraceStates = 1;
     Budget share;
-    limit(share);
-    std::optional<RuleEvidence> proof =
+    initSearchBudget(share);
+    std::optional<AssumeGuaranteeEvidence> proof =
         expectedToStdOptional(verify(network, sides, goalMonitor.name, goalMonitor.lts, options, share));
     if (!proof || proof->verdict != Verdict::Holds)
       return std::nullopt;
-    PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
+    PartClaims claims{std::vector<LtsRef>(contractSystem.copies.size()), {}};
     for (const AssumptionReport &assumption : proof->assumptions) {
-      size_t side = std::stoul(assumption.about);
-      (side < opened.size() ? claims.copyClaims[opened[side]] : claims.otherClaims.emplace_back()) =
-          overRules(*assumption.lts);
+      size_t side = std::stoul(assumption.satisfyingPart);
+      (side < opened.size() ? claims.claimOfCopy[opened[side]] : claims.claimsAboutOtherParts.emplace_back()) =
+          relabelWithSyncRules(*assumption.lts);
     }
     return claims;
   }
 
   /// Returns an LTS with one state, and a self-loop for each chosen rule.
-  static LtsRef allowingOnly(const Alphabet &rules, function_ref<bool(LabelId)> isChosen) {
+  static LtsRef selfLoopAutomaton(const Alphabet &rules, function_ref<bool(LabelId)> isChosen) {
     LtsBuilder builder(rules.table());
     StateId only = builder.addState();
     for (LabelId rule : rules.labels())
@@ -247,38 +251,40 @@ private:
     return std::make_shared<const Lts>(builder.build("others"));
   }
 
-  /// Returns, for each `opened` instance, an automaton that allows everything. Only its alphabet matters: the synchronization
-  /// rules that the instance shares with another opened one, or with the final premise.
-  PartClaims interfacesOf(ArrayRef<size_t> opened) const {
-    Alphabet outer = argument.finalPremise().rules();
+  /// Returns, for each `opened` instance, an automaton that allows everything. Only its alphabet matters: the
+  /// synchronization rules that the instance shares with another opened one, or with the final premise.
+  PartClaims trivialClaimsOnSharedLabels(ArrayRef<size_t> opened) const {
+    Alphabet outer = contractSystem.finalPremise().rules();
     DenseMap<LabelId, unsigned> users;
     for (size_t copy : opened)
-      for (LabelId rule : make_first_range(argument.copies[copy].names))
+      for (LabelId rule : make_first_range(contractSystem.copies[copy].localLabelsOfRule))
         ++users[rule];
-    PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
+    PartClaims claims{std::vector<LtsRef>(contractSystem.copies.size()), {}};
     for (size_t copy : opened)
-      claims.copyClaims[copy] = allowingOnly(
-          networkWithRulesOf(argument.whole.network, argument.copies[copy].componentsIn(argument.whole)).rules(),
-          [&](LabelId rule) { return outer.contains(rule) || users[rule] > 1; });
+      claims.claimOfCopy[copy] =
+          selfLoopAutomaton(networkWithRulesOf(contractSystem.wholeSystem.network,
+                                               contractSystem.copies[copy].componentsIn(contractSystem.wholeSystem))
+                                .rules(),
+                            [&](LabelId rule) { return outer.contains(rule) || users[rule] > 1; });
     return claims;
   }
 
-  SystemWithContracts argument;
+  SystemWithContracts contractSystem;
   const EngineTable &engines;
   Lowering &lowering;
   const Budget &budget;
-  function_ref<bool(StringRef)> proves;
-  std::string best, protocols;
+  function_ref<bool(StringRef)> draftProvesGoal;
+  std::string bestDraft, protocolDraft;
 };
 
 } // namespace
 
 std::string draftProtocols(const Question &question, const EngineTable &engines, Lowering &lowering) {
-  Lowered<SystemWithContracts> argument = notLowered();
-  if (errorToBool(systemWithContractsFor(question, lowering).moveInto(argument)) || !argument ||
-      !argument->obligations.empty())
+  Lowered<SystemWithContracts> contractSystem = notLowered();
+  if (errorToBool(systemWithContractsFor(question, lowering).moveInto(contractSystem)) || !contractSystem ||
+      !contractSystem->obligations.empty())
     return "";
-  return Drafter(std::move(*argument), engines, lowering, nullptr).byLinks();
+  return ContractDrafter(std::move(*contractSystem), engines, lowering, nullptr).draftFromLinkProtocols();
 }
 
 Expected<DraftedText> draftContracts(const Question &question, const Answer &answer, const EngineTable &engines,
@@ -286,24 +292,27 @@ Expected<DraftedText> draftContracts(const Question &question, const Answer &ans
   Task task{.aim = SafetyAim(), .question = &question, .lowering = &lowering};
   const Engine &engine = *engines.findMethod(ContractsMethod)->engine;
   if (std::string obstacle = engine.whyUnsupported(task); !obstacle.empty())
-    return problem(engine.refusal(createStringError(obstacle)));
-  Lowered<SystemWithContracts> argument = notLowered();
-  if (Error obstacle = systemWithContractsFor(question, lowering).moveInto(argument))
-    return problem(engine.refusal(std::move(obstacle)));
-  if (!argument)
-    return problem(argument.error().isLimit() ? argument.error().reason : "the goal or a contract has an error");
-  bool hasContracts = !argument->obligations.empty();
+    return problem(engine.refusalMessage(createStringError(obstacle)));
+  Lowered<SystemWithContracts> contractSystem = notLowered();
+  if (Error obstacle = systemWithContractsFor(question, lowering).moveInto(contractSystem))
+    return problem(engine.refusalMessage(std::move(obstacle)));
+  if (!contractSystem)
+    return problem(contractSystem.error().isLimit() ? contractSystem.error().reason
+                                                    : "the goal or a contract has an error");
+  bool hasContracts = !contractSystem->obligations.empty();
   if (hasContracts && proves(""))
     return DraftedText();
   task.engines = &engines;
-  for (const Obligation &one : argument->obligations)
-    if (const Copy &copy = argument->copies[one.copy];
-        decidePremiseCached(inductivePremise(copy, one.clauses, argument->whole), task, lowering.theBudget()).violation)
+  for (const Obligation &one : contractSystem->obligations)
+    if (const DefinitionCopy &copy = contractSystem->copies[one.copyIndex];
+        decidePremiseCached(inductivePremise(copy, one.clauses, contractSystem->wholeSystem), task,
+                            lowering.theBudget())
+            .violation)
       return problem(copy.name + " breaks its contract, and a draft can only add further contracts; write the "
                                  "`assumes` that it lacks, or take all contracts out to have them drafted");
-  Drafter drafter(std::move(*argument), engines, lowering, proves);
+  ContractDrafter drafter(std::move(*contractSystem), engines, lowering, proves);
   if (std::string text = drafter.run(answer); !text.empty())
-    return DraftedText{std::move(text), drafter.hasProtocols()};
+    return DraftedText{std::move(text), drafter.bestDraftUsesProtocols()};
   if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
     return problem(lowering.theBudget().describe(limit));
   return problem(hasContracts ? "none were found that complete those of the model" : "none were found that prove it");

@@ -20,8 +20,8 @@ static std::pair<Term, Term> valueAndIndexOf(const ProgramAction::Store &store) 
 }
 
 /// Returns true if a step is blocked while the mutex, or its element at `index`, is held.
-static bool waitsUntilFree(const ProgramAction &action, const ProgramVariable &mutex, VariableId id, Term index,
-                           TermContext &terms) {
+static bool isBlockedWhileMutexHeld(const ProgramAction &action, const ProgramVariable &mutex, VariableId id,
+                                    Term index, TermContext &terms) {
   Term held = index ? terms.store(terms.variable(id, mutex.sort), index, terms.boolean(true)) : terms.boolean(true);
   auto isFalseIfHeld = [&](Term guard) {
     return guard && terms.substitute(guard, [&](VariableId other) { return other == id ? held : nullptr; }) ==
@@ -32,8 +32,8 @@ static bool waitsUntilFree(const ProgramAction &action, const ProgramVariable &m
 
 /// Returns true if the program holds the mutex on every path to a step that unlocks it. Returns false for a step that
 /// unlocks it only for its communication partners and then locks it again.
-static bool isHeldWhenFreed(const Program &program, const ProgramAction &releasing, const ProgramAction::Store &release,
-                            TermContext &terms) {
+static bool holdsMutexWhenUnlocking(const Program &program, const ProgramAction &releasing,
+                                    const ProgramAction::Store &release, TermContext &terms) {
   auto [value, index] = valueAndIndexOf(release);
   auto sets = [&, index = index](const ProgramAction &action, bool isHeld) {
     return any_of(action.stores, [&](const ProgramAction::Store &store) {
@@ -44,7 +44,7 @@ static bool isHeldWhenFreed(const Program &program, const ProgramAction &releasi
     return false;
   auto takes = [&, index = index](const ProgramAction &action) {
     return sets(action, true) &&
-           waitsUntilFree(action, program.variables[release.variable], release.variable, index, terms);
+           isBlockedWhileMutexHeld(action, program.variables[release.variable], release.variable, index, terms);
   };
   SetVector<Location> unheld;
   auto visit = [&](Location location) { return location != ErrorLocation && unheld.insert(location); };
@@ -53,7 +53,7 @@ static bool isHeldWhenFreed(const Program &program, const ProgramAction &releasi
     if (sets(step.action, false))
       visit(step.to);
   for (size_t next = 0; next != unheld.size();)
-    for (const ProgramTransition &step : program.from(unheld[next++])) {
+    for (const ProgramTransition &step : program.transitionsFrom(unheld[next++])) {
       if (sets(step.action, false))
         return false;
       if (!takes(step.action))
@@ -64,12 +64,12 @@ static bool isHeldWhenFreed(const Program &program, const ProgramAction &releasi
 
 /// Records in `changed` the elements that a store may change. `before` is the variable that denotes the overwritten
 /// value.
-static void addStore(const ProgramAction::Store &store, VariableId before, ChangedVariable &changed) {
+static void recordStoredElements(const ProgramAction::Store &store, VariableId before, ChangedVariable &changed) {
   auto addElement = [&](Term index) {
     if (index->op() != TermOp::Constant)
       changed.isAnyElementChanged = true;
     else if (const DynamicAPInt &number = index->constant().numerator;
-             number >= 0 && number < changed.declared->type.size())
+             number >= 0 && number < changed.declaration->type.size())
       changed.elements.insert(static_cast<int64_t>(number));
   };
   if (store.index)
@@ -90,9 +90,9 @@ static void addStore(const ProgramAction::Store &store, VariableId before, Chang
   }
 }
 
-/// Returns the stores of an action, each with the variable that denotes the overwritten value. For an action that is split
-/// at its communication, includes the stores of both halves: the partner sees those of the first half, and those of the
-/// second may overwrite the partner's.
+/// Returns the stores of an action, each with the variable that denotes the overwritten value. For an action that is
+/// split at its communication, includes the stores of both halves: the partner sees those of the first half, and those
+/// of the second may overwrite the partner's.
 static std::vector<std::pair<ProgramAction::Store, VariableId>> storesOf(const ProgramAction &action) {
   std::vector<std::pair<ProgramAction::Store, VariableId>> stores;
   auto add = [&](const ProgramAction &part, VariableId first) {
@@ -107,25 +107,25 @@ static std::vector<std::pair<ProgramAction::Store, VariableId>> storesOf(const P
   return stores;
 }
 
-static void addChanges(const ComponentModel &component, const Model &model,
-                       MutableArrayRef<ChangedVariable> variables) {
+static void recordWritesOfComponent(const ComponentModel &component, const Model &model,
+                                    MutableArrayRef<ChangedVariable> variables) {
   TermContext terms;
   Program program = lowerAsPartner(component, model, terms);
   for (VariableId id : storesBeyondTransitions(program, component))
     for (ChangedVariable &changed : variables)
-      changed.isAnyElementChanged |= changed.declared->name == program.variables[id].name;
+      changed.isAnyElementChanged |= changed.declaration->name == program.variables[id].name;
   // Unroll loops first, since a loop would appear to change whole arrays.
   if (Program copies = program; !expandBinders(copies, program.variables, terms, Budget()))
     program = std::move(copies);
   for (const ProgramTransition &step : program.transitions)
     for (const auto &[store, before] : storesOf(step.action)) {
       const ProgramVariable &variable = program.variables[store.variable];
-      bool onlyDelays =
-          variable.written && variable.written->isMutex &&
-          (valueAndIndexOf(store).first == terms.boolean(true) || isHeldWhenFreed(program, step.action, store, terms));
+      bool onlyDelays = variable.sourcePath && variable.sourcePath->isMutex &&
+                        (valueAndIndexOf(store).first == terms.boolean(true) ||
+                         holdsMutexWhenUnlocking(program, step.action, store, terms));
       for (ChangedVariable &changed : variables)
-        if (variable.isShared && !onlyDelays && changed.declared->name == variable.name)
-          addStore(store, before, changed);
+        if (variable.isShared && !onlyDelays && changed.declaration->name == variable.name)
+          recordStoredElements(store, before, changed);
     }
 }
 
@@ -135,20 +135,21 @@ std::vector<ChangedVariable> variablesChangedByOthers(StringRef definition, cons
   for (const SystemLeaf &leaf : alone.leaves)
     if (leaf.component && leaf.component->isShared)
       for (const VariableModel &variable : leaf.component->variables)
-        if (!variable.linksThreads) // Skip the flags that start and join threads. They are private to each parent, even if their names agree.
+        if (!variable.isThreadLink) // Skip the flags that start and join threads. They are private to each parent, even
+                                    // if their names agree.
           variables.push_back({&variable});
   if (variables.empty())
     return variables;
-  for (const ComponentModel *other : componentsBeside(definition, alone, model))
+  for (const ComponentModel *other : componentsInParallelWith(definition, alone, model))
     if (!other->shared.empty())
-      addChanges(*other, model, variables);
+      recordWritesOfComponent(*other, model, variables);
   erase_if(variables,
            [](const ChangedVariable &changed) { return !changed.isAnyElementChanged && changed.elements.empty(); });
   return variables;
 }
 
 /// Returns the successor of `value` in a cycle through all values of a variable, or of its element type.
-static Term nextInCycle(Term value, const ProgramVariable &variable, TermContext &terms) {
+static Term cyclicSuccessorValue(Term value, const ProgramVariable &variable, TermContext &terms) {
   if (value->sort().kind == SortKind::Bool)
     return terms.notOf(value);
   Term next = terms.add(value, terms.number(value->sort(), DynamicAPInt(1)));
@@ -164,7 +165,7 @@ void addInterference(ProgramSystem &system, ArrayRef<ChangedVariable> variables)
     for (VariableId id = 0; id < provider.variables.size(); ++id) {
       const ProgramVariable &variable = provider.variables[id];
       const auto *changed =
-          find_if(variables, [&](const ChangedVariable &one) { return one.declared->name == variable.name; });
+          find_if(variables, [&](const ChangedVariable &one) { return one.declaration->name == variable.name; });
       if (changed == variables.end() || findInfiniteVariable(variable)) // An infinite variable has no LTS.
         continue;
       Term whole = terms.variable(id, variable.sort);
@@ -173,7 +174,7 @@ void addInterference(ProgramSystem &system, ArrayRef<ChangedVariable> variables)
         if (!changed->isAnyElementChanged && !changed->elements.contains(static_cast<int64_t>(element)))
           continue;
         Term index = isArray ? terms.integer(static_cast<int64_t>(element)) : nullptr;
-        Term next = nextInCycle(isArray ? terms.select(whole, index) : whole, variable, terms);
+        Term next = cyclicSuccessorValue(isArray ? terms.select(whole, index) : whole, variable, terms);
         provider.transitions.emplace_back().action = ProgramAction::assignment(id, next, index);
       }
     }

@@ -10,9 +10,9 @@
 namespace tenon {
 
 struct ChangedVariable {
-  const VariableModel *declared = nullptr;
+  const VariableModel *declaration = nullptr;
   bool isAnyElementChanged = false; ///< True if any element may change.
-  std::set<int64_t> elements = {}; ///< The array elements that may change, unless `isAnyElementChanged` is set.
+  std::set<int64_t> elements = {};  ///< The array elements that may change, unless `isAnyElementChanged` is set.
 };
 
 /// Returns the shared variables and buffers of an isolated definition that other components may change. A mutex counts

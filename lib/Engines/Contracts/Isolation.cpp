@@ -16,16 +16,16 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Composes all clauses into one property. If one clause mentions the channel `c` and another the message `c.1`, the first
-/// observes `c.1` too.
-static LtsRef conjunctionOf(std::vector<Component> clauses, const ChannelValues &values, Lowering &lowering) {
+/// Composes all clauses into one property. If one clause mentions the channel `c` and another the message `c.1`, the
+/// first observes `c.1` too.
+static LtsRef conjunctionOf(std::vector<Component> clauses, const MessagesByChannel &values, Lowering &lowering) {
   for (Component &clause : clauses)
     clause.lts = std::make_shared<const Lts>(withValues(*clause.lts, values));
   return clauses.empty() ? universalProperty(lowering.theModel().labels)
                          : composedIfSmall(std::move(clauses), lowering.theBudget());
 }
 
-static Lts environmentUnder(const Lts &assumed, const Lts &guaranteed, const Alphabet &labels) {
+static Lts mostGeneralEnvironment(const Lts &assumed, const Lts &guaranteed, const Alphabet &labels) {
   auto after = [](const Lts &clause, StateId s, LabelId label) {
     std::optional<Action> action = clause.alphabet().find(label);
     return !action                                 ? s
@@ -57,7 +57,7 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
     return obstacle;
   if (!alone)
     return problem(alone.error().reason);
-  Copy copy = isolatedCopyOf(name, arguments, *alone, lowering);
+  DefinitionCopy copy = isolatedCopyOf(name, arguments, *alone, lowering);
   Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, /*isStrict=*/false);
   if (!clauses)
     return problem(clauses.error().isLimit() ? clauses.error().reason : "the contract has an error");
@@ -65,13 +65,13 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
   for (const Component &clause : concat<Component>(clauses->assumptions, clauses->guarantees))
     append_range(named, clause.lts->alphabet().labels());
   Alphabet labels(model.labels, std::move(named));
-  ChannelValues values = channelValuesAmong(labels, copy);
+  MessagesByChannel values = channelValuesAmong(labels, copy);
   LtsRef assumed = conjunctionOf(clauses->assumptions, values, lowering),
          guaranteed = conjunctionOf(clauses->guarantees, values, lowering);
   if (!assumed || !guaranteed)
     return problem("the clauses of the contract of '" + name + "' have too many states together");
   Expected<Lts> environment =
-      minimized(environmentUnder(*assumed, *guaranteed, labels), Equivalence::Strong, lowering.theBudget());
+      minimized(mostGeneralEnvironment(*assumed, *guaranteed, labels), Equivalence::Strong, lowering.theBudget());
   if (!environment)
     return environment.takeError();
   // Keep a message such as `c.1` even if it only has self-loops. Otherwise it would be treated as an occurrence of `c`.
@@ -100,7 +100,7 @@ std::vector<std::vector<Value>> argumentListsIn(StringRef system, StringRef defi
   const Model &model = lowering.theModel();
   const CompositeModel *composite = model.findComposite(system);
   auto staysWhole = [&](const CompositeModel &inner) {
-    return isComposedFirst(inner) || inner.name.text == definition;
+    return mustStayOneLeaf(inner) || inner.name.text == definition;
   };
   std::optional<SystemModel> parts =
       composite ? flatten(composite, {}, model, lowering.theEvaluator(), {staysWhole}) : std::nullopt;

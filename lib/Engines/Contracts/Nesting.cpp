@@ -4,66 +4,72 @@
 
 #include "ProofReport.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
 
 ContractChecker::ContractChecker(const LeafNetwork &whole, const Task &task)
-    : whole(whole), task(task), discardedDiagnostics(task.lowering->theDiagnostics().sourceManager()),
+    : wholeSystem(whole), task(task), discardedDiagnostics(task.lowering->theDiagnostics().sourceManager()),
       quietLowering(task.lowering->theModel(), discardedDiagnostics, task.lowering->theBudget(),
                     task.lowering->language()) {
   for (const Goal &goal : quietLowering.theModel().goals)
     if (goal.contract)
-      definitions.insert(goal.subject.text);
+      definitionsWithContracts.insert(goal.subject.text);
   for (const Goal &goal : quietLowering.theModel().goals)
     if (goal.contract && !goal.contract->conditions.empty())
-      definitions.erase(goal.subject.text);
+      definitionsWithContracts.erase(goal.subject.text);
 }
 
-ContractChecker::Outcome ContractChecker::proveFrom(ArrayRef<Copy> parts, ArrayRef<Obligation> obligations,
-                                                    const Copy &copy, const Clauses &clauses, const Budget &budget) {
+ContractChecker::Outcome ContractChecker::proveFromContractsOfParts(ArrayRef<DefinitionCopy> parts,
+                                                                    ArrayRef<Obligation> obligations,
+                                                                    const DefinitionCopy &copy, const Clauses &clauses,
+                                                                    const Budget &budget) {
   ContractReport report;
   std::optional<bool> certified = true;
   for (const Obligation &obligation : obligations) {
-    PremiseResult result = decideAndReport(obligation, parts[obligation.copy], report, budget);
+    PremiseResult result = decideAndReport(obligation, parts[obligation.copyIndex], report, budget);
     if (result.verdict != Verdict::Holds)
       return {std::move(result), {}};
     mergeCertified(certified, result.certified);
   }
   DenseSet<uint32_t> replaced;
-  for (const Copy &part : parts)
+  for (const DefinitionCopy &part : parts)
     replaced.insert(part.leaves.begin(), part.leaves.end());
-  std::vector<Component> subject = contractAbstractions(parts, obligations, whole);
+  std::vector<Component> subject = contractAbstractions(parts, obligations, wholeSystem);
   for (uint32_t leaf : copy.leaves)
     if (!replaced.contains(leaf))
-      subject.push_back(whole.network.components[leaf]);
-  PremiseResult result = decidePremiseInGroups(inductivePremise(std::move(subject), clauses, whole), task, budget);
+      subject.push_back(wholeSystem.network.components[leaf]);
+  PremiseResult result =
+      decidePremiseInGroups(inductivePremise(std::move(subject), clauses, wholeSystem), task, budget);
   mergeCertified(result.certified, certified);
   if (copy.isWholeNetwork)
-    addReliances(report, parts, obligations, whole);
+    addDependenciesToReport(report, parts, obligations, wholeSystem);
   return {std::move(result), std::move(report)};
 }
 
-ContractChecker::Outcome ContractChecker::decide(const Copy &copy, const Clauses &clauses, const Budget &budget) {
+ContractChecker::Outcome ContractChecker::decide(const DefinitionCopy &copy, const Clauses &clauses,
+                                                 const Budget &budget) {
   auto byComposing = [&](const Budget &limits) {
-    return Outcome{decidePremiseCached(inductivePremise(copy, clauses, whole), task, limits), {}};
+    return Outcome{decidePremiseCached(inductivePremise(copy, clauses, wholeSystem), task, limits), {}};
   };
-  std::vector<Copy> parts;
+  std::vector<DefinitionCopy> parts;
   if (count_if(copy.leaves, [&](uint32_t leaf) {
-        return !isBufferOrMemory(whole.system.leaves[leaf]) && !whole.system.leaves[leaf].parent;
+        return !isBufferOrMemory(wholeSystem.system.leaves[leaf]) && !wholeSystem.system.leaves[leaf].parentLeafIndex;
       }) > 1)
-    consumeError(copiesOf(definitions, whole, *task.lowering, &copy).moveInto(parts));
-  Lowered<std::vector<Obligation>> obligations = obligationsOf(parts, whole, quietLowering, /*isStrict=*/false);
+    consumeError(copiesOf(definitionsWithContracts, wholeSystem, *task.lowering, &copy).moveInto(parts));
+  Lowered<std::vector<Obligation>> obligations = obligationsOf(parts, wholeSystem, quietLowering, /*isStrict=*/false);
   if (parts.empty() || !obligations)
     return byComposing(budget);
-  // Alternate between using the parts' contracts and composing the parts. The product of weak guarantees can be far larger
-  // than the product of the parts themselves.
-  constexpr Work FirstTurn = 4'000 * WorkPerMillisecond, Growth = 4;
-  for (Work turn = FirstTurn; budget.exceeded() == Budget::Limit::None; turn *= Growth) {
+  // Alternate between using the parts' contracts and composing the parts. The product of weak guarantees can be far
+  // larger than the product of the parts themselves.
+  for (Work turn = tuning::FirstNestedContractTurnWork; budget.exceeded() == Budget::Limit::None;
+       turn *= tuning::NestedContractTurnGrowth) {
     Budget forParts, forWhole;
     forParts.inherit(budget);
     forParts.limitWork(turn);
-    Outcome outcome = proveFrom(parts, *obligations, copy, clauses, forParts);
+    Outcome outcome = proveFromContractsOfParts(parts, *obligations, copy, clauses, forParts);
     if (outcome.result.verdict == Verdict::Holds)
       return outcome;
     if (outcome.result.violation || forParts.exceeded() != Budget::Limit::States)
@@ -76,19 +82,20 @@ ContractChecker::Outcome ContractChecker::decide(const Copy &copy, const Clauses
   return byComposing(budget);
 }
 
-PremiseResult ContractChecker::decideAndReport(const Obligation &obligation, const Copy &copy, ContractReport &report,
-                                               const Budget &budget) {
+PremiseResult ContractChecker::decideAndReport(const Obligation &obligation, const DefinitionCopy &copy,
+                                               ContractReport &report, const Budget &budget) {
   Outcome outcome = decide(copy, obligation.clauses, budget);
   // List the premises about the parts only once, even if the composition has several contracts.
   bool areListed = any_of(report.premises, [&](const ContractReport::Premise &other) {
-    return other.goal != obligation.goal && other.engine == ContractsMethod && other.copies.back() == copy.name;
+    return other.goalIndex != obligation.goalIndex && other.engine == ContractsMethod &&
+           other.copies.back() == copy.name;
   });
   if (!areListed)
     for (const ContractReport::Premise &premise : outcome.reportOfParts.premises)
       addPremise(report, premise);
   if (!outcome.reportOfParts.premises.empty())
     outcome.result.engine = ContractsMethod;
-  addPremise(report, reportOf(outcome.result, obligation, copy, *whole.network.table));
+  addPremise(report, reportOf(outcome.result, obligation, copy, *wholeSystem.network.table));
   return std::move(outcome.result);
 }
 

@@ -20,19 +20,19 @@ public:
     PremiseResult result; ///< The verdict on the contract. A violation is a run of the network from inductivePremise().
     ContractReport reportOfParts; ///< The premises about the parts, if the proof uses their contracts.
   };
-  Outcome decide(const Copy &copy, const Clauses &clauses, const Budget &budget);
+  Outcome decide(const DefinitionCopy &copy, const Clauses &clauses, const Budget &budget);
 
   /// Like decide(), but also adds all premises to the report.
-  PremiseResult decideAndReport(const Obligation &obligation, const Copy &copy, ContractReport &report,
+  PremiseResult decideAndReport(const Obligation &obligation, const DefinitionCopy &copy, ContractReport &report,
                                 const Budget &budget);
 
 private:
-  Outcome proveFrom(llvm::ArrayRef<Copy> parts, llvm::ArrayRef<Obligation> obligations, const Copy &copy,
-                    const Clauses &clauses, const Budget &budget);
+  Outcome proveFromContractsOfParts(llvm::ArrayRef<DefinitionCopy> parts, llvm::ArrayRef<Obligation> obligations,
+                                    const DefinitionCopy &copy, const Clauses &clauses, const Budget &budget);
 
-  const LeafNetwork &whole;
+  const LeafNetwork &wholeSystem;
   const Task &task;
-  llvm::StringSet<> definitions; ///< The definitions whose contracts are all about actions.
+  llvm::StringSet<> definitionsWithContracts; ///< The definitions whose contracts are all about actions.
   /// Discards diagnostics: a contract that does not fit a part is not an error in the composition's contract.
   DiagnosticEngine discardedDiagnostics;
   Lowering quietLowering;

@@ -17,25 +17,25 @@ namespace tenon {
 Network networkWithRulesOf(const Network &other, std::vector<Component> components) {
   Network network{other.name, other.table, std::move(components), std::nullopt, other.hiding};
   for (Component &component : network.components) {
-    component.rest = nullptr;
+    component.restProfile = nullptr;
     for (LabelId rule : component.lts->alphabet().labels())
-      if (other.seenAs.contains(rule))
-        network.seenAs[rule] = other.labelOf(rule);
+      if (other.labelOfRenamedRule.contains(rule))
+        network.labelOfRenamedRule[rule] = other.labelOf(rule);
   }
   return network;
 }
 
-Lowered<std::vector<Obligation>> obligationsOf(ArrayRef<Copy> copies, const LeafNetwork &whole, Lowering &lowering,
-                                               bool isStrict) {
+Lowered<std::vector<Obligation>> obligationsOf(ArrayRef<DefinitionCopy> copies, const LeafNetwork &whole,
+                                               Lowering &lowering, bool isStrict) {
   const Model &model = lowering.theModel();
   std::vector<Obligation> obligations;
   for (auto [number, copy] : enumerate(copies))
-    for (const Goal *goal : model.goalsAbout(copy.border.definition)) {
+    for (const Goal *goal : model.goalsAbout(copy.instantiation.definition)) {
       if (!goal->contract)
         continue;
       Lowered<Clauses> clauses = clausesOf(*goal->contract, copy, lowering, isStrict);
       if (clauses)
-        clauses = clausesInSystem(*clauses, copy, whole, lowering.theBudget());
+        clauses = relabelClausesForSystem(*clauses, copy, whole, lowering.theBudget());
       if (!clauses)
         return std::unexpected(clauses.error());
       obligations.push_back({static_cast<uint32_t>(goal - model.goals.data()), number, std::move(*clauses)});
@@ -62,28 +62,29 @@ Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &qu
       namesMissingValue(**lowering.lts(*property), whole->system, model))
     if (Lowered<ProgramSystem> programs = lowerPrograms(question, lowering); !programs)
       return std::unexpected(programs.error());
-  SystemWithContracts argument{std::move(*whole), {question.property, *goalMonitor}, {}, {}};
+  SystemWithContracts contractSystem{std::move(*whole), {question.property, *goalMonitor}, {}, {}};
   StringSet<> definitions;
   for (const Goal &goal : model.goals)
     if (goal.contract)
       definitions.insert(goal.subject.text);
-  if (Error unfit = copiesOf(definitions, argument.whole, lowering).moveInto(argument.copies))
+  if (Error unfit = copiesOf(definitions, contractSystem.wholeSystem, lowering).moveInto(contractSystem.copies))
     return unfit;
-  Lowered<std::vector<Obligation>> obligations = obligationsOf(argument.copies, argument.whole, lowering, isStrict);
+  Lowered<std::vector<Obligation>> obligations =
+      obligationsOf(contractSystem.copies, contractSystem.wholeSystem, lowering, isStrict);
   if (!obligations)
     return std::unexpected(obligations.error());
-  argument.obligations = std::move(*obligations);
-  return Lowered<SystemWithContracts>(std::move(argument));
+  contractSystem.obligations = std::move(*obligations);
+  return Lowered<SystemWithContracts>(std::move(contractSystem));
 }
 
 Network SystemWithContracts::monitoredNetwork() const {
-  Network network = whole.network;
+  Network network = wholeSystem.network;
   network.components.insert(network.components.begin(), goalMonitor);
   return network;
 }
 
 /// Serializes an LTS as a list of numbers, for comparing automata.
-static std::vector<uint32_t> contentsOf(const Lts &lts) {
+static std::vector<uint32_t> serializeLts(const Lts &lts) {
   std::vector<uint32_t> numbers = lts.alphabet().labels();
   numbers.push_back(LabelTable::Tau);
   for (StateId s = 0; s < lts.stateCount(); ++s)
@@ -122,21 +123,21 @@ Network withoutUnrelatedParts(Network network) {
   return network;
 }
 
-std::vector<Component> contractAbstractions(ArrayRef<Copy> copies, ArrayRef<Obligation> obligations,
+std::vector<Component> contractAbstractions(ArrayRef<DefinitionCopy> copies, ArrayRef<Obligation> obligations,
                                             const LeafNetwork &whole) {
   std::vector<Component> parts;
   std::set<std::vector<uint32_t>> guaranteed;
   for (const Obligation &obligation : obligations)
     for (const Component &guarantee : obligation.clauses.guarantees)
-      guaranteed.insert(contentsOf(*guarantee.lts));
+      guaranteed.insert(serializeLts(*guarantee.lts));
   for (const Obligation &obligation : obligations)
     for (const Component &assumption : obligation.clauses.assumptions)
-      parts.push_back(
-          {copies[obligation.copy].name + " assumes " + assumption.name,
-           guaranteed.contains(contentsOf(*assumption.lts)) ? universalProperty(whole.network.table) : assumption.lts});
+      parts.push_back({copies[obligation.copyIndex].name + " assumes " + assumption.name,
+                       guaranteed.contains(serializeLts(*assumption.lts)) ? universalProperty(whole.network.table)
+                                                                          : assumption.lts});
   for (const Obligation &obligation : obligations)
     for (const Component &guarantee : obligation.clauses.guarantees)
-      parts.push_back({copies[obligation.copy].name + " guarantees " + guarantee.name,
+      parts.push_back({copies[obligation.copyIndex].name + " guarantees " + guarantee.name,
                        std::make_shared<const Lts>(withoutError(*guarantee.lts))});
   return parts;
 }
@@ -144,23 +145,23 @@ std::vector<Component> contractAbstractions(ArrayRef<Copy> copies, ArrayRef<Obli
 Network SystemWithContracts::finalPremise(ArrayRef<size_t> opened) const {
   if (copies.empty())
     return monitoredNetwork();
-  // Remove from the goal's monitor the messages that fail before their values are known. Each is already an ERROR of the
-  // part that fails.
+  // Remove from the goal's monitor the messages that fail before their values are known. Each is already an ERROR of
+  // the part that fails.
   auto unlessFailure = [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
-    if (!whole.failingRules.contains(rule))
+    if (!wholeSystem.failingRules.contains(rule))
       images.push_back(rule);
   };
   std::vector<Component> parts{
       {goalMonitor.name, std::make_shared<const Lts>(mapLabels(*goalMonitor.lts, unlessFailure))}};
-  append_range(parts, contractAbstractions(copies, obligations, whole));
+  append_range(parts, contractAbstractions(copies, obligations, wholeSystem));
   DenseSet<uint32_t> replaced;
   for (auto [number, copy] : enumerate(copies))
     if (!is_contained(opened, number))
       replaced.insert(copy.leaves.begin(), copy.leaves.end());
-  for (auto [number, component] : enumerate(whole.network.components))
+  for (auto [number, component] : enumerate(wholeSystem.network.components))
     if (!replaced.contains(number))
       parts.push_back(component);
-  return networkWithRulesOf(whole.network, std::move(parts));
+  return networkWithRulesOf(wholeSystem.network, std::move(parts));
 }
 
 //===----------------------------------------------------------------------===//
@@ -169,13 +170,13 @@ Network SystemWithContracts::finalPremise(ArrayRef<size_t> opened) const {
 
 /// The label tag with which inductivePremise() marks its duplicates of synchronization rules. A duplicate is only taken
 /// by the last step of a run, which violates a guarantee.
-static constexpr StringLiteral LastStep = "last";
+static constexpr StringLiteral ViolatingStepTag = "last";
 
-LabelId ruleInSystem(LabelId rule, LabelTable &labels) {
-  return labels.original(rule, LastStep).value_or(rule);
+LabelId originalSyncRule(LabelId rule, LabelTable &labels) {
+  return labels.original(rule, ViolatingStepTag).value_or(rule);
 }
 
-void forEachError(const Lts &lts, function_ref<void(StateId, LabelId)> visit) {
+void forEachErrorTransition(const Lts &lts, function_ref<void(StateId, LabelId)> visit) {
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
       if (t.target == ErrorState)
@@ -188,16 +189,16 @@ Network inductivePremise(std::vector<Component> subject, const Clauses &clauses,
   LabelTable &labels = *whole.network.table;
   DenseSet<LabelId> mayBeBlocked;
   for (const Component &assumption : clauses.assumptions)
-    forEachError(*assumption.lts, [&](StateId, LabelId rule) { mayBeBlocked.insert(rule); });
+    forEachErrorTransition(*assumption.lts, [&](StateId, LabelId rule) { mayBeBlocked.insert(rule); });
   std::vector<Component> parts;
   std::map<LabelId, std::set<LabelId>> lastSteps;
   for (const Component &guarantee : clauses.guarantees) {
     LtsBuilder builder(whole.network.table);
     builder.copy(*guarantee.lts);
-    forEachError(*guarantee.lts, [&](StateId s, LabelId rule) {
+    forEachErrorTransition(*guarantee.lts, [&](StateId s, LabelId rule) {
       if (!mayBeBlocked.contains(rule))
         return;
-      LabelId last = labels.variant(rule, parts.size(), LastStep);
+      LabelId last = labels.variant(rule, parts.size(), ViolatingStepTag);
       lastSteps[rule].insert(last);
       builder.add(s, last, ErrorState);
     });
@@ -224,11 +225,11 @@ Network inductivePremise(std::vector<Component> subject, const Clauses &clauses,
   Network premise = networkWithRulesOf(whole.network, std::move(parts));
   for (const auto &[rule, twins] : lastSteps)
     for (LabelId last : twins)
-      premise.seenAs[last] = whole.network.labelOf(rule);
+      premise.labelOfRenamedRule[last] = whole.network.labelOf(rule);
   return premise;
 }
 
-Network inductivePremise(const Copy &copy, const Clauses &clauses, const LeafNetwork &whole) {
+Network inductivePremise(const DefinitionCopy &copy, const Clauses &clauses, const LeafNetwork &whole) {
   return inductivePremise(copy.componentsIn(whole), clauses, whole);
 }
 
@@ -239,16 +240,16 @@ Network inductivePremise(const Copy &copy, const Clauses &clauses, const LeafNet
 PremiseResult decidePremise(const Network &premise, const Task &like, const Budget &budget) {
   Task task{.aim = SafetyAim(), .network = &premise, .jobs = like.jobs, .certification = like.certification};
   Finding finding = decide(task, *like.engines, budget);
-  const auto &search = std::get<SafetySearch>(finding.found);
+  const auto &search = std::get<SafetySearch>(finding.result);
   PremiseResult result{finding.verdict(), search.error,
-                       search.statistics, like.engines->labelOf(*finding.engine).str(),
+                       search.statistics, like.engines->reportedMethodName(*finding.engine).str(),
                        finding.reason,    {}};
   if (result.verdict == Verdict::Unknown && result.reason.empty())
     result.reason = budget.describe(finding.limit);
-  if (!like.certifies() || result.verdict == Verdict::Unknown)
+  if (!like.wantsCertification() || result.verdict == Verdict::Unknown)
     return result;
-  constexpr uint64_t AffordableMoves = 3'000'000;
-  uint64_t maxMoves = like.certification == Certification::Required ? UINT64_MAX : AffordableMoves;
+  constexpr uint64_t MaxCertifiedTransitions = 3'000'000;
+  uint64_t maxMoves = like.certification == Certification::Required ? UINT64_MAX : MaxCertifiedTransitions;
   if (result.violation)
     result.certified = canReplayTo(premise, result.violation->trace, ReplayOutcome::Error);
   else if (finding.certificate)
@@ -263,15 +264,15 @@ PremiseResult decidePremise(const Network &premise, const Task &like, const Budg
 }
 
 namespace {
-/// A cache key for a network that ignores all names. For each synchronization rule that all its participants can take, it
-/// lists the component, source and target of each transition. The first entry lists the silent steps.
-using PremiseShape = std::vector<std::vector<uint32_t>>;
-struct ProvedPremises : std::map<PremiseShape, PremiseResult> {};
+/// A cache key for a network that ignores all names. For each synchronization rule that all its participants can take,
+/// it lists the component, source and target of each transition. The first entry lists the silent steps.
+using PremiseCacheKey = std::vector<std::vector<uint32_t>>;
+struct ProvedPremises : std::map<PremiseCacheKey, PremiseResult> {};
 } // namespace
 
-static PremiseShape shapeOf(const Network &network) {
+static PremiseCacheKey premiseCacheKeyOf(const Network &network) {
   Alphabet rules = network.rules();
-  PremiseShape shape(rules.size() + size_t(1));
+  PremiseCacheKey shape(rules.size() + size_t(1));
   std::vector<Action> blocked;
   for (auto [number, component] : enumerate(network.components)) {
     const Lts &lts = *component.lts;
@@ -295,8 +296,8 @@ static PremiseShape shapeOf(const Network &network) {
 }
 
 PremiseResult decidePremiseCached(const Network &premise, const Task &like, const Budget &budget) {
-  PremiseResult &known = like.lowering->memo<ProvedPremises>()[shapeOf(premise)];
-  if (known.verdict != Verdict::Holds || like.certifies() != known.certified.has_value())
+  PremiseResult &known = like.lowering->memo<ProvedPremises>()[premiseCacheKeyOf(premise)];
+  if (known.verdict != Verdict::Holds || like.wantsCertification() != known.certified.has_value())
     known = decidePremise(premise, like, budget);
   return known;
 }

@@ -21,32 +21,32 @@ namespace tenon {
 
 /// A contract as it applies to one instance (copy) of its definition.
 struct Obligation {
-  uint32_t goal = 0; ///< An index into Model::goals.
-  size_t copy = 0;
+  uint32_t goalIndex = 0; ///< An index into Model::goals.
+  size_t copyIndex = 0;
   Clauses clauses; ///< The contract's clauses, relabeled with the synchronization rules of the system.
 };
 
 /// Instantiates all contracts of each copy's definition for that copy. `isStrict` is passed to clausesOf().
-Lowered<std::vector<Obligation>> obligationsOf(llvm::ArrayRef<Copy> copies, const LeafNetwork &whole,
+Lowered<std::vector<Obligation>> obligationsOf(llvm::ArrayRef<DefinitionCopy> copies, const LeafNetwork &whole,
                                                Lowering &lowering, bool isStrict);
 
-/// Returns the automata that replace the instances with contracts in a proof: first their assumptions, which go to ERROR on
-/// a forbidden step, and then their guarantees, which block a forbidden step.
-std::vector<Component> contractAbstractions(llvm::ArrayRef<Copy> copies, llvm::ArrayRef<Obligation> obligations,
-                                            const LeafNetwork &whole);
+/// Returns the automata that replace the instances with contracts in a proof: first their assumptions, which go to
+/// ERROR on a forbidden step, and then their guarantees, which block a forbidden step.
+std::vector<Component> contractAbstractions(llvm::ArrayRef<DefinitionCopy> copies,
+                                            llvm::ArrayRef<Obligation> obligations, const LeafNetwork &whole);
 
 /// A system and its goal, with the contracts that apply to it.
 struct SystemWithContracts {
-  LeafNetwork whole;
+  LeafNetwork wholeSystem;
   Component goalMonitor; ///< The monitor for the goal's property.
-  std::vector<Copy> copies;
+  std::vector<DefinitionCopy> copies;
   std::vector<Obligation> obligations;
 
   /// Returns the whole system, with the goal's monitor as its first component.
   Network monitoredNetwork() const;
-  /// Returns the premise that the contracts imply the goal: a network of the goal's monitor, all assumptions, all guarantees,
-  /// and the parts without a contract. The instances listed in `opened` are included in addition to their contracts. An
-  /// assumption that equals a guarantee is replaced by an empty monitor.
+  /// Returns the premise that the contracts imply the goal: a network of the goal's monitor, all assumptions, all
+  /// guarantees, and the parts without a contract. The instances listed in `opened` are included in addition to their
+  /// contracts. An assumption that equals a guarantee is replaced by an empty monitor.
   Network finalPremise(llvm::ArrayRef<size_t> opened = {}) const;
 };
 
@@ -56,17 +56,18 @@ llvm::Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Questi
                                                                     bool isStrict = true);
 
 /// Returns the premise that an instance satisfies its contract. This network reaches ERROR if the instance violates a
-/// guarantee although all earlier steps satisfied the assumptions, or fails although all steps did. Its first components
-/// are the guarantees, then the assumptions.
-Network inductivePremise(const Copy &copy, const Clauses &clauses, const LeafNetwork &whole);
-/// Like the overload above, but checks the clauses against the composition of `subject` rather than against an instance.
+/// guarantee although all earlier steps satisfied the assumptions, or fails although all steps did. Its first
+/// components are the guarantees, then the assumptions.
+Network inductivePremise(const DefinitionCopy &copy, const Clauses &clauses, const LeafNetwork &whole);
+/// Like the overload above, but checks the clauses against the composition of `subject` rather than against an
+/// instance.
 Network inductivePremise(std::vector<Component> subject, const Clauses &clauses, const LeafNetwork &whole);
 /// Maps a synchronization rule that inductivePremise() has duplicated back to the system's original. Any other rule is
 /// returned unchanged.
-LabelId ruleInSystem(LabelId rule, LabelTable &labels);
+LabelId originalSyncRule(LabelId rule, LabelTable &labels);
 
 /// Calls `visit` with the source state and the rule of each transition to ERROR.
-void forEachError(const Lts &lts, llvm::function_ref<void(StateId, LabelId)> visit);
+void forEachErrorTransition(const Lts &lts, llvm::function_ref<void(StateId, LabelId)> visit);
 
 /// Empties the components that no chain of shared rules connects to a component with ERROR. A network with priority is
 /// returned unchanged.
@@ -89,8 +90,8 @@ PremiseResult decidePremise(const Network &premise, const Task &like, const Budg
 /// Like decidePremise(), but reuses a cached proof of a network that differs only in the names of its rules. The cache
 /// belongs to the task's lowering.
 PremiseResult decidePremiseCached(const Network &premise, const Task &like, const Budget &budget);
-/// Like decidePremiseCached(), but splits the network into groups of components that do not synchronize with each other,
-/// and decides each group separately. Returns the statistics of the largest group.
+/// Like decidePremiseCached(), but splits the network into groups of components that do not synchronize with each
+/// other, and decides each group separately. Returns the statistics of the largest group.
 PremiseResult decidePremiseInGroups(const Network &premise, const Task &like, const Budget &budget);
 
 /// Merges a premise's certification status into the proof's, which is certified only if all premises are.

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-LabelId nameOnLink(LabelId channel, const Copy &copy, const Model &model) {
+LabelId channelNameInProtocol(LabelId channel, const DefinitionCopy &copy, const Model &model) {
   const ChannelModel &declared = *copy.channels.find(channel);
   LabelPath path = model.labels->path(channel);
   bool isOutput = declared.buffer && any_of(declared.buffer->writes, [&](uint32_t written) {
@@ -20,16 +20,16 @@ LabelId nameOnLink(LabelId channel, const Copy &copy, const Model &model) {
   return copy.actions.contains(input) ? channel : input;
 }
 
-Component withReaderLabels(Component protocol, const Copy &copy, const Model &model) {
+Component withReaderLabels(Component protocol, const DefinitionCopy &copy, const Model &model) {
   LabelTable &labels = *model.labels;
   const Alphabet &named = protocol.lts->alphabet();
   DenseMap<LabelId, LabelId> own;
   for (LabelId channel : make_first_range(copy.channels.all())) {
-    LabelId name = nameOnLink(channel, copy, model);
+    LabelId name = channelNameInProtocol(channel, copy, model);
     if (!named.startingWith(labels.path(channel)).empty())
       continue;
     for (LabelId label : named.startingWith(labels.path(name)))
-      if (LabelId read = labels.extended(channel, labels.after(name, label)); copy.has(read))
+      if (LabelId read = labels.extended(channel, labels.after(name, label)); copy.hasActionOrMessage(read))
         own[label] = read;
   }
   auto rename = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
@@ -40,20 +40,20 @@ Component withReaderLabels(Component protocol, const Copy &copy, const Model &mo
   return protocol;
 }
 
-bool checkDirections(const Component &protocol, SMRange place, const Copy &copy, Lowering &lowering) {
+bool checkDirections(const Component &protocol, SMRange place, const DefinitionCopy &copy, Lowering &lowering) {
   const LabelTable &labels = *lowering.theModel().labels;
   std::vector<LabelId> plain, twoWay;
   for (LabelId label : protocol.lts->alphabet().labels()) {
     LabelId channel = copy.channels.channelOf(label);
-    ChannelUse use = copy.uses.lookup(channel);
-    if (use.leaves.empty() && copy.has(label))
+    ChannelUse use = copy.channelUses.lookup(channel);
+    if (use.leaves.empty() && copy.hasActionOrMessage(label))
       plain.push_back(label);
     else if (use.leaves.size() == 1 && use.reads && use.writes && !is_contained(twoWay, channel))
       twoWay.push_back(channel);
   }
   if (plain.empty() && twoWay.empty())
     return true;
-  std::string owner = instanceName(copy.border.definition, copy.border.arguments, labels);
+  std::string owner = instanceName(copy.instantiation.definition, copy.instantiation.arguments, labels);
   if (lowering.isFirstWarningAt(place))
     lowering.theDiagnostics()
         .error(place, "the protocol '" + protocol.name + "' names " +
@@ -65,20 +65,20 @@ bool checkDirections(const Component &protocol, SMRange place, const Copy &copy,
 }
 
 /// Returns the operation that the label is a call of, or null if it is no call or the operation has no result.
-static const MessageType *returningOperation(LabelId label, const Copy &copy) {
-  std::optional<ChannelNames::Suffix> suffix = copy.channels.suffixOf(label);
-  return suffix && suffix->isWhole() && suffix->channel->isOperation() && suffix->channel->message->result
+static const MessageType *calledOperationWithResult(LabelId label, const DefinitionCopy &copy) {
+  std::optional<ChannelNames::SplitLabel> suffix = copy.channels.splitAtChannel(label);
+  return suffix && suffix->isDeliveredMessage() && suffix->channel->isOperation() && suffix->channel->message->result
              ? suffix->channel->message.get()
              : nullptr;
 }
 
 /// Returns true if the protocol would allow a call with the same arguments and a different result.
-static bool isWrongResult(const Lts &protocol, StateId s, LabelId label, const Copy &copy) {
-  const MessageType *operation = returningOperation(label, copy);
+static bool isOnlyResultForbidden(const Lts &protocol, StateId s, LabelId label, const DefinitionCopy &copy) {
+  const MessageType *operation = calledOperationWithResult(label, copy);
   // For an operation `get` without parameters, the label `get` stands for the calls whose results the protocol does not
   // list. So it differs from a listed call such as `get.1` only in the result.
   if (const ChannelModel *bare = copy.channels.find(label);
-      bare && bare->isOperation() && bare->message->result && bare->message->argumentScalars == 0)
+      bare && bare->isOperation() && bare->message->result && bare->message->argumentScalarCount == 0)
     operation = bare->message.get();
   if (!operation)
     return false;
@@ -91,21 +91,21 @@ static bool isWrongResult(const Lts &protocol, StateId s, LabelId label, const C
   LabelId name = copy.channels.channelOf(label);
   const LabelTable &labels = *named.table();
   std::vector<LabelId> alike =
-      named.startingWith(labels.path(label).take_front(labels.path(name).size() + operation->argumentScalars));
+      named.startingWith(labels.path(label).take_front(labels.path(name).size() + operation->argumentScalarCount));
   erase_if(alike, [&](LabelId other) { return other == name || copy.channels.channelOf(other) != name; });
   bool namesAll =
       operation->result->isFinite() && operation->result->valueCount() <= static_cast<int64_t>(alike.size());
   return any_of(alike, isAllowed) || (!namesAll && isAllowed(name));
 }
 
-void addProtocol(Clauses &clauses, const Component &protocol, const Copy &copy) {
+void addProtocol(Clauses &clauses, const Component &protocol, const DefinitionCopy &copy) {
   // Expand a label that is only an operation's name into all its calls. Some may be forbidden for their arguments (the
   // caller's fault), and others for their results (the provider's fault).
-  ChannelValues calls;
+  MessagesByChannel calls;
   DenseSet<LabelId> seen;
-  for (const auto &names : make_second_range(copy.names))
-    for (const RuleName &name : names)
-      if (returningOperation(name.label, copy) && protocol.lts->alphabet().contains(name.channel) &&
+  for (const auto &names : make_second_range(copy.localLabelsOfRule))
+    for (const SyncRuleLabel &name : names)
+      if (calledOperationWithResult(name.label, copy) && protocol.lts->alphabet().contains(name.channel) &&
           seen.insert(name.label).second)
         calls[name.channel].push_back(name.label);
   Lts whole = withValues(*protocol.lts, calls);
@@ -114,12 +114,13 @@ void addProtocol(Clauses &clauses, const Component &protocol, const Copy &copy) 
   assumption.reserveStates(whole.stateCount());
   for (Action action : whole.alphabet().actions()) {
     LabelId label = whole.alphabet().label(action);
-    ChannelUse use = copy.uses.lookup(copy.channels.channelOf(label));
+    ChannelUse use = copy.channelUses.lookup(copy.channels.channelOf(label));
     for (StateId s = 0; s < whole.stateCount(); ++s) {
       ArrayRef<Transition> next = whole.successors(s, action);
       StateId target = next.empty() ? ErrorState : next.front().target;
       bool isForbidden = target == ErrorState;
-      bool isOwn = use.leaves.empty() || (isForbidden && isWrongResult(whole, s, label, copy) ? use.reads : use.writes);
+      bool isOwn =
+          use.leaves.empty() || (isForbidden && isOnlyResultForbidden(whole, s, label, copy) ? use.reads : use.writes);
       guarantee.addAction(s, action, isForbidden && !isOwn ? s : target);
       assumption.addAction(s, action, isForbidden && isOwn ? s : target);
     }
@@ -128,7 +129,7 @@ void addProtocol(Clauses &clauses, const Component &protocol, const Copy &copy) 
       {protocol.name, std::make_shared<const Lts>(guarantee.build(whole.name(), LtsBuilder::Keep::All))});
   clauses.assumptions.push_back(
       {protocol.name, std::make_shared<const Lts>(assumption.build(whole.name(), LtsBuilder::Keep::All))});
-  ++clauses.followed;
+  ++clauses.protocolCount;
 }
 
 } // namespace tenon

@@ -8,13 +8,13 @@
 namespace tenon {
 
 /// Returns the name that a protocol uses for a channel of a copy, such as `c` for the `c.out` of a buffer's reader.
-LabelId nameOnLink(LabelId channel, const Copy &copy, const Model &model);
+LabelId channelNameInProtocol(LabelId channel, const DefinitionCopy &copy, const Model &model);
 
 /// Relabels a protocol that mentions a buffered channel `c` with the labels that the buffer's reader has.
-Component withReaderLabels(Component protocol, const Copy &copy, const Model &model);
+Component withReaderLabels(Component protocol, const DefinitionCopy &copy, const Model &model);
 
 /// Reports each action of a protocol for which it is unclear whether the copy sends or receives it.
-bool checkDirections(const Component &protocol, llvm::SMRange place, const Copy &copy, Lowering &lowering);
+bool checkDirections(const Component &protocol, llvm::SMRange place, const DefinitionCopy &copy, Lowering &lowering);
 
 /// Adds a protocol as a guarantee and an assumption. Each forbidden step goes to ERROR in one of the two, and is a
 /// self-loop in the other. The sender is responsible for a message. The caller is responsible for a call that is
@@ -22,7 +22,7 @@ bool checkDirections(const Component &protocol, llvm::SMRange place, const Copy 
 ///
 /// So the assumption of one end is the guarantee of the other. Proofs do not depend on that, since they treat both like
 /// any other clauses.
-void addProtocol(Clauses &clauses, const Component &protocol, const Copy &copy);
+void addProtocol(Clauses &clauses, const Component &protocol, const DefinitionCopy &copy);
 
 } // namespace tenon
 

@@ -16,18 +16,18 @@ struct ReplayResult {
 };
 
 /// Returns the copies that cannot perform their part of a premise's run, whatever other steps they take in between.
-std::vector<size_t> copiesRefuting(const Trace &run, const Network &premise, const SystemWithContracts &argument,
+std::vector<size_t> copiesRefuting(const Trace &run, const Network &premise, const SystemWithContracts &contractSystem,
                                    const EngineTable &engines, const Budget &budget);
 
-/// Given a spurious counterexample of the final premise, returns a set of instances that together rule it out, even if all
-/// other instances are replaced by their guarantees. The set is minimal as far as a fixed amount of work can show.
+/// Given a spurious counterexample of the final premise, returns a set of instances that together rule it out, even if
+/// all other instances are replaced by their guarantees. The set is minimal as far as a fixed amount of work can show.
 std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise,
-                                           const SystemWithContracts &argument, const EngineTable &engines,
+                                           const SystemWithContracts &contractSystem, const EngineTable &engines,
                                            const Budget &budget);
 
 /// Searches for a run of the system that agrees with `run` on the rules of the premise, and for a path from there to a
 /// violation of the goal. Each search has a fixed work limit.
-ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &argument,
+ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &contractSystem,
                             const EngineTable &engines, const Budget &budget);
 
 } // namespace tenon

@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Explains why a contract holds only vacuously, or returns an empty string if it is not vacuous. The clauses must be
 /// over the rules of `alone`. Takes up to two searches, which stop at the first relevant action.
-std::string whyVacuous(const Copy &copy, const Clauses &clauses, const LeafNetwork &alone, const Task &task,
+std::string whyVacuous(const DefinitionCopy &copy, const Clauses &clauses, const LeafNetwork &alone, const Task &task,
                        const Budget &budget);
 
 } // namespace tenon

@@ -15,64 +15,68 @@ namespace tenon {
 
 namespace {
 
-/// Checks a CountingProof with a fresh solver. The unknowns are how often each action has occurred in a run, and the state class in which each component ends. Every constraint on them holds for any run that has not reached ERROR.
+/// Checks a CountingProof with a fresh solver. The unknowns are how often each action has occurred in a run, and the
+/// state class in which each component ends. Every constraint on them holds for any run that has not reached ERROR.
 class CountingCertifier {
 public:
   CountingCertifier(const Network &network, const CountingProof &proof, const Budget &budget)
-      : network(network), proof(proof), rest(network.restRule()), meter(budget),
+      : network(network), proof(proof), endStateRule(network.restRule()), meter(budget),
         numberSort(proof.needsIntegers ? Sort::integer() : Sort::real()), context(terms),
         solver(context, UINT32_MAX, SmtTheory::Linear) {}
 
-  std::optional<bool> excludes(CountedFaults faults);
+  std::optional<bool> excludesFaults(FaultKinds faults);
 
 private:
-  using Pair = std::pair<uint32_t, uint32_t>;
+  using IndexPair = std::pair<uint32_t, uint32_t>;
   /// How one action occurs in one component of the network.
-  struct Use {
-    Term count = nullptr;
-    std::set<Pair> moves; ///< The source and target state classes of the action's transitions.
-    std::vector<Term> offers, failures; ///< The `isInClass` terms of the state classes that enable the action, and of those where it can lead to ERROR.
+  struct ActionUse {
+    Term firingCount = nullptr;
+    std::set<IndexPair> moves; ///< The source and target state classes of the action's transitions.
+    std::vector<Term> enablingClasses, failingClasses; ///< The `isInClass` terms of the state classes that enable the
+                                                       ///< action, and of those where it can lead to ERROR.
   };
-  struct Leaf {
-    std::vector<Use> uses;
-    std::vector<StateId> samples; ///< A representative state of each state class.
-    std::vector<Term> isAt; ///< For each state class, a Boolean that is true if the component is in that class.
+  struct ComponentTerms {
+    std::vector<ActionUse> actionUses;
+    std::vector<StateId> representatives; ///< A representative state of each state class.
+    std::vector<Term> isInClass; ///< For each state class, a Boolean that is true if the component is in that class.
   };
 
-  const Lts &ltsOf(uint32_t leaf) const { return *network.components[leaf].lts; }
-  bool mayRead(uint32_t leaf, StateId state) { return meter.spend(100 * (1 + ltsOf(leaf).successors(state).size())); }
+  const Lts &ltsOf(uint32_t component) const { return *network.components[component].lts; }
+  bool chargeForState(uint32_t component, StateId state) {
+    return meter.spend(100 * (1 + ltsOf(component).successors(state).size()));
+  }
   Term number(int64_t value) { return terms.number(numberSort, DynamicAPInt(value)); }
-  Term newCount();
+  Term newNonNegativeUnknown();
   Term newSum(int64_t start, std::vector<Term> parts);
   Term isBetween(int64_t least, Term value, int64_t greatest);
-  void readRules();
-  bool areAlike(uint32_t leaf, StateId one, StateId other) const;
-  bool readZones(uint32_t leaf);
-  bool readCounter(uint32_t leaf, ArrayRef<int32_t> values);
-  void readFlow(uint32_t leaf);
-  bool readTrap(const CountingProof::Trap &trap);
-  bool readProof();
-  Term standsOtherwise(uint32_t leaf, unsigned standings);
-  Term mustMove();
-  Term hasFault(CountedFaults faults);
+  void addFiringCounts();
+  bool mayShareStateClass(uint32_t component, StateId one, StateId other) const;
+  bool checkAndAddStateClasses(uint32_t component);
+  bool checkAndAddCounter(uint32_t component, ArrayRef<int32_t> values);
+  void addFlowEquations(uint32_t component);
+  bool checkAndAddTrap(const CountingProof::Trap &trap);
+  bool checkAndAddProof();
+  Term hasStatusOutside(uint32_t component, unsigned standings);
+  Term isInvalidEndState();
+  Term hasFault(FaultKinds faults);
 
   const Network &network;
   const CountingProof &proof;
-  RestRule rest;
+  RestRule endStateRule;
   WorkMeter meter;
   Sort numberSort;
   TermContext terms;
   SmtContext context;
   SmtSolver solver;
-  VariableId variables = 0;
-  std::vector<Leaf> leaves;
-  std::vector<std::vector<Pair>> rules; ///< The (component, action) pairs of each synchronization rule.
+  VariableId nextVariableId = 0;
+  std::vector<ComponentTerms> componentTerms;
+  std::vector<std::vector<IndexPair>> ruleParticipants; ///< The (component, action) pairs of each synchronization rule.
 };
 
 } // namespace
 
-Term CountingCertifier::newCount() {
-  Term count = terms.variable(variables++, numberSort);
+Term CountingCertifier::newNonNegativeUnknown() {
+  Term count = terms.variable(nextVariableId++, numberSort);
   solver.add(terms.lessEqual(number(0), count));
   return count;
 }
@@ -81,7 +85,7 @@ Term CountingCertifier::newSum(int64_t start, std::vector<Term> parts) {
   if (parts.empty())
     return number(start);
   parts.push_back(number(start));
-  Term sum = terms.variable(variables++, numberSort);
+  Term sum = terms.variable(nextVariableId++, numberSort);
   solver.add(terms.equal(sum, terms.make(TermOp::Add, parts, numberSort)));
   return sum;
 }
@@ -90,28 +94,28 @@ Term CountingCertifier::isBetween(int64_t least, Term value, int64_t greatest) {
   return terms.andOf({terms.lessEqual(number(least), value), terms.lessEqual(value, number(greatest))});
 }
 
-void CountingCertifier::readRules() {
+void CountingCertifier::addFiringCounts() {
   DenseMap<LabelId, uint32_t> ruleOf;
-  for (uint32_t leaf = 0; leaf < network.components.size(); ++leaf) {
-    const Alphabet &alphabet = ltsOf(leaf).alphabet();
-    leaves.emplace_back().uses.resize(alphabet.size() + 1);
-    rules.emplace_back().emplace_back(leaf, TauAction);
+  for (uint32_t component = 0; component < network.components.size(); ++component) {
+    const Alphabet &alphabet = ltsOf(component).alphabet();
+    componentTerms.emplace_back().actionUses.resize(alphabet.size() + 1);
+    ruleParticipants.emplace_back().emplace_back(component, TauAction);
     for (Action action = 1; action <= alphabet.size(); ++action) {
-      auto [entry, isNew] = ruleOf.try_emplace(alphabet.label(action), rules.size());
+      auto [entry, isNew] = ruleOf.try_emplace(alphabet.label(action), ruleParticipants.size());
       if (isNew)
-        rules.emplace_back();
-      rules[entry->second].emplace_back(leaf, action);
+        ruleParticipants.emplace_back();
+      ruleParticipants[entry->second].emplace_back(component, action);
     }
   }
-  for (const std::vector<Pair> &rule : rules) {
-    Term count = newCount();
-    for (auto [leaf, action] : rule)
-      leaves[leaf].uses[action].count = count;
+  for (const std::vector<IndexPair> &rule : ruleParticipants) {
+    Term count = newNonNegativeUnknown();
+    for (auto [component, action] : rule)
+      componentTerms[leaf].actionUses[action].firingCount = count;
   }
 }
 
-bool CountingCertifier::areAlike(uint32_t leaf, StateId one, StateId other) const {
-  const Lts &lts = ltsOf(leaf);
+bool CountingCertifier::mayShareStateClass(uint32_t component, StateId one, StateId other) const {
+  const Lts &lts = ltsOf(component);
   auto isCovered = [&](StateId state, StateId by) {
     return all_of(lts.successors(state), [&](Transition step) {
       ArrayRef<Transition> matches = lts.successors(by, step.action);
@@ -119,55 +123,55 @@ bool CountingCertifier::areAlike(uint32_t leaf, StateId one, StateId other) cons
     });
   };
   return isCovered(one, other) && isCovered(other, one) &&
-         rest.standing(leaf, lts, one) == rest.standing(leaf, lts, other);
+         endStateRule.statusOf(component, lts, one) == endStateRule.statusOf(component, lts, other);
 }
 
-bool CountingCertifier::readZones(uint32_t leaf) {
-  const Lts &lts = ltsOf(leaf);
-  const std::vector<uint32_t> &zoneOf = proof.leaves[leaf].zoneOf;
-  if (zoneOf.size() != lts.stateCount() || *llvm::max_element(zoneOf) >= lts.stateCount())
+bool CountingCertifier::checkAndAddStateClasses(uint32_t component) {
+  const Lts &lts = ltsOf(component);
+  const std::vector<uint32_t> &classOfState = proof.components[component].classOfState;
+  if (classOfState.size() != lts.stateCount() || *llvm::max_element(classOfState) >= lts.stateCount())
     return false;
-  Leaf &own = leaves[leaf];
-  own.samples.assign(*llvm::max_element(zoneOf) + 1, ErrorState);
+  ComponentTerms &own = componentTerms[component];
+  own.representatives.assign(*llvm::max_element(classOfState) + 1, ErrorState);
   for (StateId state = 0; state < lts.stateCount(); ++state) {
-    StateId &sample = own.samples[zoneOf[state]];
+    StateId &sample = own.representatives[classOfState[state]];
     sample = std::min(sample, state);
-    if (!mayRead(leaf, state) || !areAlike(leaf, state, sample))
+    if (!chargeForState(component, state) || !mayShareStateClass(component, state, sample))
       return false;
     for (Transition step : lts.successors(state))
       if (step.target != ErrorState)
-        own.uses[step.action].moves.insert({zoneOf[state], zoneOf[step.target]});
+        own.actionUses[step.action].moves.insert({classOfState[state], classOfState[step.target]});
   }
-  for (StateId sample : own.samples) {
+  for (StateId sample : own.representatives) {
     if (sample == ErrorState)
       return false;
-    own.isAt.push_back(terms.variable(variables++, Sort::boolean()));
+    own.isInClass.push_back(terms.variable(nextVariableId++, Sort::boolean()));
     for (Transition step : lts.successors(sample)) {
-      own.uses[step.action].offers.push_back(own.isAt.back());
+      own.actionUses[step.action].enablingClasses.push_back(own.isInClass.back());
       if (step.target == ErrorState)
-        own.uses[step.action].failures.push_back(own.isAt.back());
+        own.actionUses[step.action].failingClasses.push_back(own.isInClass.back());
     }
   }
-  solver.add(terms.orOf(own.isAt));
-  for (const Use &use : own.uses)
+  solver.add(terms.orOf(own.isInClass));
+  for (const ActionUse &use : own.actionUses)
     if (use.moves.empty())
-      solver.add(terms.equal(use.count, number(0)));
+      solver.add(terms.equal(use.firingCount, number(0)));
   return true;
 }
 
-bool CountingCertifier::readCounter(uint32_t leaf, ArrayRef<int32_t> values) {
-  const Lts &lts = ltsOf(leaf);
-  const Leaf &own = leaves[leaf];
+bool CountingCertifier::checkAndAddCounter(uint32_t component, ArrayRef<int32_t> values) {
+  const Lts &lts = ltsOf(component);
+  const ComponentTerms &own = componentTerms[component];
   if (values.size() != lts.stateCount())
     return false;
   std::map<Action, int64_t> effects;
-  std::vector<int32_t> least(own.isAt.size(), INT32_MAX), greatest(own.isAt.size(), INT32_MIN);
+  std::vector<int32_t> least(own.isInClass.size(), INT32_MAX), greatest(own.isInClass.size(), INT32_MIN);
   for (StateId state = 0; state < lts.stateCount(); ++state) {
-    if (!mayRead(leaf, state))
+    if (!chargeForState(component, state))
       return false;
-    uint32_t zone = proof.leaves[leaf].zoneOf[state];
-    least[zone] = std::min(least[zone], values[state]);
-    greatest[zone] = std::max(greatest[zone], values[state]);
+    uint32_t stateClass = proof.components[component].classOfState[state];
+    least[stateClass] = std::min(least[stateClass], values[state]);
+    greatest[stateClass] = std::max(greatest[stateClass], values[state]);
     for (Transition step : lts.successors(state)) {
       if (step.target == ErrorState)
         continue;
@@ -179,51 +183,54 @@ bool CountingCertifier::readCounter(uint32_t leaf, ArrayRef<int32_t> values) {
   std::vector<Term> changes;
   changes.reserve(effects.size());
   for (auto [action, effect] : effects)
-    changes.push_back(terms.multiply(number(effect), own.uses[action].count));
+    changes.push_back(terms.multiply(number(effect), own.actionUses[action].firingCount));
   Term value = newSum(values[Lts::initial()], std::move(changes));
   solver.add(isBetween(*llvm::min_element(least), value, *llvm::max_element(greatest)));
-  for (uint32_t zone = 0; zone < own.isAt.size(); ++zone)
-    solver.add(terms.implies(own.isAt[zone], isBetween(least[zone], value, greatest[zone])));
+  for (uint32_t stateClass = 0; stateClass < own.isInClass.size(); ++stateClass)
+    solver.add(terms.implies(own.isInClass[stateClass], isBetween(least[stateClass], value, greatest[stateClass])));
   return true;
 }
 
-void CountingCertifier::readFlow(uint32_t leaf) {
-  const Leaf &own = leaves[leaf];
-  std::vector<std::vector<Term>> changes(own.isAt.size());
-  for (const Use &use : own.uses) {
+void CountingCertifier::addFlowEquations(uint32_t component) {
+  const ComponentTerms &own = componentTerms[component];
+  std::vector<std::vector<Term>> changes(own.isInClass.size());
+  for (const ActionUse &use : own.actionUses) {
     std::vector<Term> shares;
     for (auto [source, target] : use.moves) {
-      shares.push_back(use.moves.size() == 1 ? use.count : newCount());
+      shares.push_back(use.moves.size() == 1 ? use.firingCount : newNonNegativeUnknown());
       changes[source].push_back(terms.multiply(number(-1), shares.back()));
       changes[target].push_back(shares.back());
     }
     if (shares.size() > 1)
-      solver.add(terms.equal(use.count, newSum(0, std::move(shares))));
+      solver.add(terms.equal(use.firingCount, newSum(0, std::move(shares))));
   }
-  for (uint32_t zone = 0; zone < own.isAt.size(); ++zone) {
-    Term tokens = newSum(zone == proof.leaves[leaf].zoneOf[Lts::initial()], std::move(changes[zone]));
+  for (uint32_t stateClass = 0; stateClass < own.isInClass.size(); ++stateClass) {
+    Term tokens =
+        newSum(stateClass == proof.components[component].classOfState[Lts::initial()], std::move(changes[stateClass]));
     solver.add(isBetween(0, tokens, 1));
-    solver.add(terms.implies(own.isAt[zone], terms.lessEqual(number(1), tokens)));
-    solver.add(terms.orOf({own.isAt[zone], terms.lessEqual(tokens, number(0))}));
+    solver.add(terms.implies(own.isInClass[stateClass], terms.lessEqual(number(1), tokens)));
+    solver.add(terms.orOf({own.isInClass[stateClass], terms.lessEqual(tokens, number(0))}));
   }
 }
 
-/// Checks that some component starts in the trap and that no step can leave the trap empty, and then asserts that some component is in the trap. A step empties a trap only if one participant leaves it and all participants end outside it.
-bool CountingCertifier::readTrap(const CountingProof::Trap &trap) {
+/// Checks that some component starts in the trap and that no step can leave the trap empty, and then asserts that some
+/// component is in the trap. A step empties a trap only if one participant leaves it and all participants end outside
+/// it.
+bool CountingCertifier::checkAndAddTrap(const CountingProof::Trap &trap) {
   std::vector<Term> cases;
   bool holdsAtStart = false;
-  for (auto [leaf, zone] : trap) {
-    if (leaf >= leaves.size() || zone >= leaves[leaf].isAt.size())
+  for (auto [component, stateClass] : trap) {
+    if (leaf >= componentTerms.size() || zone >= componentTerms[leaf].isInClass.size())
       return false;
-    holdsAtStart |= zone == proof.leaves[leaf].zoneOf[Lts::initial()];
-    cases.push_back(leaves[leaf].isAt[zone]);
+    holdsAtStart |= zone == proof.components[leaf].classOfState[Lts::initial()];
+    cases.push_back(componentTerms[leaf].isInClass[zone]);
   }
-  std::set<Pair> members(trap.begin(), trap.end());
-  for (const std::vector<Pair> &rule : rules) {
+  std::set<IndexPair> members(trap.begin(), trap.end());
+  for (const std::vector<IndexPair> &rule : ruleParticipants) {
     bool oneCanLeave = false, allCanEndOutside = true;
-    for (auto [leaf, action] : rule) {
+    for (auto [component, action] : rule) {
       bool canEndOutside = false;
-      for (auto [source, target] : leaves[leaf].uses[action].moves)
+      for (auto [source, target] : componentTerms[leaf].actionUses[action].moves)
         if (!members.contains({leaf, target})) {
           canEndOutside = true;
           oneCanLeave |= members.contains({leaf, source});
@@ -238,50 +245,51 @@ bool CountingCertifier::readTrap(const CountingProof::Trap &trap) {
 }
 
 /// Checks each part of the proof and adds its constraints. Returns false if one is wrong, or the budget runs out.
-bool CountingCertifier::readProof() {
-  if (network.observer || proof.leaves.size() != network.components.size())
+bool CountingCertifier::checkAndAddProof() {
+  if (network.observer || proof.components.size() != network.components.size())
     return false;
-  readRules();
-  for (uint32_t leaf = 0; leaf < leaves.size(); ++leaf) {
-    if (!readZones(leaf))
+  addFiringCounts();
+  for (uint32_t component = 0; component < componentTerms.size(); ++component) {
+    if (!checkAndAddStateClasses(component))
       return false;
-    for (const std::vector<int32_t> &values : proof.leaves[leaf].counters)
-      if (!readCounter(leaf, values))
+    for (const std::vector<int32_t> &values : proof.components[component].counterValues)
+      if (!checkAndAddCounter(component, values))
         return false;
-    if (proof.leaves[leaf].hasFlowEquations)
-      readFlow(leaf);
+    if (proof.components[component].hasFlowEquations)
+      addFlowEquations(component);
   }
-  return all_of(proof.traps, [this](const CountingProof::Trap &trap) { return readTrap(trap); });
+  return all_of(proof.traps, [this](const CountingProof::Trap &trap) { return checkAndAddTrap(trap); });
 }
 
-Term CountingCertifier::standsOtherwise(uint32_t leaf, unsigned standings) {
+Term CountingCertifier::hasStatusOutside(uint32_t component, unsigned standings) {
   std::vector<Term> cases;
-  for (uint32_t zone = 0; zone < leaves[leaf].isAt.size(); ++zone)
-    if (!(rest.standing(leaf, ltsOf(leaf), leaves[leaf].samples[zone]) & standings))
-      cases.push_back(leaves[leaf].isAt[zone]);
+  for (uint32_t stateClass = 0; stateClass < componentTerms[component].isInClass.size(); ++stateClass)
+    if (!(endStateRule.statusOf(component, ltsOf(component), componentTerms[component].representatives[stateClass]) &
+          standings))
+      cases.push_back(componentTerms[component].isInClass[stateClass]);
   return terms.orOf(cases);
 }
 
-Term CountingCertifier::mustMove() {
-  std::vector<Term> reasons{terms.boolean(!rest.isPossible())};
-  for (uint32_t leaf = 0; leaf < leaves.size(); ++leaf)
-    reasons.push_back(standsOtherwise(leaf, rest.allowed(leaf)));
-  for (const RestRule::Cover &cover : rest.covers()) {
+Term CountingCertifier::isInvalidEndState() {
+  std::vector<Term> reasons{terms.boolean(!endStateRule.isSatisfiable())};
+  for (uint32_t component = 0; component < componentTerms.size(); ++component)
+    reasons.push_back(hasStatusOutside(component, endStateRule.allowedStatuses(component)));
+  for (const RestRule::StatusClause &cover : endStateRule.clauses()) {
     std::vector<Term> misses;
-    for (auto [leaf, standing] : cover)
-      misses.push_back(standsOtherwise(leaf, standing));
+    for (auto [component, standing] : cover)
+      misses.push_back(hasStatusOutside(leaf, standing));
     reasons.push_back(terms.andOf(misses));
   }
   return terms.orOf(reasons);
 }
 
-Term CountingCertifier::hasFault(CountedFaults faults) {
-  std::vector<Term> cases, stuck{terms.boolean(faults.deadlock), mustMove()};
-  for (const std::vector<Pair> &rule : rules) {
+Term CountingCertifier::hasFault(FaultKinds faults) {
+  std::vector<Term> cases, stuck{terms.boolean(faults.deadlock), isInvalidEndState()};
+  for (const std::vector<IndexPair> &rule : ruleParticipants) {
     std::vector<Term> offers, failures;
-    for (auto [leaf, action] : rule) {
-      offers.push_back(terms.orOf(leaves[leaf].uses[action].offers));
-      append_range(failures, leaves[leaf].uses[action].failures);
+    for (auto [component, action] : rule) {
+      offers.push_back(terms.orOf(componentTerms[leaf].actionUses[action].enablingClasses));
+      append_range(failures, componentTerms[leaf].actionUses[action].failingClasses);
     }
     stuck.push_back(terms.notOf(terms.andOf(offers)));
     if (faults.error)
@@ -291,17 +299,17 @@ Term CountingCertifier::hasFault(CountedFaults faults) {
   return terms.orOf(cases);
 }
 
-std::optional<bool> CountingCertifier::excludes(CountedFaults faults) {
-  if (!readProof())
+std::optional<bool> CountingCertifier::excludesFaults(FaultKinds faults) {
+  if (!checkAndAddProof())
     return meter.isStopped() ? std::nullopt : std::optional(false);
   solver.add(hasFault(faults));
   SmtAnswer answer = solver.check(meter.budget);
   return answer == SmtAnswer::Unknown ? std::nullopt : std::optional(answer == SmtAnswer::Unsatisfiable);
 }
 
-std::optional<bool> certifyCounting(const Network &network, CountedFaults faults, const CountingProof &proof,
+std::optional<bool> certifyCounting(const Network &network, FaultKinds faults, const CountingProof &proof,
                                     const Budget &budget) {
-  return CountingCertifier(network, proof, budget).excludes(faults);
+  return CountingCertifier(network, proof, budget).excludesFaults(faults);
 }
 
 } // namespace tenon

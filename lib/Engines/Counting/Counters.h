@@ -11,8 +11,8 @@ namespace tenon::counting {
 /// An integer for each state of an LTS, such that all transitions with the same action change it by the same amount.
 /// Transitions to ERROR are exempt.
 struct Counter {
-  std::vector<int32_t> values;  ///< The value in each state; 0 in the initial state.
-  std::vector<int32_t> effects; ///< How much each action, including tau, changes the counter.
+  std::vector<int32_t> valueInState;   ///< The value in each state; 0 in the initial state.
+  std::vector<int32_t> effectOfAction; ///< How much each action, including tau, changes the counter.
 };
 
 /// Returns a basis of the vector space of an LTS's counters, or of a subspace if there are very many or their values

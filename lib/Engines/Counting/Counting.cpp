@@ -5,6 +5,8 @@
 #include "StateEquation.h"
 #include "Traps.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -13,33 +15,34 @@ using namespace counting;
 
 namespace {
 
-/// Strengthens the state equations until they have no solution: first by adding traps, then by a finer partition of the components' states, then by requiring integer solutions.
+/// Strengthens the state equations until they have no solution: first by adding traps, then by a finer partition of the
+/// components' states, then by requiring integer solutions.
 class CountingProver {
 public:
-  CountingProver(const Network &network, CountedFaults faults, const Budget &budget)
+  CountingProver(const Network &network, FaultKinds faults, const Budget &budget)
       : network(network), faults(faults), meter(budget), context(terms) {}
 
   CountingResult run();
 
 private:
   using Outcome = CountingResult::Outcome;
-  /// How the first and the second attempt partition the states of each LTS. Flow equations are far harder for the solver than counters, so the states of a large LTS are all kept apart only if the QuotientNet stays small.
-  static constexpr ZoneOptions Coarse{.maxExactStates = 64, .maxSize = 200'000};
-  static constexpr ZoneOptions Fine{.maxExactStates = ErrorState, .maxSize = 5'000};
-  static constexpr Work WorkOfStart = 10 * WorkPerMillisecond, WorkOfSize = 4'000, WorkOfZone = 3'000;
+  /// How the first and the second attempt partition the states of each LTS. Flow equations are far harder for the
+  /// solver than counters, so the states of a large LTS are all kept apart only if the QuotientNet stays small.
+  static constexpr PartitionOptions CoarsePartition{.maxUnmergedStates = 64, .maxNetSize = 200'000};
+  static constexpr PartitionOptions FinePartition{.maxUnmergedStates = ErrorState, .maxNetSize = 5'000};
 
-  Outcome refute(Sort numberSort);
+  Outcome solveAndRefineWithTraps(Sort numberSort);
   void showProgress() const;
   CountingProof takeProof(bool needsIntegers);
 
   const Network &network;
-  CountedFaults faults;
+  FaultKinds faults;
   WorkMeter meter;
   TermContext terms;
   SmtContext context;
-  std::optional<ZoneNet> net;
-  std::vector<std::vector<ZoneId>> traps;
-  bool hasFraction = false; ///< True if the last solution that no trap excludes has a non-integer value.
+  std::optional<QuotientNet> net;
+  std::vector<std::vector<StateClassId>> traps;
+  bool isSolutionFractional = false; ///< True if the last solution that no trap excludes has a non-integer value.
 };
 
 } // namespace
@@ -49,12 +52,12 @@ void CountingProver::showProgress() const {
       {.text = "equations with " + std::to_string(traps.size()) + (traps.size() == 1 ? " trap" : " traps")});
 }
 
-CountingProver::Outcome CountingProver::refute(Sort numberSort) {
+CountingProver::Outcome CountingProver::solveAndRefineWithTraps(Sort numberSort) {
   // Charge the work in advance, so that no solver is started if another engine finishes quickly.
-  if (!meter.spend(WorkOfStart + WorkOfSize * net->size))
+  if (!meter.spend(tuning::WorkPerCountingSolverStart + tuning::WorkPerQuotientNetElement * net->size))
     return Outcome::Inconclusive;
   StateEquation equation(*net, faults, context, numberSort);
-  for (const std::vector<ZoneId> &trap : traps)
+  for (const std::vector<StateClassId> &trap : traps)
     equation.addTrap(trap);
   TrapFinder finder(*net, meter);
   for (;;) {
@@ -62,12 +65,13 @@ CountingProver::Outcome CountingProver::refute(Sort numberSort) {
     SmtAnswer answer = equation.solve(meter.budget);
     if (answer != SmtAnswer::Satisfiable)
       return answer == SmtAnswer::Unsatisfiable ? Outcome::Proved : Outcome::Inconclusive;
-    std::vector<ZoneId> occupied = equation.occupiedZones();
-    if (occupied.size() != net->leaves.size() || !meter.spend(WorkOfZone * net->zones.size()))
+    std::vector<StateClassId> occupied = equation.stateClassesInSolution();
+    if (occupied.size() != net->components.size() ||
+        !meter.spend(tuning::WorkPerStateClassInSolution * net->stateClasses.size()))
       return Outcome::Inconclusive;
-    std::vector<ZoneId> trap = finder.findTrapAvoiding(occupied);
+    std::vector<StateClassId> trap = finder.findTrapAvoiding(occupied);
     if (trap.empty()) {
-      hasFraction = equation.hasFraction();
+      isSolutionFractional = equation.hasFractionalSolution();
       return Outcome::HasFaultySolution;
     }
     equation.addTrap(trap);
@@ -78,41 +82,41 @@ CountingProver::Outcome CountingProver::refute(Sort numberSort) {
 CountingProof CountingProver::takeProof(bool needsIntegers) {
   CountingProof proof;
   proof.needsIntegers = needsIntegers;
-  for (ZoneNet::Leaf &leaf : net->leaves) {
-    proof.leaves.push_back({std::move(leaf.zoneOf), {}, leaf.hasFlowEquations});
-    for (uint32_t &zone : proof.leaves.back().zoneOf)
-      zone -= leaf.firstZone;
-    for (Counter &counter : leaf.counters)
-      proof.leaves.back().counters.push_back(std::move(counter.values));
+  for (QuotientNet::ComponentQuotient &component : net->components) {
+    proof.components.push_back({std::move(component.classOfState), {}, component.hasFlowEquations});
+    for (uint32_t &stateClass : proof.components.back().classOfState)
+      stateClass -= component.firstClass;
+    for (Counter &counter : component.counters)
+      proof.components.back().counterValues.push_back(std::move(counter.valueInState));
   }
-  for (const std::vector<ZoneId> &trap : traps) {
+  for (const std::vector<StateClassId> &trap : traps) {
     CountingProof::Trap &members = proof.traps.emplace_back();
-    for (ZoneId zone : trap) {
-      uint32_t leaf = net->zones[zone].leaf;
-      members.emplace_back(leaf, zone - net->leaves[leaf].firstZone);
+    for (StateClassId stateClass : trap) {
+      uint32_t component = net->stateClasses[stateClass].component;
+      members.emplace_back(component, stateClass - net->components[component].firstClass);
     }
   }
   return proof;
 }
 
 CountingResult CountingProver::run() {
-  net = divideIntoZones(network, Coarse, meter);
-  if (!net || net->zones.size() > meter.budget.stateLimit())
+  net = buildQuotientNet(network, CoarsePartition, meter);
+  if (!net || net->stateClasses.size() > meter.budget.stateLimit())
     return {meter.isStopped() ? Outcome::Inconclusive : Outcome::TooLarge};
-  Outcome outcome = refute(Sort::real());
-  if (outcome == Outcome::HasFaultySolution && net->isCoarse)
-    if (std::optional<ZoneNet> finer = divideIntoZones(network, Fine, meter)) {
+  Outcome outcome = solveAndRefineWithTraps(Sort::real());
+  if (outcome == Outcome::HasFaultySolution && net->canBeRefined)
+    if (std::optional<QuotientNet> finer = buildQuotientNet(network, FinePartition, meter)) {
       net = std::move(finer);
       traps.clear();
-      outcome = refute(Sort::real());
+      outcome = solveAndRefineWithTraps(Sort::real());
     }
-  bool needsIntegers = outcome == Outcome::HasFaultySolution && hasFraction;
+  bool needsIntegers = outcome == Outcome::HasFaultySolution && isSolutionFractional;
   if (needsIntegers)
-    outcome = refute(Sort::integer());
+    outcome = solveAndRefineWithTraps(Sort::integer());
   return {outcome, outcome == Outcome::Proved ? takeProof(needsIntegers) : CountingProof()};
 }
 
-CountingResult proveByCounting(const Network &network, CountedFaults faults, const Budget &budget) {
+CountingResult proveByCounting(const Network &network, FaultKinds faults, const Budget &budget) {
   assert(!network.observer && "the equations know only components");
   return CountingProver(network, faults, budget).run();
 }

@@ -6,6 +6,7 @@
 #include "tenon/Core/Solver/Smt.h"
 #include "tenon/Engines/Counting/Counting.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -15,7 +16,7 @@ static bool hasStepToError(const Network &network) {
   return any_of(network.components, [](const Component &component) { return component.lts->hasError(); });
 }
 
-static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults faults) {
+static std::string whyNoProof(CountingResult::Outcome outcome, FaultKinds faults) {
   if (outcome == CountingResult::Outcome::TooLarge)
     return "the components have too many states that are not values of counters";
   if (outcome == CountingResult::Outcome::Inconclusive)
@@ -27,26 +28,27 @@ static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults fau
 /// Returns the work limit for the solver, whose search over unbounded integers may not terminate. The limit is low if
 /// other engines are running, since most proofs are found quickly.
 static Work workLimitFor(const Network &network, const Task &task) {
-  constexpr Work Alone = 25'000 * WorkPerMillisecond;
-  constexpr Work AmongRivals = 300 * WorkPerMillisecond, ForEachLeaf = 5 * WorkPerMillisecond;
-  return task.runsBesideOthers() ? std::min(Alone, AmongRivals + ForEachLeaf * network.components.size()) : Alone;
+  return task.isSecondaryEngine()
+             ? std::min(tuning::MaxCountingWork, tuning::BaseCountingWorkInSchedule +
+                                                     tuning::CountingWorkPerComponent * network.components.size())
+             : tuning::MaxCountingWork;
 }
 
-static Expected<Finding> safetyByCounting(const Network &network, const SafetyAim &aim, const Task &task,
-                                          const Budget &budget) {
+static Expected<Finding> proveSafetyByCounting(const Network &network, const SafetyAim &aim, const Task &task,
+                                               const Budget &budget) {
   Work patience = workLimitFor(network, task);
   Work most =
-      task.maxStates == 0 ? patience : std::min(patience, SaturatingMultiply(task.maxStates, WorkPerLimitState));
+      task.maxStates == 0 ? patience : std::min(patience, SaturatingMultiply(task.maxStates, WorkPerAllowedState));
   Budget own;
   own.inherit(budget);
   own.limitWork(most);
   own.onProgress = budget.onProgress;
-  CountedFaults faults{aim.wantError, aim.wantDeadlock};
+  FaultKinds faults{aim.wantError, aim.wantDeadlock};
   CountingResult result = proveByCounting(network, faults, own);
   SafetySearch search;
   if (result.outcome == CountingResult::Outcome::Proved) {
-    Finding finding{.found = search};
-    if (task.certifies())
+    Finding finding{.result = search};
+    if (task.wantsCertification())
       finding.certificate = [network, faults, proof = std::move(result.proof)](const Budget &limits) {
         return certifyCounting(network, faults, proof, limits);
       };
@@ -55,16 +57,17 @@ static Expected<Finding> safetyByCounting(const Network &network, const SafetyAi
   search.limit = most < patience ? own.exceeded() : budget.exceeded();
   if (search.limit == Budget::Limit::None)
     return problem(whyNoProof(result.outcome, {faults.error && hasStepToError(network), faults.deadlock}));
-  return Finding{.found = search, .limit = search.limit};
+  return Finding{.result = search, .limit = search.limit};
 }
 
-/// Proves an LTL formula by showing that its monitor for bad prefixes never fails. There is no certificate, because the equations do not show that the monitor matches the formula.
-static Expected<Finding> formulaByCounting(const Lts &monitor, const Task &task, const Budget &budget) {
+/// Proves an LTL formula by showing that its monitor for bad prefixes never fails. There is no certificate, because the
+/// equations do not show that the monitor matches the formula.
+static Expected<Finding> proveFormulaByCounting(const Lts &monitor, const Task &task, const Budget &budget) {
   std::string refusal;
   Expected<AcceptanceSearch> search = searchBadPrefix(*task.network, monitor, [&](const Network &watched) {
-    Expected<Finding> finding = safetyByCounting(watched, {}, task, budget);
+    Expected<Finding> finding = proveSafetyByCounting(watched, {}, task, budget);
     if (finding)
-      return std::get<SafetySearch>(finding->found);
+      return std::get<SafetySearch>(finding->result);
     refusal = toString(finding.takeError());
     SafetySearch open;
     open.limit = Budget::Limit::States;
@@ -74,7 +77,7 @@ static Expected<Finding> formulaByCounting(const Lts &monitor, const Task &task,
     return search.takeError();
   if (!refusal.empty())
     return problem(refusal);
-  return Finding{.found = *search, .limit = search->limit};
+  return Finding{.result = *search, .limit = search->limit};
 }
 
 namespace {
@@ -105,8 +108,8 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
-      return safetyByCounting(*task.network, *aim, task, budget);
-    return formulaByCounting(*std::get<FormulaAim>(task.aim).monitor, task, budget);
+      return proveSafetyByCounting(*task.network, *aim, task, budget);
+    return proveFormulaByCounting(*std::get<FormulaAim>(task.aim).monitor, task, budget);
   }
 };
 

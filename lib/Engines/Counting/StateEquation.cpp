@@ -2,21 +2,24 @@
 
 #include "StateEquation.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
 
 namespace tenon::counting {
 
-StateEquation::StateEquation(const ZoneNet &net, CountedFaults faults, SmtContext &context, Sort numberSort)
+StateEquation::StateEquation(const QuotientNet &net, FaultKinds faults, SmtContext &context, Sort numberSort)
     : net(net), terms(context.terms()), numberSort(numberSort), solver(context, DefaultSmtEffort, SmtTheory::Linear),
-      isOccupied(net.zones.size()) {
-  for (const std::vector<uint32_t> &roles : net.rules) {
-    bool isBlocked = any_of(roles, [&](uint32_t role) { return net.roles[role].moves.empty(); });
+      isClassOccupied(net.stateClasses.size()) {
+  for (const std::vector<uint32_t> &participants : net.participantsOfRule) {
+    bool isBlocked =
+        any_of(participants, [&](uint32_t participant) { return net.participants[participant].moves.empty(); });
     firingCounts.push_back(isBlocked ? constant(0) : addUnknown(0));
   }
-  for (const ZoneNet::Leaf &leaf : net.leaves)
-    addLeaf(leaf);
+  for (const QuotientNet::ComponentQuotient &component : net.components)
+    addComponentConstraints(component);
   Term never = terms.boolean(false);
   solver.add(terms.orOf({faults.error ? errorCondition() : never, faults.deadlock ? isDeadlock() : never}));
 }
@@ -37,29 +40,30 @@ Term StateEquation::addUnknown(int64_t least) {
   return unknowns.back();
 }
 
-ZoneNet::Range StateEquation::wholeRange(const ZoneNet::Leaf &leaf, size_t index) const {
-  ZoneNet::Range whole;
-  for (ZoneId zone = leaf.firstZone; zone < leaf.endZone; ++zone) {
-    whole.least = std::min(whole.least, net.zones[zone].ranges[index].least);
-    whole.greatest = std::max(whole.greatest, net.zones[zone].ranges[index].greatest);
+QuotientNet::CounterRange StateEquation::rangeOfCounter(const QuotientNet::ComponentQuotient &component,
+                                                        size_t index) const {
+  QuotientNet::CounterRange whole;
+  for (StateClassId stateClass = component.firstClass; stateClass < component.endClass; ++stateClass) {
+    whole.least = std::min(whole.least, net.stateClasses[stateClass].counterRanges[index].least);
+    whole.greatest = std::max(whole.greatest, net.stateClasses[stateClass].counterRanges[index].greatest);
   }
   return whole;
 }
 
 /// Adds the equation for one counter of a component, and returns the unknown for the counter's value.
-Term StateEquation::addCounter(const ZoneNet::Leaf &leaf, size_t index) {
+Term StateEquation::addCounterEquation(const QuotientNet::ComponentQuotient &component, size_t index) {
   std::vector<Term> changes;
-  for (uint32_t role = leaf.firstRole; role < leaf.endRole; ++role)
-    if (int32_t effect = leaf.counters[index].effects[role - leaf.firstRole])
-      changes.push_back(terms.multiply(constant(effect), firingCounts[net.roles[role].rule]));
-  ZoneNet::Range whole = wholeRange(leaf, index);
+  for (uint32_t participant = component.firstParticipant; participant < component.endParticipant; ++participant)
+    if (int32_t effect = component.counters[index].effectOfAction[participant - component.firstParticipant])
+      changes.push_back(terms.multiply(constant(effect), firingCounts[net.participants[participant].rule]));
+  QuotientNet::CounterRange whole = rangeOfCounter(component, index);
   Term value = addUnknown(whole.least);
   solver.add(terms.lessEqual(value, constant(whole.greatest)));
   solver.add(terms.equal(value, sumOf(changes)));
   return value;
 }
 
-Term StateEquation::isWithin(Term value, ZoneNet::Range range, ZoneNet::Range known) {
+Term StateEquation::isWithin(Term value, QuotientNet::CounterRange range, QuotientNet::CounterRange known) {
   std::vector<Term> bounds;
   if (range.least != known.least)
     bounds.push_back(terms.lessEqual(constant(range.least), value));
@@ -68,116 +72,125 @@ Term StateEquation::isWithin(Term value, ZoneNet::Range range, ZoneNet::Range kn
   return terms.andOf(bounds);
 }
 
-/// Adds the flow equations: a component has left each state class as often as it has entered it, except for the class that it is in now.
-void StateEquation::addFlow(const ZoneNet::Leaf &leaf) {
-  std::vector<std::vector<Term>> balances(leaf.endZone - leaf.firstZone);
-  balances[leaf.zoneOf[Lts::initial()] - leaf.firstZone].push_back(constant(1));
-  for (const ZoneNet::Role &role : ArrayRef(net.roles).slice(leaf.firstRole, leaf.endRole - leaf.firstRole)) {
+/// Adds the flow equations: a component has left each state class as often as it has entered it, except for the class
+/// that it is in now.
+void StateEquation::addFlowEquations(const QuotientNet::ComponentQuotient &component) {
+  std::vector<std::vector<Term>> balances(component.endClass - component.firstClass);
+  balances[component.classOfState[Lts::initial()] - component.firstClass].push_back(constant(1));
+  for (const QuotientNet::RuleParticipant &participant :
+       ArrayRef(net.participants)
+           .slice(component.firstParticipant, component.endParticipant - component.firstParticipant)) {
     std::vector<Term> counts;
-    for (auto [source, target] : role.moves) {
+    for (auto [source, target] : participant.moves) {
       if (source == target)
         continue;
-      counts.push_back(role.moves.size() == 1 ? firingCounts[role.rule] : addUnknown(0));
-      balances[target - leaf.firstZone].push_back(counts.back());
-      balances[source - leaf.firstZone].push_back(terms.multiply(constant(-1), counts.back()));
+      counts.push_back(participant.moves.size() == 1 ? firingCounts[participant.rule] : addUnknown(0));
+      balances[target - component.firstClass].push_back(counts.back());
+      balances[source - component.firstClass].push_back(terms.multiply(constant(-1), counts.back()));
     }
-    bool hasLoop = counts.size() < role.moves.size();
+    bool hasLoop = counts.size() < participant.moves.size();
     Term all = sumOf(counts);
-    if (role.moves.size() > 1 && !counts.empty())
-      solver.add(hasLoop ? terms.lessEqual(all, firingCounts[role.rule]) : terms.equal(all, firingCounts[role.rule]));
+    if (participant.moves.size() > 1 && !counts.empty())
+      solver.add(hasLoop ? terms.lessEqual(all, firingCounts[participant.rule])
+                         : terms.equal(all, firingCounts[participant.rule]));
   }
-  for (ZoneId zone = leaf.firstZone; zone < leaf.endZone; ++zone) {
+  for (StateClassId stateClass = component.firstClass; stateClass < component.endClass; ++stateClass) {
     Term balance = addUnknown(0);
-    solver.add(terms.equal(balance, sumOf(balances[zone - leaf.firstZone])));
-    isOccupied[zone] = terms.lessEqual(constant(1), balance);
-    solver.add(terms.orOf({isOccupied[zone], terms.lessEqual(balance, constant(0))}));
+    solver.add(terms.equal(balance, sumOf(balances[stateClass - component.firstClass])));
+    isClassOccupied[stateClass] = terms.lessEqual(constant(1), balance);
+    solver.add(terms.orOf({isClassOccupied[stateClass], terms.lessEqual(balance, constant(0))}));
   }
 }
 
-void StateEquation::addLeaf(const ZoneNet::Leaf &leaf) {
-  if (leaf.hasFlowEquations)
-    addFlow(leaf);
-  for (size_t index = 0; index < leaf.counters.size(); ++index) {
-    Term value = addCounter(leaf, index);
-    ZoneNet::Range whole = wholeRange(leaf, index);
-    for (ZoneId zone = leaf.firstZone; zone < leaf.endZone; ++zone) {
-      Term fits = isWithin(value, net.zones[zone].ranges[index], whole);
-      if (leaf.hasFlowEquations)
-        solver.add(terms.implies(isOccupied[zone], fits));
+void StateEquation::addComponentConstraints(const QuotientNet::ComponentQuotient &component) {
+  if (component.hasFlowEquations)
+    addFlowEquations(component);
+  for (size_t index = 0; index < component.counters.size(); ++index) {
+    Term value = addCounterEquation(component, index);
+    QuotientNet::CounterRange whole = rangeOfCounter(component, index);
+    for (StateClassId stateClass = component.firstClass; stateClass < component.endClass; ++stateClass) {
+      Term fits = isWithin(value, net.stateClasses[stateClass].counterRanges[index], whole);
+      if (component.hasFlowEquations)
+        solver.add(terms.implies(isClassOccupied[stateClass], fits));
       else
-        isOccupied[zone] = fits;
+        isClassOccupied[stateClass] = fits;
     }
   }
-  solver.add(terms.orOf(ArrayRef(isOccupied).slice(leaf.firstZone, leaf.endZone - leaf.firstZone)));
+  solver.add(
+      terms.orOf(ArrayRef(isClassOccupied).slice(component.firstClass, component.endClass - component.firstClass)));
 }
 
 //===----------------------------------------------------------------------===//
 // Faults
 //===----------------------------------------------------------------------===//
 
-Term StateEquation::inAnyOf(ArrayRef<ZoneId> zones) {
+Term StateEquation::isAnyClassOccupied(ArrayRef<StateClassId> stateClasses) {
   std::vector<Term> cases;
-  for (ZoneId zone : zones)
-    cases.push_back(isOccupied[zone]);
+  for (StateClassId stateClass : stateClasses)
+    cases.push_back(isClassOccupied[stateClass]);
   return terms.orOf(cases);
 }
 
-/// Returns the condition that a component is in one of the sorted `stateClasses`. Lists the other classes and negates, if that is shorter.
-Term StateEquation::isIn(uint32_t leaf, ArrayRef<ZoneId> zones) {
-  ZoneId first = net.leaves[leaf].firstZone, end = net.leaves[leaf].endZone;
-  if (2 * zones.size() < end - first)
-    return inAnyOf(zones);
-  std::vector<ZoneId> others;
-  for (ZoneId zone = first; zone < end; ++zone)
-    if (!llvm::binary_search(zones, zone))
-      others.push_back(zone);
-  return terms.notOf(inAnyOf(others));
+/// Returns the condition that a component is in one of the sorted `stateClasses`. Lists the other classes and negates,
+/// if that is shorter.
+Term StateEquation::isComponentInClasses(uint32_t component, ArrayRef<StateClassId> stateClasses) {
+  StateClassId first = net.components[component].firstClass, end = net.components[component].endClass;
+  if (2 * stateClasses.size() < end - first)
+    return isAnyClassOccupied(stateClasses);
+  std::vector<StateClassId> others;
+  for (StateClassId stateClass = first; stateClass < end; ++stateClass)
+    if (!llvm::binary_search(stateClasses, stateClass))
+      others.push_back(stateClass);
+  return terms.notOf(isAnyClassOccupied(others));
 }
 
-Term StateEquation::hasRestStanding(uint32_t leaf, unsigned standings) {
-  std::vector<ZoneId> zones;
-  for (ZoneId zone = net.leaves[leaf].firstZone; zone < net.leaves[leaf].endZone; ++zone)
-    if (net.zones[zone].standing & standings)
-      zones.push_back(zone);
-  return isIn(leaf, zones);
+Term StateEquation::hasEndStateStatus(uint32_t component, unsigned standings) {
+  std::vector<StateClassId> stateClasses;
+  for (StateClassId stateClass = net.components[component].firstClass; stateClass < net.components[component].endClass;
+       ++stateClass)
+    if (net.stateClasses[stateClass].endStateStatus & standings)
+      stateClasses.push_back(stateClass);
+  return isComponentInClasses(component, stateClasses);
 }
 
-Term StateEquation::isEnabled(ArrayRef<uint32_t> roles) {
+Term StateEquation::isEnabled(ArrayRef<uint32_t> participants) {
   std::vector<Term> offers;
-  for (uint32_t role : roles)
-    offers.push_back(isIn(net.roles[role].leaf, net.roles[role].offeringZones));
+  for (uint32_t participant : participants)
+    offers.push_back(
+        isComponentInClasses(net.participants[participant].component, net.participants[participant].enablingClasses));
   return terms.andOf(offers);
 }
 
-Term StateEquation::mayRest() {
-  std::vector<Term> conditions{terms.boolean(net.rest.isPossible())};
-  for (uint32_t leaf = 0; leaf < net.leaves.size(); ++leaf)
-    conditions.push_back(hasRestStanding(leaf, net.rest.allowed(leaf)));
-  for (const RestRule::Cover &cover : net.rest.covers()) {
+Term StateEquation::isValidEndState() {
+  std::vector<Term> conditions{terms.boolean(net.endStateRule.isSatisfiable())};
+  for (uint32_t component = 0; component < net.components.size(); ++component)
+    conditions.push_back(hasEndStateStatus(component, net.endStateRule.allowedStatuses(component)));
+  for (const RestRule::StatusClause &cover : net.endStateRule.clauses()) {
     std::vector<Term> members;
-    for (auto [leaf, standing] : cover)
-      members.push_back(hasRestStanding(leaf, standing));
+    for (auto [component, standing] : cover)
+      members.push_back(hasEndStateStatus(leaf, standing));
     conditions.push_back(terms.orOf(members));
   }
   return terms.andOf(conditions);
 }
 
 Term StateEquation::isDeadlock() {
-  std::vector<Term> conditions{terms.notOf(mayRest())};
-  for (const std::vector<uint32_t> &roles : net.rules)
-    conditions.push_back(terms.notOf(isEnabled(roles)));
+  std::vector<Term> conditions{terms.notOf(isValidEndState())};
+  for (const std::vector<uint32_t> &participants : net.participantsOfRule)
+    conditions.push_back(terms.notOf(isEnabled(participants)));
   return terms.andOf(conditions);
 }
 
 Term StateEquation::errorCondition() {
   std::vector<Term> cases;
-  for (const std::vector<uint32_t> &roles : net.rules) {
+  for (const std::vector<uint32_t> &participants : net.participantsOfRule) {
     std::vector<Term> failures;
-    for (uint32_t role : roles)
-      if (!net.roles[role].failingZones.empty())
-        failures.push_back(isIn(net.roles[role].leaf, net.roles[role].failingZones));
+    for (uint32_t participant : participants)
+      if (!net.participants[participant].failingClasses.empty())
+        failures.push_back(isComponentInClasses(net.participants[participant].component,
+                                                net.participants[participant].failingClasses));
     if (!failures.empty())
-      cases.push_back(terms.andOf({terms.orOf(failures), isEnabled(roles)}));
+      cases.push_back(terms.andOf({terms.orOf(failures), isEnabled(participants)}));
   }
   return terms.orOf(cases);
 }
@@ -186,10 +199,11 @@ Term StateEquation::errorCondition() {
 // Solutions
 //===----------------------------------------------------------------------===//
 
-/// Calls the solver repeatedly with a growing effort limit, so that it eventually finishes. Each call restarts the search but keeps the learned clauses.
+/// Calls the solver repeatedly with a growing effort limit, so that it eventually finishes. Each call restarts the
+/// search but keeps the learned clauses.
 SmtAnswer StateEquation::solve(const Budget &budget) {
-  constexpr uint64_t FirstSlice = 50'000, EffortOfReading = 20;
-  for (uint64_t slice = FirstSlice + EffortOfReading * net.size; slice < UINT32_MAX; slice += slice / 4) {
+  for (uint64_t slice = tuning::FirstCountingSolverEffort + tuning::EffortPerQuotientNetElement * net.size;
+       slice < UINT32_MAX; slice += slice / 4) {
     solver.setEffort(slice);
     SmtAnswer answer = solver.check(budget);
     if (answer != SmtAnswer::Unknown || budget.exceeded() != Budget::Limit::None)
@@ -198,18 +212,19 @@ SmtAnswer StateEquation::solve(const Budget &budget) {
   return SmtAnswer::Unknown;
 }
 
-std::vector<ZoneId> StateEquation::occupiedZones() const {
-  std::vector<ZoneId> zones;
-  for (const ZoneNet::Leaf &leaf : net.leaves)
-    for (ZoneId zone = leaf.firstZone; zone < leaf.endZone; ++zone)
-      if (std::optional<DataValue> value = solver.value(isOccupied[zone]); value && value->scalar().numerator != 0) {
-        zones.push_back(zone);
+std::vector<StateClassId> StateEquation::stateClassesInSolution() const {
+  std::vector<StateClassId> stateClasses;
+  for (const QuotientNet::ComponentQuotient &component : net.components)
+    for (StateClassId stateClass = component.firstClass; stateClass < component.endClass; ++stateClass)
+      if (std::optional<DataValue> value = solver.value(isClassOccupied[stateClass]);
+          value && value->scalar().numerator != 0) {
+        stateClasses.push_back(stateClass);
         break;
       }
-  return zones;
+  return stateClasses;
 }
 
-bool StateEquation::hasFraction() const {
+bool StateEquation::hasFractionalSolution() const {
   return any_of(unknowns, [this](Term unknown) {
     std::optional<DataValue> value = solver.value(unknown);
     return value && value->scalar().denominator != 1;

@@ -6,83 +6,84 @@ using namespace llvm;
 
 namespace tenon::counting {
 
-TrapFinder::TrapFinder(const ZoneNet &net, WorkMeter &meter)
-    : net(net), meter(meter), incomingMoves(net.zones.size()), exitCounts(net.roles.size()),
-      isRemoved(net.zones.size()), initialZoneCount(net.leaves.size()) {
-  for (uint32_t role = 0; role < net.roles.size(); ++role)
-    for (auto [source, target] : net.roles[role].moves)
-      incomingMoves[target].push_back({role, source});
-  for (const std::vector<uint32_t> &roles : net.rules)
-    closedRoleCounts.push_back(roles.size());
+TrapFinder::TrapFinder(const QuotientNet &net, WorkMeter &meter)
+    : net(net), meter(meter), incomingMoves(net.stateClasses.size()), exitCounts(net.participants.size()),
+      isClassRemoved(net.stateClasses.size()), initialClassCount(net.components.size()) {
+  for (uint32_t participant = 0; participant < net.participants.size(); ++participant)
+    for (auto [source, target] : net.participants[participant].moves)
+      incomingMoves[target].push_back({participant, source});
+  for (const std::vector<uint32_t> &participants : net.participantsOfRule)
+    nonExitingCounts.push_back(participants.size());
 }
 
-void TrapFinder::remove(ZoneId zone) {
-  if (isRemoved[zone])
+void TrapFinder::removeFromCandidate(StateClassId stateClass) {
+  if (isClassRemoved[stateClass])
     return;
-  isRemoved[zone] = true;
-  removedZones.push_back(zone);
-  initialZoneCount -= isInitial(zone);
+  isClassRemoved[stateClass] = true;
+  removedClasses.push_back(stateClass);
+  initialClassCount -= isInitial(stateClass);
 }
 
-void TrapFinder::removeSourcesOf(uint32_t rule) {
-  for (uint32_t role : net.rules[rule]) {
-    meter.count(15 * net.roles[role].moves.size());
-    for (auto [source, target] : net.roles[role].moves)
-      if (isRemoved[target])
-        remove(source);
+void TrapFinder::removeSourcesOfExits(uint32_t rule) {
+  for (uint32_t participant : net.participantsOfRule[rule]) {
+    meter.count(15 * net.participants[participant].moves.size());
+    for (auto [source, target] : net.participants[participant].moves)
+      if (isClassRemoved[target])
+        removeFromCandidate(source);
   }
 }
 
-/// Removes state classes from the candidate set until it is the greatest trap within it. Returns false if there is none.
+/// Removes state classes from the candidate set until it is the greatest trap within it. Returns false if there is
+/// none.
 bool TrapFinder::shrinkToTrap() {
-  for (; processedRemovals < removedZones.size() && initialZoneCount != 0; ++processedRemovals) {
-    ZoneId zone = removedZones[processedRemovals];
-    if (isZoneNeeded[zone])
+  for (; processedRemovalCount < removedClasses.size() && initialClassCount != 0; ++processedRemovalCount) {
+    StateClassId stateClass = removedClasses[processedRemovalCount];
+    if (isClassNeeded[stateClass])
       return false;
-    meter.count(20 + 10 * incomingMoves[zone].size());
-    for (auto [role, source] : incomingMoves[zone]) {
-      uint32_t rule = net.roles[role].rule;
-      if (exitCounts[role]++ == 0 && --closedRoleCounts[rule] == 0)
-        removeSourcesOf(rule);
-      else if (closedRoleCounts[rule] == 0)
-        remove(source);
+    meter.count(20 + 10 * incomingMoves[stateClass].size());
+    for (auto [participant, source] : incomingMoves[stateClass]) {
+      uint32_t rule = net.participants[role].rule;
+      if (exitCounts[role]++ == 0 && --nonExitingCounts[rule] == 0)
+        removeSourcesOfExits(rule);
+      else if (nonExitingCounts[rule] == 0)
+        removeFromCandidate(source);
     }
   }
-  return initialZoneCount != 0;
+  return initialClassCount != 0;
 }
 
 /// Puts all removed state classes back into the candidate trap, except the first `count`.
 void TrapFinder::undoRemovals(size_t count) {
-  for (; processedRemovals > count; --processedRemovals)
-    for (IncomingMove arrival : incomingMoves[removedZones[processedRemovals - 1]])
-      if (--exitCounts[arrival.role] == 0)
-        ++closedRoleCounts[net.roles[arrival.role].rule];
-  for (; removedZones.size() > count; removedZones.pop_back()) {
-    isRemoved[removedZones.back()] = false;
-    initialZoneCount += isInitial(removedZones.back());
+  for (; processedRemovalCount > count; --processedRemovalCount)
+    for (IncomingMove arrival : incomingMoves[removedClasses[processedRemovalCount - 1]])
+      if (--exitCounts[arrival.participant] == 0)
+        ++nonExitingCounts[net.participants[arrival.participant].rule];
+  for (; removedClasses.size() > count; removedClasses.pop_back()) {
+    isClassRemoved[removedClasses.back()] = false;
+    initialClassCount += isInitial(removedClasses.back());
   }
 }
 
-std::vector<ZoneId> TrapFinder::findTrapAvoiding(ArrayRef<ZoneId> occupied) {
+std::vector<StateClassId> TrapFinder::findTrapAvoiding(ArrayRef<StateClassId> occupied) {
   undoRemovals(0);
-  isZoneNeeded.assign(net.zones.size(), false);
-  for (ZoneId zone : occupied)
-    remove(zone);
+  isClassNeeded.assign(net.stateClasses.size(), false);
+  for (StateClassId stateClass : occupied)
+    removeFromCandidate(stateClass);
   if (!shrinkToTrap())
     return {};
   // Minimize the trap, because a smaller one excludes more solutions.
-  for (ZoneId zone = 0; zone < net.zones.size() && meter.spend(10); ++zone) {
-    size_t before = removedZones.size();
-    remove(zone);
+  for (StateClassId stateClass = 0; stateClass < net.stateClasses.size() && meter.spend(10); ++stateClass) {
+    size_t before = removedClasses.size();
+    removeFromCandidate(stateClass);
     if (!shrinkToTrap()) {
       undoRemovals(before);
-      isZoneNeeded[zone] = true;
+      isClassNeeded[stateClass] = true;
     }
   }
-  std::vector<ZoneId> trap;
-  for (ZoneId zone = 0; zone < net.zones.size(); ++zone)
-    if (!isRemoved[zone])
-      trap.push_back(zone);
+  std::vector<StateClassId> trap;
+  for (StateClassId stateClass = 0; stateClass < net.stateClasses.size(); ++stateClass)
+    if (!isClassRemoved[stateClass])
+      trap.push_back(stateClass);
   return trap;
 }
 

@@ -3,6 +3,7 @@
 #include "AbstractSearch.h"
 
 #include "tenon/Support/SearchTree.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
@@ -129,7 +130,6 @@ std::optional<Word> AbstractSearch::findForbidden(const Dfa &conjecture) {
 }
 
 std::optional<LetterAutomaton> AbstractSearch::legalWords(bool isMust) {
-  constexpr size_t MaxSets = 1'000, MaxWork = 2'000'000;
   std::optional<BlockSet> start = initial(isMust);
   if (!start)
     return std::nullopt;
@@ -141,7 +141,7 @@ std::optional<LetterAutomaton> AbstractSearch::legalWords(bool isMust) {
   size_t work = 0;
   for (size_t i = 0; i < sets.size(); ++i) {
     // What must be in ERROR is not among what is not looked at: all of that is legal there, and nothing elsewhere.
-    bool isGivenUp = sets.size() > MaxSets || work > MaxWork;
+    bool isGivenUp = sets.size() > tuning::MaxLegalWordSubsets || work > tuning::MaxLegalWordStateVisits;
     for (Letter letter : abstraction.letters()) {
       if (isGivenUp) {
         automaton.next.push_back(isMust ? static_cast<uint32_t>(i) : LetterAutomaton::Forbidden);

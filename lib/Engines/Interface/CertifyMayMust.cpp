@@ -5,6 +5,7 @@
 #include "tenon/Engines/Interface/CertifyInterface.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Lower/Finite/FiniteProgram.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -36,7 +37,7 @@ static void giveFailuresResults(ProgramSystem &system, const LabelUse &use) {
     for (ProgramTransition &transition : std::exchange(component.transitions, {})) {
       ProgramAction &action = transition.action;
       if (action.label == use.label && action.kind == ActionKind::Read && (action.defined || action.definedAfter)) {
-        for (ProgramVariable field : ArrayRef(use.fields).take_back(action.sent.size() - result.size())) {
+        for (ProgramVariable field : ArrayRef(use.fields).take_back(action.sentValues.size() - result.size())) {
           result.push_back(terms.variable(static_cast<VariableId>(system.variables.size()), field.sort));
           field.component = static_cast<uint32_t>(number);
           system.variables.push_back(std::move(field));
@@ -48,7 +49,7 @@ static void giveFailuresResults(ProgramSystem &system, const LabelUse &use) {
         failure.to = ErrorLocation;
         failure.action.guard = nullptr;
         failure.action.guardAfter = terms.notOf(defined);
-        failure.action.sent = result;
+        failure.action.sentValues = result;
         failure.action.stores.clear();
         action.guardAfter = terms.andOf({defined, orTrue(action.guardAfter)});
       }
@@ -355,7 +356,7 @@ std::vector<Communication> MayMustCertifier::communicationsOf(const ProgramSyste
         for (Term value : run.steps[number].message)
           next.message.push_back(evaluate(value, valueOf));
       else if (action.kind == ActionKind::Write)
-        next.value = evaluate(action.sent.front(), [&](VariableId id) { return after.values[id]; });
+        next.value = evaluate(action.sentValues.front(), [&](VariableId id) { return after.values[id]; });
       else if (action.kind == ActionKind::Event && !move.inputs.empty())
         next.value = move.inputs.front();
       result.push_back(std::move(next));
@@ -415,16 +416,15 @@ static ProgramAnswer askForDeadlock(const ProgramSystem &both, size_t maxSets, u
   ProgramCheckOptions checking;
   checking.goal = ReachabilityGoal::Deadlock;
   checking.jobs = jobs;
-  checking.maxSets = maxSets;
+  checking.maxStateSets = maxSets;
   return checkProgram(both, checking, budget);
 }
 
 bool MayMustCertifier::forbidsHarmOnly(const LetterAutomaton &interface) const {
-  constexpr size_t MaxSets = 1'000;
   if (system.monitor || hasSilentCycle())
     return false;
   std::optional<ProgramSystem> both = beside(interface, EnvironmentProgram::Purpose::Permissiveness);
-  return both && askForDeadlock(*both, MaxSets, jobs, budget).verdict == Verdict::Holds;
+  return both && askForDeadlock(*both, tuning::MaxPermissivenessStateSets, jobs, budget).verdict == Verdict::Holds;
 }
 
 std::optional<bool> MayMustCertifier::forbidsHarmOnly(const LetterAutomaton &interface,

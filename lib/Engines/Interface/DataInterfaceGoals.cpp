@@ -93,7 +93,7 @@ Lowered<void> DataInterfaceTask::lower() {
   system = std::move(part->system);
   environmentActions = std::move(part->environmentActions);
   result.notes = std::move(part->notes);
-  return expandWithinBudget(*system, lowering, {.arithmetic = true});
+  return expandBindersWithinBudget(*system, lowering, {.expandsArithmetic = true});
 }
 
 //===----------------------------------------------------------------------===//
@@ -149,7 +149,7 @@ std::optional<ProgramVariable> DataInterfaceTask::valueOf(LabelId label) const {
       bool isRead = action.kind == ActionKind::Read;
       if (!type) {
         type.emplace();
-        type->sort = (isRead ? action.inputs.front().name : action.sent.front())->sort();
+        type->sort = (isRead ? action.inputs.front().name : action.sentValues.front())->sort();
       }
       isOne &= !isRead || (!action.isCompound && !action.stores.front().index &&
                            (!reader || *reader == action.stores.front().variable));
@@ -198,7 +198,7 @@ Lowered<void> DataInterfaceTask::chooseLabels() {
   InterfaceReport &report = result.report.emplace();
   for (LabelId label : all) {
     bool isVisible = is_contained(chosen, label);
-    (isVisible ? report.alphabet : report.internal).push_back(system->labels->text(label).str());
+    (isVisible ? report.alphabet : report.internalActions).push_back(system->labels->text(label).str());
     if (isVisible)
       visible.push_back(visibleLabel(label));
   }
@@ -249,7 +249,9 @@ std::vector<std::string> DataInterfaceTask::lettersOf(const LetterAutomaton &aut
 std::string DataInterfaceTask::writeComponent(const LetterAutomaton &automaton, const std::string &name) {
   EnvironmentProgram environment(automaton, uses, *system->terms, *system->labels, EnvironmentProgram::Purpose::Source);
   SmtContext smt(*system->terms);
-  environment.written = [&](Term condition) { return readable(smt, condition, numbersIn(condition), budget); };
+  environment.written = [&](Term condition) {
+    return simplifiedForDisplay(smt, condition, numbersIn(condition), budget);
+  };
   std::vector<ProgramVariable> variables = system->variables;
   auto number = static_cast<uint32_t>(system->components.size());
   Program program = environment.build(name, variables, number);
@@ -288,8 +290,8 @@ AutomatonReport DataInterfaceTask::write(const LetterAutomaton &automaton, const
                                          const std::string &name) {
   AutomatonReport report;
   report.name = name;
-  report.states = automaton.stateCount();
-  report.transitions = static_cast<uint64_t>(
+  report.stateCount = automaton.stateCount();
+  report.transitionCount = static_cast<uint64_t>(
       count_if(automaton.next, [](uint32_t target) { return target != LetterAutomaton::Forbidden; }));
   report.alphabet = lettersOf(automaton, view);
   bool isPlain = hasPlainLetters(automaton);
@@ -402,31 +404,32 @@ void DataInterfaceTask::describe(const MayMustInterface &found, const Environmen
     result.verdict = Verdict::Unknown;
     result.reason = found.reason;
     report.outcome = InterfaceReport::Outcome::Unknown;
-    report.permissive = InterfaceReport::Permissive::Unknown;
+    report.permissive = InterfaceReport::Permissiveness::Unknown;
     if (found.safe)
       report.bestSafe = write(*found.safe, view, name + "Safe");
     if (found.permissive)
       report.bestPermissive = write(*found.permissive, view, name + "Permissive");
     if (found.difference) {
       std::vector<std::string> letters = lettersOf(*found.safe, view);
-      report.difference.emplace();
+      report.distinguishingTrace.emplace();
       for (uint32_t letter : *found.difference)
-        report.difference->push_back(letters[letter]);
+        report.distinguishingTrace->push_back(letters[letter]);
     }
     return;
   }
   if (*found.environments == Environments::None) {
-    report.outcome = InterfaceReport::Outcome::None;
-    report.permissive = InterfaceReport::Permissive::Proved;
+    report.outcome = InterfaceReport::Outcome::NoEnvironmentSafe;
+    report.permissive = InterfaceReport::Permissiveness::Proved;
     result.verdict = Verdict::Violated;
     result.reason = "in every environment: " + componentName + " comes to ERROR by itself";
     return showFailure();
   }
   bool isFree = *found.environments == Environments::All;
-  report.outcome = isFree ? InterfaceReport::Outcome::All : InterfaceReport::Outcome::Some;
+  report.outcome =
+      isFree ? InterfaceReport::Outcome::AllEnvironmentsSafe : InterfaceReport::Outcome::SomeEnvironmentsSafe;
   report.safe = true;
   report.permissive =
-      mayForbidHarmlessValues ? InterfaceReport::Permissive::NotRefuted : InterfaceReport::Permissive::Proved;
+      mayForbidHarmlessValues ? InterfaceReport::Permissiveness::NotRefuted : InterfaceReport::Permissiveness::Proved;
   result.verdict = Verdict::Holds;
   size_t states = found.interface->stateCount();
   result.reason = isFree ? "in every environment"

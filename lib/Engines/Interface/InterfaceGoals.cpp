@@ -48,29 +48,31 @@ public:
         options(options), thread(thread) {}
 
   /// Checks the given interface, or finds one if that is null.
-  std::optional<InterfaceResult> judge(const Lts *given);
+  std::optional<InterfaceResult> findOrCheckInterface(const Lts *given);
 
 private:
-  std::optional<InterfaceEvidence> find();
-  std::optional<InterfaceEvidence> check(Lts given);
+  std::optional<InterfaceEvidence> findWeakestInterface();
+  std::optional<InterfaceEvidence> checkGivenInterface(Lts given);
   /// Lowers the system and chooses the alphabet. If `given` is not null, translates it to the system's labels.
-  Lowered<void> prepare(Lts *given);
-  void takeThread(Lts *given);
-  bool isAbsentValue(LabelId label) const;
-  Lts overSystemLabels(const Lts &given) const;
+  Lowered<void> prepareSystemAndAlphabet(Lts *given);
+  void prepareFromOpenThread(Lts *given);
+  bool isUnusedMessageOrChannel(LabelId label) const;
+  Lts withSystemLabels(const Lts &given) const;
   Lowered<LtsRef> lowerComponent();
-  Lowered<void> compose();
-  void warnOfForeignProperty() const;
+  Lowered<void> composeWithProperty();
+  void warnIfPropertySharesNoAction() const;
   void chooseAlphabet(std::vector<LabelId> visible, const Lts *given);
   /// Returns an unknown verdict if the failure is a limit, or nullopt if it has been reported as a diagnostic.
-  std::optional<InterfaceEvidence> unknown(const LoweringFailure &failure);
-  std::optional<InterfaceEvidence> unknown(Budget::Limit limit) { return unknown(LoweringFailure::at(limit, budget)); }
+  std::optional<InterfaceEvidence> unknownEvidence(const LoweringFailure &failure);
+  std::optional<InterfaceEvidence> unknownEvidence(Budget::Limit limit) {
+    return unknownEvidence(LoweringFailure::fromLimit(limit, budget));
+  }
 
-  void describe(const FoundInterface &found);
-  void write(const Lts &interface);
-  std::vector<std::string> texts(ArrayRef<Action> word) const;
-  void setRun(ArrayRef<Action> run);
-  bool isLegal(ArrayRef<Action> word) const;
+  void reportFoundInterface(const FoundInterface &found);
+  void writeInterfaceSource(const Lts &interface);
+  std::vector<std::string> labelTextsOf(ArrayRef<Action> word) const;
+  void setCounterexample(ArrayRef<Action> run);
+  bool isSafeWord(ArrayRef<Action> word) const;
   void certify(const Lts &interface, bool permissive);
   void certifyFound(const FoundInterface &found);
   void certifyGiven(const Lts &interface, const WordSearch &allowed, const WordSearch &forbidden);
@@ -89,7 +91,7 @@ private:
   LtsRef system;                           ///< The component composed with the property.
   std::vector<LabelId> environmentActions; ///< The actions that only the environment performs.
   Alphabet alphabet;
-  LtsRef judged; ///< The interface that was found or given.
+  LtsRef resultingInterface; ///< The interface that was found or given.
 };
 
 } // namespace
@@ -98,7 +100,7 @@ static std::string plural(uint64_t count, StringRef noun) {
   return (Twine(count) + " " + noun + (count == 1 ? "" : "s")).str();
 }
 
-std::optional<InterfaceEvidence> InterfaceTask::unknown(const LoweringFailure &failure) {
+std::optional<InterfaceEvidence> InterfaceTask::unknownEvidence(const LoweringFailure &failure) {
   if (!failure.isLimit())
     return std::nullopt;
   result.verdict = Verdict::Unknown;
@@ -125,7 +127,7 @@ static std::vector<LabelId> openOperationsOf(Lowering &lowering, const Interface
 /// composition's ordinary LTS omits such calls.
 static bool isOpenComposite(Lowering &lowering, const InterfaceQuestion &question) {
   const SystemModel *data = lowering.theModel().findSystem(lowering.theModel().definitionName(question.component));
-  return data && !data->isAlone && !openOperationsOf(lowering, question).empty();
+  return data && !data->isDefinitionInIsolation && !openOperationsOf(lowering, question).empty();
 }
 
 /// Lowers the component to an LTS. A property with conditions on variables (an observer) is built into the result. A
@@ -152,7 +154,7 @@ Lowered<LtsRef> InterfaceTask::lowerComponent() {
   return std::make_shared<const Lts>(states->renamed(componentName));
 }
 
-Lowered<void> InterfaceTask::compose() {
+Lowered<void> InterfaceTask::composeWithProperty() {
   Lowered<LtsRef> alone = lowerComponent();
   if (!alone)
     return std::unexpected(alone.error());
@@ -163,18 +165,18 @@ Lowered<void> InterfaceTask::compose() {
   if (!watcher)
     return std::unexpected(watcher.error());
   property = *watcher;
-  warnOfForeignProperty();
+  warnIfPropertySharesNoAction();
   Network network{
       component->name(), model.labels, {{property->name(), property}, {component->name(), component}}, {}, {}};
   Expected<Lts> composed = tenon::compose(network, budget);
   if (!composed)
-    return std::unexpected(LoweringFailure::of(composed.takeError(), budget));
+    return std::unexpected(LoweringFailure::fromError(composed.takeError(), budget));
   system = std::make_shared<const Lts>(std::move(*composed));
   return {};
 }
 
 /// Warns if the property shares no action with the component. The interface then only restates the property.
-void InterfaceTask::warnOfForeignProperty() const {
+void InterfaceTask::warnIfPropertySharesNoAction() const {
   auto isShared = [&](LabelId label) { return component->alphabet().contains(label); };
   if (none_of(property->alphabet().labels(), isShared))
     lowering.theDiagnostics().warning(Warning::AbsentAction, SMRange(),
@@ -190,22 +192,22 @@ void InterfaceTask::chooseAlphabet(std::vector<LabelId> visible, const Lts *give
     report.alphabet.push_back(alphabet.text(letter).str());
   for (Action action = 1; action <= system->alphabet().size(); ++action)
     if (!alphabet.contains(system->alphabet().label(action)))
-      report.internal.push_back(system->alphabet().text(action).str());
+      report.internalActions.push_back(system->alphabet().text(action).str());
 }
 
 /// Returns true if the label is a message or call that never occurs in the system, or a channel or operation that is
 /// never used.
-bool InterfaceTask::isAbsentValue(LabelId label) const {
+bool InterfaceTask::isUnusedMessageOrChannel(LabelId label) const {
   if (channels.find(label))
     return !system->alphabet().contains(label);
-  std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
-  return suffix && suffix->isWhole() && !system->alphabet().contains(label) &&
-         channels.expandChannels(suffix->name, system->alphabet()).front() != suffix->name;
+  std::optional<ChannelNames::SplitLabel> suffix = channels.splitAtChannel(label);
+  return suffix && suffix->isDeliveredMessage() && !system->alphabet().contains(label) &&
+         channels.expandChannels(suffix->channelName, system->alphabet()).front() != suffix->channelName;
 }
 
 /// Translates a user's interface to the system's labels. As in a property, the bare name of a channel or operation
 /// stands for all its messages that are not mentioned individually.
-Lts InterfaceTask::overSystemLabels(const Lts &given) const {
+Lts InterfaceTask::withSystemLabels(const Lts &given) const {
   LtsBuilder builder(model.labels);
   builder.reserveStates(given.stateCount());
   std::vector<std::vector<LabelId>> images(given.alphabet().size() + size_t(1));
@@ -213,7 +215,7 @@ Lts InterfaceTask::overSystemLabels(const Lts &given) const {
   for (Action action = 1; action <= given.alphabet().size(); ++action) {
     LabelId label = model.labels->intern(given.alphabet().parts(action));
     for (LabelId image : channels.expandChannels(label, system->alphabet()))
-      if (image == label ? !isAbsentValue(label) : !given.alphabet().find(model.labels->text(image))) {
+      if (image == label ? !isUnusedMessageOrChannel(label) : !given.alphabet().find(model.labels->text(image))) {
         images[action].push_back(image);
         builder.addLabel(image);
       }
@@ -225,21 +227,21 @@ Lts InterfaceTask::overSystemLabels(const Lts &given) const {
   return builder.build(given.name());
 }
 
-void InterfaceTask::takeThread(Lts *given) {
+void InterfaceTask::prepareFromOpenThread(Lts *given) {
   system = thread->lts;
   result.notes = thread->notes;
   if (given)
-    *given = overSystemLabels(*given);
-  chooseAlphabet(thread->visible, nullptr);
-  result.report->internal = thread->internal;
+    *given = withSystemLabels(*given);
+  chooseAlphabet(thread->visibleLabels, nullptr);
+  result.report->internalActions = thread->internalActions;
 }
 
-Lowered<void> InterfaceTask::prepare(Lts *given) {
+Lowered<void> InterfaceTask::prepareSystemAndAlphabet(Lts *given) {
   if (thread) {
-    takeThread(given);
+    prepareFromOpenThread(given);
     return {};
   }
-  if (Lowered<void> composed = compose(); !composed)
+  if (Lowered<void> composed = composeWithProperty(); !composed)
     return composed;
   Lowered<std::vector<LabelId>> visible =
       visibleLabels(lowering, question, *component, property.get(), environmentActions, options.alphabet);
@@ -249,10 +251,10 @@ Lowered<void> InterfaceTask::prepare(Lts *given) {
     for (LabelId label : channels.expandChannels(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
-  if (LabelId skip = model.labels->intern(SkipLetter); is_contained(environmentActions, skip))
+  if (LabelId skip = model.labels->intern(StutteringLabel); is_contained(environmentActions, skip))
     visible->push_back(skip);
   if (given && !channels.empty())
-    *given = overSystemLabels(*given);
+    *given = withSystemLabels(*given);
   chooseAlphabet(std::move(*visible), given);
   return {};
 }
@@ -278,11 +280,11 @@ std::string freshInterfaceName(const Model &model, StringRef component) {
   return name;
 }
 
-void InterfaceTask::write(const Lts &interface) {
+void InterfaceTask::writeInterfaceSource(const Lts &interface) {
   AutomatonReport automaton;
   automaton.name = freshInterfaceName(model, componentName);
-  automaton.states = interface.stateCount();
-  automaton.transitions = interface.transitionCount();
+  automaton.stateCount = interface.stateCount();
+  automaton.transitionCount = interface.transitionCount();
   automaton.alphabet = result.report->alphabet;
   raw_string_ostream os(automaton.source);
   FspOptions fsp;
@@ -292,37 +294,37 @@ void InterfaceTask::write(const Lts &interface) {
   result.report->automaton = std::move(automaton);
 }
 
-std::vector<std::string> InterfaceTask::texts(ArrayRef<Action> word) const {
+std::vector<std::string> InterfaceTask::labelTextsOf(ArrayRef<Action> word) const {
   std::vector<std::string> labels;
   for (Action letter : word)
     labels.push_back(alphabet.text(letter).str());
   return labels;
 }
 
-void InterfaceTask::setRun(ArrayRef<Action> run) {
+void InterfaceTask::setCounterexample(ArrayRef<Action> run) {
   Run counterexample;
   for (Action action : run)
-    if (LabelId label = system->alphabet().label(action); thread && thread->statements.contains(label))
-      counterexample.trace.emplace_back().action = thread->statements.at(label);
+    if (LabelId label = system->alphabet().label(action); thread && thread->statementTextOfLabel.contains(label))
+      counterexample.trace.emplace_back().action = thread->statementTextOfLabel.at(label);
     else if (!thread || action != TauAction)
       counterexample.trace.emplace_back().action = system->alphabet().text(action).str();
   result.counterexample = std::move(counterexample);
 }
 
 /// Sets the verdict and its explanation, and adds the interface's source or a counterexample.
-void InterfaceTask::describe(const FoundInterface &found) {
+void InterfaceTask::reportFoundInterface(const FoundInterface &found) {
   InterfaceReport &report = *result.report;
   report.safe = true;
   report.permissive =
-      found.isProvedPermissive ? InterfaceReport::Permissive::Proved : InterfaceReport::Permissive::NotRefuted;
+      found.isProvedPermissive ? InterfaceReport::Permissiveness::Proved : InterfaceReport::Permissiveness::NotRefuted;
   result.verdict = Verdict::Holds;
   switch (found.environments) {
   case Environments::All:
-    report.outcome = InterfaceReport::Outcome::All;
+    report.outcome = InterfaceReport::Outcome::AllEnvironmentsSafe;
     result.reason = "in every environment";
-    return write(*found.interface);
+    return writeInterfaceSource(*found.interface);
   case Environments::None: {
-    report.outcome = InterfaceReport::Outcome::None;
+    report.outcome = InterfaceReport::Outcome::NoEnvironmentSafe;
     report.safe = false;
     result.verdict = Verdict::Violated;
     result.reason = "in every environment: " + componentName + " comes to ERROR by itself";
@@ -333,14 +335,14 @@ void InterfaceTask::describe(const FoundInterface &found) {
     LtsBuilder nothing(alphabet);
     nothing.addState();
     WordSearch search = findWronglyAllowed(*system, nothing.build("nothing"), budget);
-    return setRun(search.run);
+    return setCounterexample(search.run);
   }
   case Environments::Some:
-    report.outcome = InterfaceReport::Outcome::Some;
+    report.outcome = InterfaceReport::Outcome::SomeEnvironmentsSafe;
     result.reason = "in environments that keep to an interface of " + plural(found.interface->stateCount(), "state");
     if (options.method == InterfaceOptions::Method::Learn)
       result.reason += found.isProvedPermissive ? "; permissive: proved" : "; permissive: not refuted, not proved";
-    return write(*found.interface);
+    return writeInterfaceSource(*found.interface);
   }
 }
 
@@ -348,10 +350,10 @@ void InterfaceTask::certifyFound(const FoundInterface &found) {
   if (found.interface)
     certify(*found.interface, found.isProvedPermissive);
   else
-    result.certified = !isLegal({});
+    result.certified = !isSafeWord({});
 }
 
-bool InterfaceTask::isLegal(ArrayRef<Action> word) const {
+bool InterfaceTask::isSafeWord(ArrayRef<Action> word) const {
   return !statesAfter(*system, alphabet, word).count(ErrorState);
 }
 
@@ -363,11 +365,11 @@ void InterfaceTask::certify(const Lts &interface, bool permissive) {
   result.reason += "; it was not certified: " + budget.describe(budget.exceeded());
 }
 
-std::optional<InterfaceEvidence> InterfaceTask::find() {
+std::optional<InterfaceEvidence> InterfaceTask::findWeakestInterface() {
   bool learns = options.method == InterfaceOptions::Method::Learn;
   result.technique = learns ? LearnMethod : ConstructMethod;
-  if (Lowered<void> prepared = prepare(nullptr); !prepared)
-    return unknown(prepared.error());
+  if (Lowered<void> prepared = prepareSystemAndAlphabet(nullptr); !prepared)
+    return unknownEvidence(prepared.error());
   FoundInterface found = learns ? learnInterface(*system, alphabet, options.learner, budget)
                                 : constructInterface(*system, alphabet, budget);
   if (learns) {
@@ -375,15 +377,15 @@ std::optional<InterfaceEvidence> InterfaceTask::find() {
     result.equivalenceQueries = found.statistics.equivalenceQueries;
   }
   if (found.limit != Budget::Limit::None)
-    return unknown(found.limit);
+    return unknownEvidence(found.limit);
   if (found.spuriousCounterexamples)
     result.notes.push_back(plural(found.spuriousCounterexamples, "spurious counterexample") +
                            " in the last check of permissiveness");
-  describe(found);
+  reportFoundInterface(found);
   if (options.certify)
     certifyFound(found);
   if (found.interface)
-    judged = std::make_shared<const Lts>(std::move(*found.interface));
+    resultingInterface = std::make_shared<const Lts>(std::move(*found.interface));
   return std::move(result);
 }
 
@@ -391,35 +393,35 @@ std::optional<InterfaceEvidence> InterfaceTask::find() {
 // Checking a user's interface
 //===----------------------------------------------------------------------===//
 
-std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
+std::optional<InterfaceEvidence> InterfaceTask::checkGivenInterface(Lts given) {
   result.technique = GivenMethod;
-  if (Lowered<void> prepared = prepare(&given); !prepared)
-    return unknown(prepared.error());
+  if (Lowered<void> prepared = prepareSystemAndAlphabet(&given); !prepared)
+    return unknownEvidence(prepared.error());
   Expected<Lts> interface = asInterface(given, alphabet, budget);
   if (!interface) {
     std::string message = toString(interface.takeError());
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
-      return unknown(limit);
+      return unknownEvidence(limit);
     lowering.theDiagnostics().error(SMRange(), message);
     return std::nullopt;
   }
   InterfaceReport &report = *result.report;
-  report.outcome = InterfaceReport::Outcome::Given;
+  report.outcome = InterfaceReport::Outcome::GivenByUser;
   WordSearch allowed = findWronglyAllowed(*system, *interface, budget);
   if (allowed.limit != Budget::Limit::None)
-    return unknown(allowed.limit);
+    return unknownEvidence(allowed.limit);
   WordSearch forbidden = findWronglyForbidden(*system, *interface, budget);
   bool isKnown = forbidden.limit == Budget::Limit::None;
   report.safe = !allowed.word;
-  report.permissive = !isKnown         ? InterfaceReport::Permissive::Unknown
-                      : forbidden.word ? InterfaceReport::Permissive::Refuted
-                                       : InterfaceReport::Permissive::Proved;
+  report.permissive = !isKnown         ? InterfaceReport::Permissiveness::Unknown
+                      : forbidden.word ? InterfaceReport::Permissiveness::Refuted
+                                       : InterfaceReport::Permissiveness::Proved;
   if (allowed.word) {
-    report.allowed = texts(*allowed.word);
-    setRun(allowed.run);
+    report.wronglyAllowedTrace = labelTextsOf(*allowed.word);
+    setCounterexample(allowed.run);
   }
   if (forbidden.word)
-    report.forbidden = texts(*forbidden.word);
+    report.wronglyForbiddenTrace = labelTextsOf(*forbidden.word);
   bool isPermissive = isKnown && !forbidden.word;
   result.verdict = allowed.word || forbidden.word ? Verdict::Violated : isKnown ? Verdict::Holds : Verdict::Unknown;
   result.reason = report.safe ? "safe" : "not safe";
@@ -429,24 +431,24 @@ std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
                                 : "not known to be permissive: " + budget.describe(forbidden.limit);
   if (options.certify && isKnown)
     certifyGiven(*interface, allowed, forbidden);
-  judged = std::make_shared<const Lts>(std::move(*interface));
+  resultingInterface = std::make_shared<const Lts>(std::move(*interface));
   return std::move(result);
 }
 
-std::optional<InterfaceResult> InterfaceTask::judge(const Lts *given) {
-  std::optional<InterfaceEvidence> found = given ? check(*given) : find();
-  return found ? std::optional(InterfaceResult{std::move(*found), judged}) : std::nullopt;
+std::optional<InterfaceResult> InterfaceTask::findOrCheckInterface(const Lts *given) {
+  std::optional<InterfaceEvidence> found = given ? checkGivenInterface(*given) : findWeakestInterface();
+  return found ? std::optional(InterfaceResult{std::move(*found), resultingInterface}) : std::nullopt;
 }
 
 void InterfaceTask::certifyGiven(const Lts &interface, const WordSearch &allowed, const WordSearch &forbidden) {
   if (result.verdict == Verdict::Holds)
     return certify(interface, true);
-  result.certified = (!allowed.word || !isLegal(*allowed.word)) && (!forbidden.word || isLegal(*forbidden.word));
+  result.certified = (!allowed.word || !isSafeWord(*allowed.word)) && (!forbidden.word || isSafeWord(*forbidden.word));
 }
 
 /// Returns an explanation if the alphabet contains a named `step`, or an empty string. An interface assumes that the
 /// environment synchronizes on every visible label, but it cannot take part in a step.
-static std::string whyStepsMatter(const InterfaceReport &report, const SystemModel &system, LabelTable &labels) {
+static std::string whyNamedStepIsVisible(const InterfaceReport &report, const SystemModel &system, LabelTable &labels) {
   for (LabelId label : namedStepsOf(system, labels)) {
     std::string name = labels.plainText(label).str();
     if (any_of(report.alphabet, [&](StringRef seen) { return seen == name || seen.starts_with(name + "."); }))
@@ -456,7 +458,7 @@ static std::string whyStepsMatter(const InterfaceReport &report, const SystemMod
   return "";
 }
 
-static InterfaceEvidence declinedInterface(std::string reason) {
+static InterfaceEvidence unknownInterfaceEvidence(std::string reason) {
   InterfaceEvidence unknown;
   unknown.verdict = Verdict::Unknown;
   unknown.reason = std::move(reason);
@@ -475,7 +477,7 @@ static void leaveUndecided(InterfaceEvidence &found, const Twine &clause) {
 static constexpr FeatureSet FeaturesOfInterfaces =
     FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
 static constexpr FeatureSet FeaturesOfPredicates =
-    FeaturesOfParts | FeatureSet{Feature::Invariant, Feature::Acceptance};
+    FeaturesKeptByDecomposition | FeatureSet{Feature::Invariant, Feature::Acceptance};
 
 static FeatureSet featuresOf(const InterfaceQuestion &question, const Model &model) {
   return featuresOf(question.componentName(model), question.observer, model);
@@ -499,21 +501,22 @@ static bool needsPredicates(Lowering &lowering, const InterfaceQuestion &questio
 /// Returns an empty string if it can.
 static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQuestion &question,
                                  const SystemModel &data, const Model &model) {
-  if (std::string obstacle = whyStepsMatter(report, data, *model.labels); !obstacle.empty())
+  if (std::string obstacle = whyNamedStepIsVisible(report, data, *model.labels); !obstacle.empty())
     return obstacle;
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
-  return whyConditionsDependOnOthers(data, question.observer, shared, model);
+  return whyConditionsReadForeignData(data, question.observer, shared, model);
 }
 
 /// Adds a warning note if the interface has an action that clears a buffer. The interface treats an action that the
 /// component refuses as harmless, but an environment can clear a buffer without the component taking part.
-static void noteClearings(InterfaceEvidence &found, const SystemModel &data, LabelTable &labels) {
+static void addBufferClearingNote(InterfaceEvidence &found, const SystemModel &data, LabelTable &labels) {
   std::vector<LabelId> seen;
   for (const SystemLeaf &buffer : make_filter_range(data.leaves, isBufferLeaf))
     for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, labels)) {
-      // If a relabeling gives the clear action the name of a channel `c`, the alphabet lists it as `c.0`, `c.1` and so on.
+      // If a relabeling gives the clear action the name of a channel `c`, the alphabet lists it as `c.0`, `c.1` and so
+      // on.
       auto names = [&](StringRef action) {
         return action.consume_front(labels.text(clearing)) && (action.empty() || action.front() == '.');
       };
@@ -525,24 +528,25 @@ static void noteClearings(InterfaceEvidence &found, const SystemModel &data, Lab
                           describeActions(seen, labels));
 }
 
-/// Makes the verdict "safe" unknown if the model uses the component in a way that the interface does not cover. For example,
-/// an environment can observe and block an internal channel of the component, but not send on it. A run to ERROR stays valid.
-static std::optional<InterfaceEvidence> withdrawIfUncovered(std::optional<InterfaceEvidence> found, Lowering &lowering,
-                                                            const InterfaceQuestion &question,
-                                                            ConstraintReading reading) {
+/// Makes the verdict "safe" unknown if the model uses the component in a way that the interface does not cover. For
+/// example, an environment can observe and block an internal channel of the component, but not send on it. A run to
+/// ERROR stays valid.
+static std::optional<InterfaceEvidence> withdrawSafetyIfUncovered(std::optional<InterfaceEvidence> found,
+                                                                  Lowering &lowering, const InterfaceQuestion &question,
+                                                                  ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.componentName(model));
   if (!found || !found->report || (!found->report->safe && !found->report->bestSafe))
     return found;
   if (std::string obstacle = data ? whyNotCovered(*found->report, question, *data, model) : ""; !obstacle.empty())
-    return declinedInterface(std::move(obstacle));
+    return unknownInterfaceEvidence(std::move(obstacle));
   if (std::string obstacle = data ? whyPropertyNeedsSystem(*data, lowering, question) : ""; !obstacle.empty())
-    return declinedInterface(std::move(obstacle));
-  bool restricts = found->report->outcome != InterfaceReport::Outcome::All;
+    return unknownInterfaceEvidence(std::move(obstacle));
+  bool restricts = found->report->outcome != InterfaceReport::Outcome::AllEnvironmentsSafe;
   if (std::string step = data ? describeIndivisibleStep(*data, question.propertyName(model), model, restricts) : "";
       !step.empty()) {
     if (std::string doubt = whyNotProvedSafe(lowering, question, reading); !doubt.empty())
-      return declinedInterface(step + "; " + doubt);
+      return unknownInterfaceEvidence(step + "; " + doubt);
     found->notes.push_back(
         "it may not cover all that another component does in one step, but a search has shown that " + data->name +
         " fails in no system of the file");
@@ -553,13 +557,13 @@ static std::optional<InterfaceEvidence> withdrawIfUncovered(std::optional<Interf
   std::string name = question.componentName(model).str();
   if (joined && !joined->nameInSubject) {
     if (data)
-      noteClearings(*found, *data, *model.labels);
+      addBufferClearingNote(*found, *data, *model.labels);
     if (joined->nameInProperty && found->verdict == Verdict::Holds)
       leaveUndecided(*found, "it does not cover a composition in which '" +
                                  model.labels->text(*joined->nameInProperty) + "' can happen without " + name);
     return found;
   }
-  InterfaceEvidence unknown = declinedInterface(
+  InterfaceEvidence unknown = unknownInterfaceEvidence(
       !joined ? joined.error().reason
               : "'" + model.labels->text(*joined->nameInSubject).str() + "' is used both within " + name +
                     " and outside of it, which an interface cannot tell apart; ask about a "
@@ -568,7 +572,7 @@ static std::optional<InterfaceEvidence> withdrawIfUncovered(std::optional<Interf
   return unknown;
 }
 
-static std::string whyNoInterface(const InterfaceQuestion &question, const Model &model) {
+static std::string whyInterfaceUnsupported(const InterfaceQuestion &question, const Model &model) {
   if (const SystemModel *data = model.findSystem(question.componentName(model)); data && peeksIntoBuffers(*data))
     return data->name + " looks into a buffer, and an interface cannot say how the environment changes that";
   return whyDeclined(featuresOf(question, model), FeaturesOfInterfaces);
@@ -577,11 +581,11 @@ static std::string whyNoInterface(const InterfaceQuestion &question, const Model
 std::optional<InterfaceResult> analyzeOpenThread(const OpenThread &thread, Lowering &lowering,
                                                  const InterfaceQuestion &question, const InterfaceOptions &options,
                                                  const Lts *given) {
-  return InterfaceTask(lowering, question, options, &thread).judge(given);
+  return InterfaceTask(lowering, question, options, &thread).findOrCheckInterface(given);
 }
 
-/// Checks a user's interface against the one that predicate abstraction finds. Returns nullopt unless the found interface
-/// has all actions of the user's, and no conditions on values.
+/// Checks a user's interface against the one that predicate abstraction finds. Returns nullopt unless the found
+/// interface has all actions of the user's, and no conditions on values.
 static std::optional<InterfaceResult> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
                                                         const Lts &given, const InterfaceOptions &options) {
   std::optional<InterfaceResult> found = findByPredicates(lowering, question, options);
@@ -594,14 +598,14 @@ static std::optional<InterfaceResult> checkByPredicates(Lowering &lowering, cons
   auto isLetter = [&](Action action) { return legal.lts->alphabet().find(given.alphabet().text(action)).has_value(); };
   if (!all_of(given.alphabet().actions(), isLetter))
     return std::nullopt;
-  legal.visible = legal.lts->alphabet().labels();
-  legal.internal = found->evidence.report->internal;
+  legal.visibleLabels = legal.lts->alphabet().labels();
+  legal.internalActions = found->evidence.report->internalActions;
   legal.notes = found->evidence.notes;
   return analyzeOpenThread(legal, lowering, question, options, &given);
 }
 
-static std::optional<InterfaceResult> judgeByFittingMethod(Lowering &lowering, const InterfaceQuestion &question,
-                                                           const InterfaceOptions &options, const Lts *given) {
+static std::optional<InterfaceResult> analyzeBySuitableMethod(Lowering &lowering, const InterfaceQuestion &question,
+                                                              const InterfaceOptions &options, const Lts *given) {
   if (!given && needsPredicates(lowering, question, options))
     return findByPredicates(lowering, question, options);
   const SystemModel *data = lowering.theModel().findSystem(question.componentName(lowering.theModel()));
@@ -609,16 +613,17 @@ static std::optional<InterfaceResult> judgeByFittingMethod(Lowering &lowering, c
       (!outsideUsesOf(*data, lowering.theModel()).empty() || !whyUnbounded(*data, lowering).empty()))
     if (std::optional<InterfaceResult> checked = checkByPredicates(lowering, question, *given, options))
       return checked;
-  return InterfaceTask(lowering, question, options).judge(given);
+  return InterfaceTask(lowering, question, options).findOrCheckInterface(given);
 }
 
 std::optional<InterfaceResult> analyzeDefinition(Lowering &lowering, const InterfaceQuestion &question,
                                                  const InterfaceOptions &options, const Lts *given) {
-  if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
-    return InterfaceResult{declinedInterface(std::move(why))};
-  std::optional<InterfaceResult> judged = judgeByFittingMethod(lowering, question, options, given);
+  if (std::string why = whyInterfaceUnsupported(question, lowering.theModel()); !why.empty())
+    return InterfaceResult{unknownInterfaceEvidence(std::move(why))};
+  std::optional<InterfaceResult> judged = analyzeBySuitableMethod(lowering, question, options, given);
   std::optional<InterfaceEvidence> found =
-      judged ? withdrawIfUncovered(std::move(judged->evidence), lowering, question, options.reading) : std::nullopt;
+      judged ? withdrawSafetyIfUncovered(std::move(judged->evidence), lowering, question, options.reading)
+             : std::nullopt;
   if (!found)
     return std::nullopt;
   judged->evidence = std::move(*found);
@@ -646,10 +651,11 @@ void weakenForOtherConstants(InterfaceEvidence &found, StringRef definition, Low
     leaveUndecided(found, other->system + " has " + instanceName(definition, other->arguments, *model.labels));
 }
 
-/// Analyzes the definition in isolation, and then weakens the answer if a system in the file uses the definition in a way
-/// that no environment can, for example with other constants.
-static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const InterfaceQuestion &question,
-                                                      const InterfaceOptions &options, const Lts *given) {
+/// Analyzes the definition in isolation, and then weakens the answer if a system in the file uses the definition in a
+/// way that no environment can, for example with other constants.
+static std::optional<InterfaceEvidence> analyzeDefinitionAndItsUses(Lowering &lowering,
+                                                                    const InterfaceQuestion &question,
+                                                                    const InterfaceOptions &options, const Lts *given) {
   std::optional<InterfaceResult> judged = analyzeDefinition(lowering, question, options, given);
   if (!judged)
     return std::nullopt;
@@ -658,7 +664,7 @@ static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const 
     return std::move(found);
   const Model &model = lowering.theModel();
   weakenForOtherConstants(found, question.componentName(model), lowering);
-  bool restricts = found.report->outcome != InterfaceReport::Outcome::All;
+  bool restricts = found.report->outcome != InterfaceReport::Outcome::AllEnvironmentsSafe;
   for (const std::string &system : systemsWithFailure(lowering, question, options.reading)) {
     found.notes.push_back("it fails in " + system + ", which " + (restricts ? "breaks the interface or " : "") +
                           "does what no environment of " + question.componentName(model).str() + " by itself can");
@@ -670,16 +676,16 @@ static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const 
 
 std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
                                                const InterfaceOptions &options) {
-  return judgeComposed(lowering, question, options, nullptr);
+  return analyzeDefinitionAndItsUses(lowering, question, options, nullptr);
 }
 
 std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                                 const InterfaceOptions &options) {
-  return judgeComposed(lowering, question, options, &given);
+  return analyzeDefinitionAndItsUses(lowering, question, options, &given);
 }
 
-static std::optional<InterfaceEvidence> findForGoal(Lowering &lowering, const InterfaceQuestion &question,
-                                                    const InterfaceOptions &options) {
+static std::optional<InterfaceEvidence> findInterfaceForGoal(Lowering &lowering, const InterfaceQuestion &question,
+                                                             const InterfaceOptions &options) {
   const Model &model = lowering.theModel();
   std::optional<SpawnedThreads> threads = findSpawnedThreads(model, question.componentName(model));
   if (!threads)
@@ -695,7 +701,7 @@ public:
   explicit InterfaceEngine(InterfaceOptions options) : Engine("", "", Input::Source), options(std::move(options)) {}
 
   std::string obstacle(const Task &task) const override {
-    return task.question && task.question->aim == Goal::Kind::Interface ? "" : "it is for interfaces";
+    return task.question && task.question->goalKind == Goal::Kind::Interface ? "" : "it is for interfaces";
   }
 
   FeatureSet features(const Task &) const override { return FeaturesOfInterfaces; }
@@ -710,8 +716,8 @@ public:
                         .Case(LearnMethod, InterfaceOptions::Method::Learn)
                         .Case(MayMustMethod, InterfaceOptions::Method::MayMust)
                         .Default(options.method);
-    chosen.reading = asked.meaning.reading;
-    chosen.certify = task.certifies();
+    chosen.reading = asked.semantics.constraintSemantics;
+    chosen.certify = task.wantsCertification();
     const SystemModel *data = model.findSystem(asked.system);
     if (data && !question.property && model.findObserver(asked.property))
       question.observer = asked.property;
@@ -719,7 +725,7 @@ public:
       chosen.method = InterfaceOptions::Method::MayMust;
     std::optional<InterfaceEvidence> found;
     if (question.property || !question.observer.empty()) {
-      found = findForGoal(*task.lowering, question, chosen);
+      found = findInterfaceForGoal(*task.lowering, question, chosen);
     } else {
       found.emplace().reason = "interfaces are for properties that are processes";
     }

@@ -98,7 +98,7 @@ void makeReadable(LetterAutomaton &automaton, const OpenProgram &program, SmtCon
     if (!letter.condition)
       continue;
     Term shorter = simplifyUnder(smt, letter.condition, program.labels[letter.label].domain, budget);
-    shorter = readable(smt, asIntervals(terms, shorter, program), numbersIn(letter.condition), budget);
+    shorter = simplifiedForDisplay(smt, asIntervals(terms, shorter, program), numbersIn(letter.condition), budget);
     letter.condition = shorter == terms.boolean(true) ? nullptr : shorter;
   }
 }

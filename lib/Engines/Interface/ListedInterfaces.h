@@ -18,7 +18,8 @@ struct InterfaceResult {
   InterfaceEvidence evidence;
   /// The found or given interface in the form that Interface.h expects, or null if there is none.
   LtsRef automaton = {};
-  LetterByCondition letterByCondition = {}; ///< Maps values to the interface's label whose condition they satisfy. Empty if no label has a condition.
+  LetterByCondition letterByCondition =
+      {}; ///< Maps values to the interface's label whose condition they satisfy. Empty if no label has a condition.
 };
 
 /// Implements checkInterface(), or findInterface() if `given` is null.

@@ -29,7 +29,7 @@ std::vector<LabelId> openOperations(const ProgramSystem &system) {
   return open;
 }
 
-static std::string variableFor(StringRef label, const Twine &part) {
+static std::string messageVariableName(StringRef label, const Twine &part) {
   std::string name = (label + "_" + part).str();
   std::ranges::replace_if(
       name, [](char c) { return !isAlnum(c); }, '_');
@@ -43,18 +43,18 @@ static void addFields(const std::string &name, const DataType &type, std::vector
   else if (type.isSet())
     addFields(name + ".has", type.columns().front().type, fields);
   else if (type.hasFields())
-    for (auto [member, inner] : zip(type.members(), type.parts()))
+    for (auto [member, inner] : zip(type.memberNames(), type.parts()))
       addFields((Twine(name) + "." + member).str(), inner, fields);
   else
-    fields.push_back(variableOf(name, type));
+    fields.push_back(programVariableOfType(name, type));
 }
 
 std::vector<ProgramVariable> fieldsOf(StringRef label, const MessageType &message) {
   std::vector<ProgramVariable> fields;
   for (auto [i, type] : enumerate(message.parameters))
-    addFields(variableFor(label, Twine(i + 1)), type, fields);
+    addFields(messageVariableName(label, Twine(i + 1)), type, fields);
   if (message.result)
-    addFields(variableFor(label, "result"), *message.result, fields);
+    addFields(messageVariableName(label, "result"), *message.result, fields);
   return fields;
 }
 
@@ -100,44 +100,44 @@ std::optional<Lts> expandValueLabels(const LetterAutomaton &automaton, ArrayRef<
 
 namespace {
 
-/// Prints a component that does whatever an interface allows. It keeps the interface's state in a variable rather than in
-/// its control flow, because a component's operations can be called at every control location.
-struct MessageEnvironment {
+/// Prints a component that does whatever an interface allows. It keeps the interface's state in a variable rather than
+/// in its control flow, because a component's operations can be called at every control location.
+struct EnvironmentSourceWriter {
   const LetterAutomaton &automaton;
   const std::string &name;
   TermContext &terms;
-  std::string channels = {}, members = {};
-  std::vector<std::string> steps = {};
+  std::string channelDeclarations = {}, memberDeclarations = {};
+  std::vector<std::string> selectBranches = {};
 
-  void declare(const std::string &type, const std::string &variable, bool isChosen) {
-    members += "  " + type + " " + variable + ";\n";
+  void declareVariable(const std::string &type, const std::string &variable, bool isChosen) {
+    memberDeclarations += "  " + type + " " + variable + ";\n";
     if (!isChosen)
       return;
     std::string channel = "any" + name + "_" + variable;
-    channels += "channel " + channel + " : " + type + ";\n";
-    steps.push_back(channel + "?" + variable + ";");
+    channelDeclarations += "channel " + channel + " : " + type + ";\n";
+    selectBranches.push_back(channel + "?" + variable + ";");
   }
 
-  std::string moveOf(uint32_t number, const LabelUse &use, StringRef label) const;
-  void addLabel(uint32_t number, const LabelUse &use, StringRef label);
+  std::string stateUpdateCode(uint32_t number, const LabelUse &use, StringRef label) const;
+  void addCodeForLabel(uint32_t number, const LabelUse &use, StringRef label);
 };
 
 } // namespace
 
 /// Returns a source expression for a field's numeric value. Conditions represent an enumerator by its position.
-static std::string numberOf(const ProgramVariable &field) {
-  if (!field.item.isEnum())
+static std::string numericExpressionFor(const ProgramVariable &field) {
+  if (!field.elementType.isEnum())
     return field.name;
   std::string text = "(";
-  for (auto [i, member] : drop_begin(enumerate(field.item.members())))
+  for (auto [i, member] : drop_begin(enumerate(field.elementType.memberNames())))
     text += field.name + " == '" + member + " ? " + std::to_string(i) + " : ";
   return text + "0)";
 }
 
 /// Returns the statements that update `state` for a label, or block if the interface forbids the label.
-std::string MessageEnvironment::moveOf(uint32_t number, const LabelUse &use, StringRef label) const {
+std::string EnvironmentSourceWriter::stateUpdateCode(uint32_t number, const LabelUse &use, StringRef label) const {
   auto nameOf = [&](VariableId id) {
-    return use.message ? numberOf(use.fields[use.positionOf(id)]) : variableFor(label, "1");
+    return use.message ? numericExpressionFor(use.fields[use.positionOf(id)]) : messageVariableName(label, "1");
   };
   std::string text;
   for (uint32_t state = 0; state < automaton.stateCount(); ++state) {
@@ -154,14 +154,14 @@ std::string MessageEnvironment::moveOf(uint32_t number, const LabelUse &use, Str
   return "\n      " + text + "assume(false);\n      ";
 }
 
-void MessageEnvironment::addLabel(uint32_t number, const LabelUse &use, StringRef label) {
-  std::string spelt = spellLabel(label).value_or(label.str()), move = moveOf(number, use, label);
-  auto addStep = [&](const std::string &body) { steps.push_back("atomic {" + body + " }"); };
+void EnvironmentSourceWriter::addCodeForLabel(uint32_t number, const LabelUse &use, StringRef label) {
+  std::string spelt = spellLabel(label).value_or(label.str()), move = stateUpdateCode(number, use, label);
+  auto addStep = [&](const std::string &body) { selectBranches.push_back("atomic {" + body + " }"); };
   if (!use.message && !use.value)
     return addStep(move + spelt + ";");
   if (!use.message || !use.message->isOperation) {
-    std::string value = variableFor(label, "1");
-    declare(use.message ? toString(use.message->parameters.front()) : printType(*use.value), value, use.isRead);
+    std::string value = messageVariableName(label, "1");
+    declareVariable(use.message ? toString(use.message->parameters.front()) : printType(*use.value), value, use.isRead);
     if (use.isRead)
       addStep(move + spelt + "!" + value + ";");
     if (use.isWritten)
@@ -170,21 +170,22 @@ void MessageEnvironment::addLabel(uint32_t number, const LabelUse &use, StringRe
   }
   std::vector<std::string> arguments;
   for (auto [i, type] : enumerate(use.message->parameters)) {
-    std::string argument = variableFor(label, Twine(i + 1));
+    std::string argument = messageVariableName(label, Twine(i + 1));
     if (use.isRead)
-      declare(toString(type), argument, /*isChosen=*/true);
+      declareVariable(toString(type), argument, /*isChosen=*/true);
     arguments.push_back(use.isRead ? argument : toString(type) + " " + argument);
   }
-  std::string call = spelt + "(" + join(arguments, ", ") + ")", result = variableFor(label, "result");
+  std::string call = spelt + "(" + join(arguments, ", ") + ")", result = messageVariableName(label, "result");
   std::string type = use.message->result ? toString(*use.message->result) : "void";
   // A caller guesses the result in advance, because it must know whether the call is allowed before making it.
   bool hasResult = use.message->result && (!use.isRead || StringRef(move).contains(result));
   if (hasResult)
-    declare(type, result, /*isChosen=*/true);
+    declareVariable(type, result, /*isChosen=*/true);
   if (use.isRead)
     addStep(move + (hasResult ? type + " got = " + call + "; assume(got == " + result + ");" : call + ";"));
   else
-    members += "  operation " + type + " " + call + " {" + move + (hasResult ? "return " + result : "return") + "; }\n";
+    memberDeclarations +=
+        "  operation " + type + " " + call + " {" + move + (hasResult ? "return " + result : "return") + "; }\n";
 }
 
 /// Explains why no component can be the communication partner on this label, or returns null if one can.
@@ -206,17 +207,17 @@ static const char *whyNoPartner(const LabelUse &use, const Model &model) {
 
 Expected<std::string> environmentSource(const LetterAutomaton &automaton, ArrayRef<LabelUse> uses,
                                         const std::string &name, const Model &model, TermContext &terms) {
-  MessageEnvironment source{automaton, name, terms};
+  EnvironmentSourceWriter source{automaton, name, terms};
   for (auto [number, use] : enumerate(uses)) {
     StringRef label = model.labels->text(use.label);
     if (const char *reason = whyNoPartner(use, model))
       return createStringError("it has conditions on many values, and '" + label + "' " + reason);
-    source.addLabel(static_cast<uint32_t>(number), use, label);
+    source.addCodeForLabel(static_cast<uint32_t>(number), use, label);
   }
-  std::string text = source.channels + "\ncomponent " + name + " {\n  0.." +
-                     std::to_string(automaton.stateCount() - 1) + " state = 0;\n" + source.members;
-  if (!source.steps.empty())
-    text += "  while (true) select {\n    " + join(source.steps, "\n  or\n    ") + "\n  }\n";
+  std::string text = source.channelDeclarations + "\ncomponent " + name + " {\n  0.." +
+                     std::to_string(automaton.stateCount() - 1) + " state = 0;\n" + source.memberDeclarations;
+  if (!source.selectBranches.empty())
+    text += "  while (true) select {\n    " + join(source.selectBranches, "\n  or\n    ") + "\n  }\n";
   return text + "}\n";
 }
 

@@ -5,6 +5,7 @@
 #include "ExposedSystem.h"
 
 #include "tenon/Engines/Interface/Interface.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -14,8 +15,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns true if `coarse` allows every run of the system that `fine` allows. Returns false if the budget runs out.
-static bool allowsAsMuch(const Lts &coarse, const Lts &fine, const Lts &system, const Budget &budget) {
-  constexpr Work WorkOfStep = 50;
+static bool allowsAllSystemRunsOf(const Lts &coarse, const Lts &fine, const Lts &system, const Budget &budget) {
   ExposedSystem seenCoarsely(system, coarse.alphabet()), seenFinely(system, fine.alphabet());
   InterfaceTable coarseTable(coarse), fineTable(fine);
   auto after = [](const ExposedSystem &open, const InterfaceTable &table, StateId s, Action action) {
@@ -31,7 +31,7 @@ static bool allowsAsMuch(const Lts &coarse, const Lts &fine, const Lts &system, 
       StateId fineTarget = after(seenFinely, fineTable, inFine, t.action);
       if (fineTarget == InterfaceTable::Forbidden)
         continue;
-      if (coarseTarget == InterfaceTable::Forbidden || !meter.spend(WorkOfStep))
+      if (coarseTarget == InterfaceTable::Forbidden || !meter.spend(tuning::WorkPerInterfaceInclusionStep))
         return false;
       reached.insert({t.target, coarseTarget, fineTarget});
     }
@@ -57,7 +57,7 @@ std::vector<LabelId> neededLetters(const Lts &system, std::vector<LabelId> lette
       continue;
     FoundInterface found = constructInterface(system, Alphabet(labels, fewer), budget);
     if (found.interface && found.interface->stateCount() < best.interface->stateCount() &&
-        allowsAsMuch(*found.interface, *best.interface, system, budget)) {
+        allowsAllSystemRunsOf(*found.interface, *best.interface, system, budget)) {
       best = std::move(found);
       letters = std::move(fewer);
     }

@@ -22,12 +22,12 @@ std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, c
                                     LabelTable &labels) {
   std::vector<LabelId> names = labelsInSystem(name, leaf, labels);
   for (const ExtendedLabel &longer : extendedLabelsOf(name, leaf, labels))
-    if (channel.valuesNamed(longer.parts))
-      append_range(names, labelsInSystem(labels.extended(name, longer.parts), leaf, labels));
+    if (channel.valuesNamed(longer.suffix))
+      append_range(names, labelsInSystem(labels.extended(name, longer.suffix), leaf, labels));
   return names;
 }
 
-SystemModel leavesOfFile(const Model &model) {
+SystemModel systemOfAllDefinitions(const Model &model) {
   SystemModel system;
   for (const DefinitionRef &definition : model.definitions) {
     if (definition.kind == DefinitionKind::Composite)
@@ -55,8 +55,8 @@ ComponentOccurrence occurrenceInFile(const SystemModel &file, StringRef name, co
 
 static void addStartedThreads(const SystemModel &system, ComponentOccurrence &copy) {
   for (const SystemLeaf &leaf : system.leaves)
-    for (const SystemLeaf *child = &leaf; child->parent; child = &system.leaves[*child->parent])
-      if (copy.leaves.contains(&system.leaves[*child->parent]))
+    for (const SystemLeaf *child = &leaf; child->parentLeafIndex; child = &system.leaves[*child->parentLeafIndex])
+      if (copy.leaves.contains(&system.leaves[*child->parentLeafIndex]))
         copy.leaves.insert(&leaf);
 }
 
@@ -66,10 +66,10 @@ static void addActionsOfThreads(const SystemModel &system, const SystemModel &al
                                 ComponentOccurrence &copy) {
   StringMap<std::deque<const SystemLeaf *>> started;
   for (const SystemLeaf &leaf : system.leaves)
-    if (leaf.parent && copy.leaves.contains(&system.leaves[*leaf.parent]))
+    if (leaf.parentLeafIndex && copy.leaves.contains(&system.leaves[*leaf.parentLeafIndex]))
       started[leaf.definition].push_back(&leaf);
   for (const SystemLeaf &thread : alone.leaves) {
-    if (!thread.parent)
+    if (!thread.parentLeafIndex)
       continue;
     std::deque<const SystemLeaf *> &namesakes = started[thread.definition];
     for (LabelId action : thread.component->alphabet)
@@ -83,7 +83,7 @@ static void addActionsOfThreads(const SystemModel &system, const SystemModel &al
 
 std::vector<ComponentOccurrence> occurrencesIn(const SystemModel &system, StringRef name, const Model &model) {
   auto isBorder = [&](const LabelOperation *operation) {
-    return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == name;
+    return operation->kind == LabelOperation::Kind::CompositeBoundary && operation->composite->name.text == name;
   };
   auto addsPrefix = [](const LabelOperation *operation) {
     return operation->kind == LabelOperation::Kind::Prefix || operation->kind == LabelOperation::Kind::Share;
@@ -97,11 +97,11 @@ std::vector<ComponentOccurrence> occurrencesIn(const SystemModel &system, String
       continue;
     ComponentOccurrence &copy = isWhole ? copies.emplace_back() : byBorder[*border];
     if (copy.leaves.empty()) {
-      copy.outside.operations.assign(border, leaf.operations.end());
-      bool hasArguments = isWhole ? !leaf.arguments.empty() : (*border)->instance != name;
-      copy.hasNoPrefixOrArgs = !hasArguments && none_of(copy.outside.operations, addsPrefix);
-      copy.isNested = any_of(copy.outside.operations, [&](const LabelOperation *operation) {
-        return operation->kind == LabelOperation::Kind::Enclose && !isBorder(operation);
+      copy.outerLabelOperators.operations.assign(border, leaf.operations.end());
+      bool hasArguments = isWhole ? !leaf.arguments.empty() : (*border)->compositeInstanceName != name;
+      copy.hasNoPrefixOrArgs = !hasArguments && none_of(copy.outerLabelOperators.operations, addsPrefix);
+      copy.isNested = any_of(copy.outerLabelOperators.operations, [&](const LabelOperation *operation) {
+        return operation->kind == LabelOperation::Kind::CompositeBoundary && !isBorder(operation);
       });
     }
     copy.leaves.insert(&leaf);
@@ -119,7 +119,7 @@ InstanceContext contextOfInstance(ComponentOccurrence copy, const SystemModel &w
   InstanceContext place{&whole, std::move(copy)};
   for (const SystemLeaf &leaf : whole.leaves) {
     bool isMemory = leaf.component && (leaf.component->isShared || leaf.component->isBuffer);
-    if (!isMemory && !isDeclaredProperty(leaf.definition, model) && !place.copy.leaves.contains(&leaf))
+    if (!isMemory && !isDeclaredProperty(leaf.definition, model) && !place.occurrence.leaves.contains(&leaf))
       place.partners.push_back(&leaf);
   }
   return place;

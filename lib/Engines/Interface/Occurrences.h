@@ -11,11 +11,11 @@ namespace tenon {
 
 /// One instance of the analyzed component in a system.
 struct ComponentOccurrence {
-  SystemLeaf outside; ///< A dummy leaf that holds the label operators which apply to the whole instance.
+  SystemLeaf outerLabelOperators; ///< A dummy leaf that holds the label operators which apply to the whole instance.
   /// The instance's processes and components, with the threads that they start.
   llvm::DenseSet<const SystemLeaf *> leaves;
-  /// For the threads that the instance spawns, maps the label of each action in the isolated definition to its labels in the
-  /// system.
+  /// For the threads that the instance spawns, maps the label of each action in the isolated definition to its labels
+  /// in the system.
   llvm::DenseMap<LabelId, std::vector<LabelId>> actionsOfThreads;
   bool hasNoPrefixOrArgs = true; ///< True if the instance has neither a prefix nor arguments.
   bool isNested = false;         ///< True if the instance is inside another composite of the system.
@@ -23,24 +23,24 @@ struct ComponentOccurrence {
 
 /// One instance of a definition, and the components that run in parallel with it.
 struct InstanceContext {
-  const SystemModel *whole;
-  ComponentOccurrence copy;
+  const SystemModel *enclosingSystem;
+  ComponentOccurrence occurrence;
   /// The components and processes outside the instance.
   std::vector<const SystemLeaf *> partners = {};
 };
 
 bool isBufferLeaf(const SystemLeaf &leaf);
 
-/// Returns the labels that a component's channel `name` has in the system. These include the labels of messages that are
-/// renamed individually, such as `c.1`.
+/// Returns the labels that a component's channel `name` has in the system. These include the labels of messages that
+/// are renamed individually, such as `c.1`.
 std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, const SystemLeaf &leaf,
                                     LabelTable &labels);
 
 /// Returns a pseudo-system with a leaf for each non-composite definition of the file, and no buffers.
-SystemModel leavesOfFile(const Model &model);
+SystemModel systemOfAllDefinitions(const Model &model);
 
-/// Returns the occurrence of the definition `name` in `file`, the result of leavesOfFile(). For a composite, pass its
-/// flattened body as `parts`; the occurrence then includes the definitions of its components.
+/// Returns the occurrence of the definition `name` in `file`, the result of systemOfAllDefinitions(). For a composite,
+/// pass its flattened body as `parts`; the occurrence then includes the definitions of its components.
 ComponentOccurrence occurrenceInFile(const SystemModel &file, llvm::StringRef name, const SystemModel *parts);
 
 /// Returns the instances of a definition in a system. They point into `system`.

@@ -19,9 +19,9 @@ namespace tenon {
 
 namespace {
 
-class PartLowering {
+class OpenPartLowering {
 public:
-  PartLowering(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options)
+  OpenPartLowering(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options)
       : lowering(lowering), question(question), options(options) {}
 
   Lowered<OpenPart> run(bool isWatched) {
@@ -34,8 +34,8 @@ private:
   Lowered<void> lower(bool isWatched);
   bool checkOpenOperations();
   Lowered<void> addProperty(const SystemModel *data);
-  Lowered<void> addForeignActions();
-  Lowered<void> addAccesses(const SystemModel &data);
+  Lowered<void> addPropertyOnlyActions();
+  Lowered<void> addEnvironmentAccesses(const SystemModel &data);
 
   Lowering &lowering;
   const InterfaceQuestion &question;
@@ -51,7 +51,7 @@ private:
 
 } // namespace
 
-Lowered<void> PartLowering::lower(bool isWatched) {
+Lowered<void> OpenPartLowering::lower(bool isWatched) {
   const SystemModel *data = model.findSystem(componentName);
   if (data) {
     Lowered<ProgramSystem> open = lowerSystem(*data, lowering, {.isOpen = true});
@@ -71,17 +71,17 @@ Lowered<void> PartLowering::lower(bool isWatched) {
   }
   system->reading = options.reading;
   if (data)
-    if (Lowered<void> added = addAccesses(*data); !added)
+    if (Lowered<void> added = addEnvironmentAccesses(*data); !added)
       return added;
   if (isWatched && !propertyName.empty())
     if (Lowered<void> watched = addProperty(data); !watched)
       return watched;
-  return addForeignActions();
+  return addPropertyOnlyActions();
 }
 
 /// Reports an error if several components share an operation with the environment, which can only be the partner of
 /// one. Also removes hidden operations that have no caller.
-bool PartLowering::checkOpenOperations() {
+bool OpenPartLowering::checkOpenOperations() {
   MapVector<LabelId, std::array<SmallDenseSet<const Program *>, 2>> users;
   for (const Program &component : system->components)
     for (const ProgramTransition &transition : component.transitions)
@@ -103,7 +103,7 @@ bool PartLowering::checkOpenOperations() {
   return true;
 }
 
-Lowered<void> PartLowering::addProperty(const SystemModel *data) {
+Lowered<void> OpenPartLowering::addProperty(const SystemModel *data) {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (!data) {
     if (!question.property) {
@@ -122,7 +122,7 @@ Lowered<void> PartLowering::addProperty(const SystemModel *data) {
 
 /// Adds an environment that performs the property's actions which the system lacks, and stuttering steps if the
 /// property can observe them.
-Lowered<void> PartLowering::addForeignActions() {
+Lowered<void> OpenPartLowering::addPropertyOnlyActions() {
   if (!system->monitor)
     return {};
   Program environment;
@@ -135,8 +135,9 @@ Lowered<void> PartLowering::addForeignActions() {
            });
   };
   std::vector<LabelId> watched = system->monitor->program.events;
-  if (observesStuttering(*system) && isOfSystem(watched.emplace_back(model.labels->intern(SkipLetter))))
-    return std::unexpected(LoweringFailure{Budget::Limit::States, ("'" + SkipLetter + "' would name two kinds of steps").str()});
+  if (observesStuttering(*system) && isOfSystem(watched.emplace_back(model.labels->intern(StutteringLabel))))
+    return std::unexpected(
+        LoweringFailure{Budget::Limit::States, ("'" + StutteringLabel + "' would name two kinds of steps").str()});
   llvm::sort(watched);
   for (LabelId label : watched) {
     if (isOfSystem(label))
@@ -154,8 +155,8 @@ Lowered<void> PartLowering::addForeignActions() {
   return {};
 }
 
-Lowered<void> PartLowering::addAccesses(const SystemModel &data) {
-  Expected<Program> others = outsideAccesses(*system, outsideUsesOf(data, model));
+Lowered<void> OpenPartLowering::addEnvironmentAccesses(const SystemModel &data) {
+  Expected<Program> others = buildAccessEnvironment(*system, outsideUsesOf(data, model));
   if (!others)
     return std::unexpected(LoweringFailure{Budget::Limit::States, toString(others.takeError())});
   auto isUnlisted = [&](const ProgramTransition &step) {
@@ -182,7 +183,7 @@ Lowered<void> PartLowering::addAccesses(const SystemModel &data) {
 
 Lowered<OpenPart> lowerOpenPart(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options,
                                 bool isWatched) {
-  return PartLowering(lowering, question, options).run(isWatched);
+  return OpenPartLowering(lowering, question, options).run(isWatched);
 }
 
 } // namespace tenon

@@ -9,6 +9,7 @@
 #include "tenon/Core/Program/TraceFormula.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/LabelSets.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -22,79 +23,83 @@ namespace {
 class ThreadExplorer {
 public:
   ThreadExplorer(const SystemSurvey &survey, const ThreadWithEnvironment &open, uint32_t thread,
-                 ArrayRef<std::string> prefixes, uint64_t most, const Budget &budget)
-      : survey(survey), open(open), thread(thread), prefixes(prefixes), most(most), budget(budget) {}
-  void watchWideNumbers();
+                 ArrayRef<std::string> prefixes, uint64_t maxStates, const Budget &budget)
+      : survey(survey), threadAndEnvironment(open), thread(thread), alphabetPrefixes(prefixes), maxStates(maxStates),
+        budget(budget) {}
+  void assumeRangesForWideIntegers();
   Lowered<OpenThread> run(const SystemModel &whole);
 
 private:
   using Edges = std::vector<std::pair<LabelId, uint32_t>>;
 
   /// The step by which a search first reached a state.
-  struct Arrival {
+  struct PredecessorStep {
     uint32_t from;
     const SystemStep *step; ///< Null for an initial state.
     std::vector<DataValue> inputs;
   };
-  using Arrivals = DenseMap<uint32_t, Arrival>;
+  using PredecessorStepByState = DenseMap<uint32_t, PredecessorStep>;
 
-  void chooseLetters(std::vector<LabelId> &internal);
-  LabelId statementOf(const SystemStep &step);
-  bool hasOpenPartner(const SystemStep &step) const;
-  std::vector<int64_t> meetingOf(const FiniteStates::Successor &next, ValueRow row);
+  void chooseVisibleLabels(std::vector<LabelId> &internal);
+  LabelId internalLabelOf(const SystemStep &step);
+  bool hasCatchAllPartner(const SystemStep &step) const;
+  std::vector<int64_t> synchronizationKey(const FiniteStates::Successor &next, ValueRow row);
   std::optional<LabelId> labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row);
-  std::optional<VariableId> findEscaped(const Place &place, ValueRow row) const;
-  bool visitMoves(uint32_t state, function_ref<void(const FiniteStates::Successor &, LabelId)> visit);
+  std::optional<VariableId> findOutOfRangeVariable(const Place &place, ValueRow row) const;
+  bool forEachSuccessor(uint32_t state, function_ref<void(const FiniteStates::Successor &, LabelId)> visit);
   std::optional<Edges> edgesFrom(uint32_t state);
   Lowered<void> explore();
-  Run runTo(uint32_t state, const Arrivals &arrivals) const;
-  std::optional<Run> findOwnFailure();
+  Run runTo(uint32_t state, const PredecessorStepByState &arrivals) const;
+  std::optional<Run> findInternalFailure();
 
   const SystemSurvey &survey;
-  const ThreadWithEnvironment &open;
+  const ThreadWithEnvironment &threadAndEnvironment;
   uint32_t thread;
-  ArrayRef<std::string> prefixes;
-  uint64_t most;
+  ArrayRef<std::string> alphabetPrefixes;
+  uint64_t maxStates;
   const Budget &budget;
-  const ProgramSystem &system = open.system;
+  const ProgramSystem &system = threadAndEnvironment.system;
   const Program &program = system.components[thread];
   FiniteStates states{system};
   std::map<VariableId, SmallDomain> assumedRanges; ///< The assumed range of each integer with a large domain.
-  std::set<VariableId> confined; ///< The variables for which leaving `assumedRanges` counts as ERROR.
+  std::set<VariableId> rangeLimitedVariables;      ///< The variables for which leaving `assumedRanges` counts as ERROR.
   DenseMap<std::pair<uint32_t, uint32_t>, LabelId> statementLabels;
-  SetVector<LabelId> visible;
-  SetVector<LabelId> unseen; ///< The labels of synchronizations that no run of the real system has. They lead to ERROR.
+  SetVector<LabelId> visibleLabels;
+  SetVector<LabelId>
+      unobservedSyncLabels; ///< The labels of synchronizations that no run of the real system has. They lead to ERROR.
   OpenThread result{program.name};
 };
 
 } // namespace
 
-LabelId ThreadExplorer::statementOf(const SystemStep &step) {
+LabelId ThreadExplorer::internalLabelOf(const SystemStep &step) {
   const ProgramTransition &transition = transitionAt(system, step.movers.front());
-  if (step.movers.front().first >= open.isOwn.size() ||
+  if (step.movers.front().first >= threadAndEnvironment.belongsToThread.size() ||
       (transition.text.empty() && transition.action.label == LabelTable::Tau))
     return LabelTable::Tau;
   auto [entry, isNew] = statementLabels.try_emplace(step.movers.front());
   if (isNew) {
     entry->second = system.labels->variant(LabelTable::Tau, statementLabels.size(), "statement");
-    result.statements[entry->second] = describeStep(system, step);
+    result.statementTextOfLabel[entry->second] = describeStep(system, step);
   }
   return entry->second;
 }
 
-bool ThreadExplorer::hasOpenPartner(const SystemStep &step) const {
-  return any_of(step.movers,
-                [&](auto mover) { return mover.first == open.isOwn.size() && mover.second >= open.letters.size(); });
+bool ThreadExplorer::hasCatchAllPartner(const SystemStep &step) const {
+  return any_of(step.movers, [&](auto mover) {
+    return mover.first == threadAndEnvironment.belongsToThread.size() &&
+           mover.second >= threadAndEnvironment.letters.size();
+  });
 }
 
-/// Returns a key that identifies the thread's half of a synchronization: its transitions and the values sent, but not the
-/// result of a call.
-std::vector<int64_t> ThreadExplorer::meetingOf(const FiniteStates::Successor &next, ValueRow row) {
+/// Returns a key that identifies the thread's half of a synchronization: its transitions and the values sent, but not
+/// the result of a call.
+std::vector<int64_t> ThreadExplorer::synchronizationKey(const FiniteStates::Successor &next, ValueRow row) {
   std::vector<int64_t> key;
   for (auto [component, position] : next.step.movers)
-    if (component < open.isOwn.size())
+    if (component < threadAndEnvironment.belongsToThread.size())
       append_values(key, component, position);
-  for (Term part : ArrayRef(next.message).take_front(next.action.sent.size())) {
+  for (Term part : ArrayRef(next.message).take_front(next.action.sentValues.size())) {
     DataValue value = states.evaluator().evaluate(part, row);
     for (const Rational &number : value.elements)
       key.push_back(static_cast<int64_t>(number.numerator));
@@ -105,45 +110,45 @@ std::vector<int64_t> ThreadExplorer::meetingOf(const FiniteStates::Successor &ne
 /// Returns the label of a step in the thread's LTS, or nullopt if the step is excluded.
 std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row) {
   using Kind = ThreadLetter::Kind;
-  if (hasOpenPartner(next.step)) {
+  if (hasCatchAllPartner(next.step)) {
     LabelId label = system.labels->extended(system.labels->plain(next.action.label), readPath("unseen"));
-    unseen.insert(label);
-    visible.insert(label);
+    unobservedSyncLabels.insert(label);
+    visibleLabels.insert(label);
     return label;
   }
   size_t ownMovers = 0;
   for (auto [component, position] : next.step.movers) {
-    ownMovers += component < open.isOwn.size();
-    if (component != open.isOwn.size())
+    ownMovers += component < threadAndEnvironment.belongsToThread.size();
+    if (component != threadAndEnvironment.belongsToThread.size())
       continue;
-    const ThreadLetter &letter = open.letters[position];
+    const ThreadLetter &letter = threadAndEnvironment.letters[position];
     if (letter.kind == Kind::Start) {
       bool isDue = place[thread] == program.initial &&
-                   !states.evaluator().holds(program.from(program.initial).front().action.guard, row);
+                   !states.evaluator().holds(program.transitionsFrom(program.initial).front().action.guard, row);
       return isDue ? std::optional(letter.label) : std::nullopt;
     }
-    if (letter.kind == Kind::End && !program.locations[place[thread]].end)
+    if (letter.kind == Kind::Join && !program.locations[place[thread]].end)
       return std::nullopt;
-    if (visible.contains(letter.label))
+    if (visibleLabels.contains(letter.label))
       return letter.label;
-    return letter.kind == Kind::Action ? std::optional(statementOf(next.step)) : std::nullopt;
+    return letter.kind == Kind::Action ? std::optional(internalLabelOf(next.step)) : std::nullopt;
   }
   // The environment also takes part in a channel that has no other user, and in a shared event that fails.
   bool needsPartner = next.action.communicates() ? ownMovers == 1 && !next.action.signature
                                                  : binary_search(system.components.back().events, next.action.label);
   if (!needsPartner || system.visible(next.action.label) == LabelTable::Tau)
-    return statementOf(next.step);
+    return internalLabelOf(next.step);
   std::vector<DataValue> message;
   for (Term part : next.message)
     message.push_back(states.evaluator().evaluate(part, row));
   LabelId label = system.labels->plain(valueLabel(*system.labels, next.action, message, next.delivery));
-  if (!hasListedPrefix(label, prefixes, *system.labels))
-    return statementOf(next.step);
-  visible.insert(label);
+  if (!hasListedPrefix(label, alphabetPrefixes, *system.labels))
+    return internalLabelOf(next.step);
+  visibleLabels.insert(label);
   return label;
 }
 
-std::optional<VariableId> ThreadExplorer::findEscaped(const Place &place, ValueRow row) const {
+std::optional<VariableId> ThreadExplorer::findOutOfRangeVariable(const Place &place, ValueRow row) const {
   const RowLayout &layout = survey.cells.layout;
   for (const auto &[id, range] : assumedRanges)
     for (int64_t value : states.isLive(place, id) ? row.slice(layout.offset(id), layout.size(id)) : ValueRow())
@@ -152,9 +157,10 @@ std::optional<VariableId> ThreadExplorer::findEscaped(const Place &place, ValueR
   return std::nullopt;
 }
 
-/// Calls `visit` for each step from a state. A synchronization with a catch-all partner (OtherThreads.h) is only visited if
-/// no real step of the other threads matches it. Returns false if there are too many steps.
-bool ThreadExplorer::visitMoves(uint32_t state, function_ref<void(const FiniteStates::Successor &, LabelId)> visit) {
+/// Calls `visit` for each step from a state. A synchronization with a catch-all partner (OtherThreads.h) is only
+/// visited if no real step of the other threads matches it. Returns false if there are too many steps.
+bool ThreadExplorer::forEachSuccessor(uint32_t state,
+                                      function_ref<void(const FiniteStates::Successor &, LabelId)> visit) {
   Place place = states.place(state);
   std::vector<int64_t> row = states.row(state);
   std::set<std::vector<int64_t>> met;
@@ -164,22 +170,22 @@ bool ThreadExplorer::visitMoves(uint32_t state, function_ref<void(const FiniteSt
       visit(next, *label);
   };
   auto takeKnown = [&](const FiniteStates::Successor &next) {
-    bool isOpen = hasOpenPartner(next.step);
+    bool isOpen = hasCatchAllPartner(next.step);
     meetsOpenPartner |= isOpen;
     if (isOpen)
       return;
     if (next.step.movers.size() > 1)
-      met.insert(meetingOf(next, row));
+      met.insert(synchronizationKey(next, row));
     if (!next.step.isCut)
       take(next);
   };
   auto takeOpen = [&](const FiniteStates::Successor &next) {
-    if (hasOpenPartner(next.step) && !met.contains(meetingOf(next, row)))
+    if (hasCatchAllPartner(next.step) && !met.contains(synchronizationKey(next, row)))
       take(next);
   };
-  uint64_t steps = most, openSteps = most;
-  return states.successors(state, steps, takeKnown) &&
-         (!meetsOpenPartner || states.successors(state, openSteps, takeOpen));
+  uint64_t steps = maxStates, openSteps = maxStates;
+  return states.forEachSuccessor(state, steps, takeKnown) &&
+         (!meetsOpenPartner || states.forEachSuccessor(state, openSteps, takeOpen));
 }
 
 /// Returns the transitions from a state, or nullopt if there are too many. If the thread can fail there by an invisible
@@ -187,10 +193,10 @@ bool ThreadExplorer::visitMoves(uint32_t state, function_ref<void(const FiniteSt
 std::optional<ThreadExplorer::Edges> ThreadExplorer::edgesFrom(uint32_t state) {
   Edges edges, failures;
   auto visit = [&](const FiniteStates::Successor &next, LabelId label) {
-    bool fails = unseen.contains(label) || isViolation(system, states.place(next.state));
-    (fails && !visible.contains(label) ? failures : edges).emplace_back(label, fails ? ErrorState : next.state);
+    bool fails = unobservedSyncLabels.contains(label) || isViolation(system, states.place(next.state));
+    (fails && !visibleLabels.contains(label) ? failures : edges).emplace_back(label, fails ? ErrorState : next.state);
   };
-  if (!visitMoves(state, visit))
+  if (!forEachSuccessor(state, visit))
     return std::nullopt;
   return failures.empty() ? edges : failures;
 }
@@ -208,10 +214,9 @@ static LtsRef withoutLabels(const Lts &lts, const SetVector<LabelId> &dropped,
   return std::make_shared<const Lts>(builder.build(lts.name()));
 }
 
-/// Builds `result.lts`. If a variable leaves its assumed range for the first time, instead adds it to `rangeLimitedVariables`
-/// and leaves `result.lts` null, so that the caller starts again.
+/// Builds `result.lts`. If a variable leaves its assumed range for the first time, instead adds it to
+/// `rangeLimitedVariables` and leaves `result.lts` null, so that the caller starts again.
 Lowered<void> ThreadExplorer::explore() {
-  constexpr Work WorkOfEdge = 500;
   LabelId escape = system.labels->variant(LabelTable::Tau, 0, "statement");
   LtsBuilder builder(system.labels);
   std::vector<uint32_t> queue;
@@ -225,43 +230,45 @@ Lowered<void> ThreadExplorer::explore() {
     return entry->second;
   };
   StateId start = builder.addState();
-  states.initialStates([&](uint32_t state) {
+  states.forEachInitialState([&](uint32_t state) {
     builder.add(start, LabelTable::Tau, isViolation(system, states.place(state)) ? ErrorState : numberOf(state));
     return true;
   });
   WorkMeter meter(budget);
   for (size_t next = 0; next < queue.size(); ++next) {
     uint32_t state = queue[next];
-    std::optional<VariableId> escaped = findEscaped(states.place(state), states.row(state));
-    if (escaped && confined.insert(*escaped).second) {
-      if (survey.ranges.contains(*escaped))
-        assumedRanges[*escaped] = survey.ranges.at(*escaped);
+    std::optional<VariableId> escaped = findOutOfRangeVariable(states.place(state), states.row(state));
+    if (escaped && rangeLimitedVariables.insert(*escaped).second) {
+      if (survey.observedRanges.contains(*escaped))
+        assumedRanges[*escaped] = survey.observedRanges.at(*escaped);
       return {};
     }
     std::optional<Edges> edges = escaped ? Edges{{escape, ErrorState}} : edgesFrom(state);
-    if (!edges || queue.size() > most)
-      return std::unexpected(LoweringFailure{Budget::Limit::States, "beside all that the other threads do, " + result.name +
-                                                        " has more than " + std::to_string(most) + " states" +
-                                                        optionAdvice("; --max-states raises the limit")});
+    if (!edges || queue.size() > maxStates)
+      return std::unexpected(
+          LoweringFailure{Budget::Limit::States, "beside all that the other threads do, " + result.name +
+                                                     " has more than " + std::to_string(maxStates) + " states" +
+                                                     optionAdvice("; --max-states raises the limit")});
     if (states.hasOverflowed())
-      return std::unexpected(LoweringFailure{Budget::Limit::States, "a number of " + result.name + " needs more than 32 bits"});
+      return std::unexpected(
+          LoweringFailure{Budget::Limit::States, "a number of " + result.name + " needs more than 32 bits"});
     for (StateId from = numberOf(state); auto [label, target] : *edges)
       builder.add(from, label, target == ErrorState ? ErrorState : numberOf(target));
-    if (!meter.spend(WorkOfEdge * (1 + edges->size())))
-      return std::unexpected(LoweringFailure::at(meter.limit(), budget));
+    if (!meter.spend(tuning::WorkPerOpenThreadTransition * (1 + edges->size())))
+      return std::unexpected(LoweringFailure::fromLimit(meter.limit(), budget));
   }
-  for (LabelId label : visible)
+  for (LabelId label : visibleLabels)
     builder.addLabel(label);
   result.lts = std::make_shared<const Lts>(builder.build(result.name));
-  SetVector<LabelId> escapes = unseen;
-  if (!confined.empty())
+  SetVector<LabelId> escapes = unobservedSyncLabels;
+  if (!rangeLimitedVariables.empty())
     escapes.insert(escape);
   if (!escapes.empty())
-    result.withoutEscapes = withoutLabels(*result.lts, escapes, system.labels);
+    result.ltsWithOnlyRealErrors = withoutLabels(*result.lts, escapes, system.labels);
   return {};
 }
 
-Run ThreadExplorer::runTo(uint32_t state, const Arrivals &arrivals) const {
+Run ThreadExplorer::runTo(uint32_t state, const PredecessorStepByState &arrivals) const {
   std::vector<uint32_t> reached;
   for (; arrivals.at(state).step; state = arrivals.at(state).from)
     reached.push_back(state);
@@ -281,52 +288,52 @@ Run ThreadExplorer::runTo(uint32_t state, const Arrivals &arrivals) const {
 }
 
 /// Finds a shortest run to ERROR without a visible label. Needs no limit, since explore() has visited all its states.
-std::optional<Run> ThreadExplorer::findOwnFailure() {
-  Arrivals arrivals;
+std::optional<Run> ThreadExplorer::findInternalFailure() {
+  PredecessorStepByState arrivals;
   std::vector<uint32_t> queue;
   std::optional<uint32_t> failed;
-  auto arrive = [&](uint32_t state, Arrival arrival) {
+  auto arrive = [&](uint32_t state, PredecessorStep arrival) {
     if (arrivals.try_emplace(state, std::move(arrival)).second)
       queue.push_back(state);
     if (!failed && isViolation(system, states.place(state)))
       failed = state;
     return !failed;
   };
-  states.initialStates([&](uint32_t state) { return arrive(state, {}); });
+  states.forEachInitialState([&](uint32_t state) { return arrive(state, {}); });
   for (size_t position = 0; !failed && position < queue.size(); ++position) {
     uint32_t state = queue[position];
     Place place = states.place(state);
     std::vector<int64_t> row = states.row(state);
-    if (findEscaped(place, row))
+    if (findOutOfRangeVariable(place, row))
       continue;
-    visitMoves(state, [&](const FiniteStates::Successor &next, LabelId label) {
-      if (!visible.contains(label))
+    forEachSuccessor(state, [&](const FiniteStates::Successor &next, LabelId label) {
+      if (!visibleLabels.contains(label))
         arrive(next.state, {state, &next.step, next.inputs.vec()});
     });
   }
   return failed ? std::optional(runTo(*failed, arrivals)) : std::nullopt;
 }
 
-void ThreadExplorer::chooseLetters(std::vector<LabelId> &internal) {
+void ThreadExplorer::chooseVisibleLabels(std::vector<LabelId> &internal) {
   using Kind = ThreadLetter::Kind;
-  for (const ThreadLetter &letter : open.letters) {
-    if (letter.matchesPrefixes(prefixes, *system.labels) && letter.label != LabelTable::Tau) {
-      visible.insert(letter.label);
+  for (const ThreadLetter &letter : threadAndEnvironment.letters) {
+    if (letter.matchesPrefixes(alphabetPrefixes, *system.labels) && letter.label != LabelTable::Tau) {
+      visibleLabels.insert(letter.label);
       if (letter.kind == Kind::Start)
-        result.startLetters.push_back(letter.label);
-      if (letter.parts.size() > 1)
-        result.compoundLetters[letter.label] = letter.parts;
+        result.startLabels.push_back(letter.label);
+      if (letter.actionAndAccessLabels.size() > 1)
+        result.partsOfCompoundLabel[letter.label] = letter.actionAndAccessLabels;
     } else if (letter.kind == Kind::Action) {
       internal.push_back(letter.label);
     }
   }
 }
 
-void ThreadExplorer::watchWideNumbers() {
-  // Allow twice the greatest value that occurs in the real system. Even a terminating thread may add its own total to a value
-  // that the other threads have written.
+void ThreadExplorer::assumeRangesForWideIntegers() {
+  // Allow twice the greatest value that occurs in the real system. Even a terminating thread may add its own total to a
+  // value that the other threads have written.
   int64_t greatest = 1;
-  for (const SmallDomain &range : make_second_range(survey.ranges))
+  for (const SmallDomain &range : make_second_range(survey.observedRanges))
     greatest = std::max({greatest, -range.low, range.high});
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.isScratch && !smallDomainOf(variable))
@@ -335,22 +342,24 @@ void ThreadExplorer::watchWideNumbers() {
 
 Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
   std::vector<LabelId> internal = whole.leaves[thread].component->alphabet;
-  chooseLetters(internal);
-  for (SetVector<LabelId> chosen = visible; !result.lts;) {
-    visible = chosen; // Forget the labels of an earlier attempt, whose values may now be out of range.
-    unseen.clear();
+  chooseVisibleLabels(internal);
+  for (SetVector<LabelId> chosen = visibleLabels; !result.lts;) {
+    visibleLabels = chosen; // Forget the labels of an earlier attempt, whose values may now be out of range.
+    unobservedSyncLabels.clear();
     if (Lowered<void> explored = explore(); !explored)
       return std::unexpected(explored.error());
   }
-  if (!unseen.empty())
-    result.notes.push_back("it counts " + describeActions(unseen.getArrayRef(), *system.labels) +
+  if (!unobservedSyncLabels.empty())
+    result.notes.push_back("it counts " + describeActions(unobservedSyncLabels.getArrayRef(), *system.labels) +
                            " as an ERROR: no run of " + whole.name + " shows what the partner does in that case");
-  result.escape = confined.empty() ? result.name + " can meet a partner as it never does in " + whole.name
-                                   : "an integer can leave the range that it has in " + whole.name;
-  if (!open.partnerlessActions.empty())
-    result.notes.push_back("it does not cover " + describeActions(open.partnerlessActions, *system.labels) +
+  result.artificialErrorDescription = rangeLimitedVariables.empty()
+                                          ? result.name + " can meet a partner as it never does in " + whole.name
+                                          : "an integer can leave the range that it has in " + whole.name;
+  if (!threadAndEnvironment.partnerlessActions.empty())
+    result.notes.push_back("it does not cover " +
+                           describeActions(threadAndEnvironment.partnerlessActions, *system.labels) +
                            " or what follows, since no run of " + whole.name + " has a partner there");
-  for (VariableId id : confined) {
+  for (VariableId id : rangeLimitedVariables) {
     StringRef name = system.variables[id].name;
     name.consume_front(program.name + ".");
     result.notes.push_back(("it counts as an ERROR if '" + name + "' leaves " + Twine(assumedRanges[id].low) + ".." +
@@ -359,30 +368,31 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
   }
   system.labels->sortUnique(internal);
   for (LabelId label : internal)
-    if (!visible.contains(label))
-      result.internal.push_back(system.labels->text(label).str());
-  result.visible.assign(visible.begin(), visible.end());
-  result.internalFailure = findOwnFailure();
-  if (failsInSystem(survey, open.isOwn))
-    result.failingRuns.push_back(runsOverLetters(survey, open, prefixes, result.visible));
+    if (!visibleLabels.contains(label))
+      result.internalActions.push_back(system.labels->text(label).str());
+  result.visibleLabels.assign(visibleLabels.begin(), visibleLabels.end());
+  result.internalFailure = findInternalFailure();
+  if (failsInSystem(survey, threadAndEnvironment.belongsToThread))
+    result.failingRuns.push_back(
+        runsOverThreadAlphabet(survey, threadAndEnvironment, alphabetPrefixes, result.visibleLabels));
   return std::move(result);
 }
 
-Lowered<OpenThread> openThread(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread,
-                               ArrayRef<std::string> prefixes, const Budget &budget) {
+Lowered<OpenThread> exploreOpenThread(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread,
+                                      ArrayRef<std::string> prefixes, const Budget &budget) {
   Lowered<ThreadWithEnvironment> open = threadWithEnvironment(survey, whole, thread);
   if (!open)
     return std::unexpected(open.error());
-  // First try without assuming ranges for the integers. The thread may bound them itself, even far beyond the values that
-  // they have in the real system.
-  constexpr uint64_t MaxUnconfinedStates = 5000;
-  uint64_t most = stateLimitOfThreads(budget);
+  // First try without assuming ranges for the integers. The thread may bound them itself, even far beyond the values
+  // that they have in the real system.
+  uint64_t maxStates = stateLimitOfThreads(budget);
   Lowered<OpenThread> exact =
-      ThreadExplorer(survey, *open, thread, prefixes, std::min(most, MaxUnconfinedStates), budget).run(whole);
+      ThreadExplorer(survey, *open, thread, prefixes, std::min(maxStates, tuning::MaxThreadStatesWithoutRanges), budget)
+          .run(whole);
   if (exact || !exact.error().hasTooManyStates())
     return exact;
-  ThreadExplorer confining(survey, *open, thread, prefixes, most, budget);
-  confining.watchWideNumbers();
+  ThreadExplorer confining(survey, *open, thread, prefixes, maxStates, budget);
+  confining.assumeRangesForWideIntegers();
   return confining.run(whole);
 }
 

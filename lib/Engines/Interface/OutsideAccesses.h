@@ -33,10 +33,11 @@ OutsideUses outsideUsesOf(const SystemModel &part, const Model &model);
 /// Returns the other components that use shared variables of `part`.
 std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, const Model &model);
 
-/// Returns an environment component for `system` that can make any of the accesses in `uses` at any time. If a number `x`
-/// has too many values to give each a label, its values are passed on the channels `x.read` and `x.write`. Fails with a
-/// user-visible message if another type has too many values, or if the system has an action with the name of an access.
-llvm::Expected<Program> outsideAccesses(const ProgramSystem &system, const OutsideUses &uses);
+/// Returns an environment component for `system` that can make any of the accesses in `uses` at any time. If a number
+/// `x` has too many values to give each a label, its values are passed on the channels `x.read` and `x.write`. Fails
+/// with a user-visible message if another type has too many values, or if the system has an action with the name of an
+/// access.
+llvm::Expected<Program> buildAccessEnvironment(const ProgramSystem &system, const OutsideUses &uses);
 
 } // namespace tenon
 

@@ -26,28 +26,30 @@ public:
   ActionUsers(SystemModel flattened, const Model &model) : system(std::move(flattened)), model(model) {}
 
   /// Adds to `shared` those of the instance's `labels` in which a leaf outside the instance takes part.
-  Lowered<void> addShared(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
-                           DenseSet<LabelId> &shared);
+  Lowered<void> collectSharedLabels(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+                                    DenseSet<LabelId> &shared);
 
   const SystemModel system;
 
 private:
-  Lowered<void> findUsers(Lowering &lowering);
-  std::vector<LabelId> namesOf(LabelId label, const SystemLeaf &leaf) const;
+  Lowered<void> buildUserIndex(Lowering &lowering);
+  std::vector<LabelId> systemLabelsOf(LabelId label, const SystemLeaf &leaf) const;
   bool isUsedBy(const DenseSet<const SystemLeaf *> &leaves, ArrayRef<LabelId> names) const;
 
   const Model &model;
   ChannelNames channels{*model.labels};
-  DenseMap<LabelId, std::vector<const SystemLeaf *>> users;
-  DenseMap<LabelId, std::vector<const SystemLeaf *>> usersOfValues; ///< The users of each channel's individual values.
-  bool hasUsers = false;
+  DenseMap<LabelId, std::vector<const SystemLeaf *>> usersOfLabel;
+  DenseMap<LabelId, std::vector<const SystemLeaf *>>
+      usersOfChannelMessages; ///< The users of each channel's individual values.
+  bool isIndexBuilt = false;
 };
 
 /// A cache of which components take part in each action, for all systems of one model. All questions share it.
-struct ModelUsers {
-  StringMap<std::shared_ptr<ActionUsers>> composites;
-  StringMap<std::vector<ActionUsers *>> containing; ///< The composites that contain each definition.
-  std::shared_ptr<ActionUsers> file; ///< The users of each action among all non-composite definitions of the file.
+struct ActionUsersCache {
+  StringMap<std::shared_ptr<ActionUsers>> byComposite;
+  StringMap<std::vector<ActionUsers *>> byContainedDefinition; ///< The composites that contain each definition.
+  std::shared_ptr<ActionUsers>
+      forWholeFile; ///< The users of each action among all non-composite definitions of the file.
 };
 
 } // namespace
@@ -66,16 +68,16 @@ static std::vector<LabelId> declaredLabels(const ComponentModel &component, cons
 }
 
 /// Returns the names that a label of a leaf has in the system.
-std::vector<LabelId> ActionUsers::namesOf(LabelId label, const SystemLeaf &leaf) const {
+std::vector<LabelId> ActionUsers::systemLabelsOf(LabelId label, const SystemLeaf &leaf) const {
   if (auto channel = model.findChannel(label))
     return namesOfChannel(label, model.channels[*channel], leaf, *model.labels);
   return labelsInSystem(label, leaf, *model.labels);
 }
 
-Lowered<void> ActionUsers::findUsers(Lowering &lowering) {
-  if (hasUsers)
+Lowered<void> ActionUsers::buildUserIndex(Lowering &lowering) {
+  if (isIndexBuilt)
     return {};
-  users.clear(); // An earlier call may have stopped halfway at a limit.
+  usersOfLabel.clear(); // An earlier call may have stopped halfway at a limit.
   for (const SystemLeaf &leaf : system.leaves) {
     if (isDeclaredProperty(leaf.definition, model))
       continue;
@@ -87,18 +89,18 @@ Lowered<void> ActionUsers::findUsers(Lowering &lowering) {
     else
       return std::unexpected(process.error());
     for (LabelId label : labels) {
-      for (LabelId name : namesOf(label, leaf))
-        users[name].push_back(&leaf);
+      for (LabelId name : systemLabelsOf(label, leaf))
+        usersOfLabel[name].push_back(&leaf);
       if (auto channel = model.findChannel(label))
         for (LabelId name : labelsInSystem(label, leaf, *model.labels))
           if (leaf.component || !channels.find(name))
             channels.add(name, model.channels[*channel]);
     }
   }
-  for (const auto &[name, leaves] : users)
+  for (const auto &[name, leaves] : usersOfLabel)
     if (LabelId channel = channels.channelOf(name); channel != name)
-      append_range(usersOfValues[channel], leaves);
-  hasUsers = true;
+      append_range(usersOfChannelMessages[channel], leaves);
+  isIndexBuilt = true;
   return {};
 }
 
@@ -109,13 +111,14 @@ bool ActionUsers::isUsedBy(const DenseSet<const SystemLeaf *> &leaves, ArrayRef<
     return entry != table.end() && any_of(entry->second, [&](const SystemLeaf *leaf) { return leaves.contains(leaf); });
   };
   return any_of(names, [&](LabelId name) {
-    return hasUser(users, name) || hasUser(usersOfValues, name) || hasUser(users, channels.channelOf(name));
+    return hasUser(usersOfLabel, name) || hasUser(usersOfChannelMessages, name) ||
+           hasUser(usersOfLabel, channels.channelOf(name));
   });
 }
 
-Lowered<void> ActionUsers::addShared(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
-                                      DenseSet<LabelId> &shared) {
-  if (Lowered<void> found = findUsers(lowering); !found)
+Lowered<void> ActionUsers::collectSharedLabels(const ComponentOccurrence &copy, ArrayRef<LabelId> labels,
+                                               Lowering &lowering, DenseSet<LabelId> &shared) {
+  if (Lowered<void> found = buildUserIndex(lowering); !found)
     return found;
   DenseSet<const SystemLeaf *> partners;
   for (const SystemLeaf &leaf : system.leaves)
@@ -126,19 +129,20 @@ Lowered<void> ActionUsers::addShared(const ComponentOccurrence &copy, ArrayRef<L
   for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
     for (LabelId label :
          copy.leaves.contains(&buffer) ? std::vector<LabelId>() : declaredLabels(*buffer.component, model))
-      if (isUsedBy(partners, namesOf(label, buffer)))
+      if (isUsedBy(partners, systemLabelsOf(label, buffer)))
         buffers.push_back(&buffer);
   partners.insert(buffers.begin(), buffers.end());
   for (LabelId label : labels) {
     auto ofThread = copy.actionsOfThreads.find(label);
-    if (isUsedBy(partners, ofThread != copy.actionsOfThreads.end() ? ofThread->second : namesOf(label, copy.outside)))
+    if (isUsedBy(partners, ofThread != copy.actionsOfThreads.end() ? ofThread->second
+                                                                   : systemLabelsOf(label, copy.outerLabelOperators)))
       shared.insert(label);
   }
   return {};
 }
 
-/// Returns true if flattening a composite does not reveal who takes part in its actions: it is a property, is a controller
-/// problem, or has errors.
+/// Returns true if flattening a composite does not reveal who takes part in its actions: it is a property, is a
+/// controller problem, or has errors.
 static bool hasOpaqueBody(const CompositeModel &composite) {
   return composite.modifiers.property || composite.control != ControlKind::None || !composite.deferredErrors.empty();
 }
@@ -155,68 +159,69 @@ static Lowered<SystemModel> leavesOfComposite(const CompositeModel &composite, L
   std::optional<SystemModel> system =
       flatten(&composite, {}, model, lowering.theEvaluator(), {hasOpaqueBody, isWithinBudget});
   if (!system)
-    return std::unexpected(LoweringFailure::at(limit, lowering.theBudget()));
+    return std::unexpected(LoweringFailure::fromLimit(limit, lowering.theBudget()));
   return std::move(*system);
 }
 
-static Lowered<void> listSystems(ModelUsers &known, Lowering &lowering) {
-  if (known.file)
+static Lowered<void> fillActionUsersCache(ActionUsersCache &known, Lowering &lowering) {
+  if (known.forWholeFile)
     return {};
   const Model &model = lowering.theModel();
   for (const CompositeModel &composite : model.composites) {
-    if (hasOpaqueBody(composite) || known.composites.contains(composite.name.text))
+    if (hasOpaqueBody(composite) || known.byComposite.contains(composite.name.text))
       continue;
     Lowered<SystemModel> system = leavesOfComposite(composite, lowering);
     if (!system)
       return std::unexpected(system.error());
     auto users = std::make_shared<ActionUsers>(std::move(*system), model);
-    known.composites[composite.name.text] = users;
+    known.byComposite[composite.name.text] = users;
     StringSet<> parts;
     for (const SystemLeaf &leaf : users->system.leaves) {
       parts.insert(leaf.definition);
       for (const LabelOperation *operation : leaf.operations)
-        if (operation->kind == LabelOperation::Kind::Enclose)
+        if (operation->kind == LabelOperation::Kind::CompositeBoundary)
           parts.insert(operation->composite->name.text);
     }
     for (StringRef part : parts.keys())
-      known.containing[part].push_back(users.get());
+      known.byContainedDefinition[part].push_back(users.get());
   }
-  known.file = std::make_shared<ActionUsers>(leavesOfFile(model), model);
+  known.forWholeFile = std::make_shared<ActionUsers>(systemOfAllDefinitions(model), model);
   return {};
 }
 
 Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component, ArrayRef<LabelId> labels,
                                          bool isMayMust) {
   const Model &model = lowering.theModel();
-  auto &known = lowering.memo<ModelUsers>();
-  if (Lowered<void> listed = listSystems(known, lowering); !listed)
+  auto &known = lowering.memo<ActionUsersCache>();
+  if (Lowered<void> listed = fillActionUsersCache(known, lowering); !listed)
     return std::unexpected(listed.error());
   StringRef name = model.definitionName(component);
   DenseSet<LabelId> shared, sharedByVariants, sharedFurtherOut;
   bool isPart = false;
-  for (ActionUsers *users : known.containing.lookup(name))
+  for (ActionUsers *users : known.byContainedDefinition.lookup(name))
     for (const ComponentOccurrence &copy : occurrencesIn(users->system, name, model)) {
       bool ignoresNesting = users->system.hasProvidersOrBuffers || (isMayMust && model.findSystem(users->system.name));
       bool isDirect = !copy.isNested || ignoresNesting;
       isPart |= isDirect && copy.hasNoPrefixOrArgs && !contextOfInstance(copy, users->system, model).partners.empty();
       DenseSet<LabelId> &found = !isDirect ? sharedFurtherOut : copy.hasNoPrefixOrArgs ? shared : sharedByVariants;
-      if (Lowered<void> added = users->addShared(copy, labels, lowering, found); !added)
+      if (Lowered<void> added = users->collectSharedLabels(copy, labels, lowering, found); !added)
         return std::unexpected(added.error());
     }
   if (!isPart) {
-    std::shared_ptr<ActionUsers> composite = known.composites.lookup(name);
+    std::shared_ptr<ActionUsers> composite = known.byComposite.lookup(name);
     ComponentOccurrence copy =
-        occurrenceInFile(known.file->system, name, composite ? &composite->system : model.findSystem(name));
-    if (Lowered<void> added = known.file->addShared(copy, labels, lowering, shared); !added)
+        occurrenceInFile(known.forWholeFile->system, name, composite ? &composite->system : model.findSystem(name));
+    if (Lowered<void> added = known.forWholeFile->collectSharedLabels(copy, labels, lowering, shared); !added)
       return std::unexpected(added.error());
   }
-  // An empty result means that all actions are visible. So return it before adding the actions shared with the component's own
-  // parts or its other instances, which would hide all the rest.
+  // An empty result means that all actions are visible. So return it before adding the actions shared with the
+  // component's own parts or its other instances, which would hide all the rest.
   if (shared.empty())
     return shared;
   bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;
   if (seesParts)
-    if (Lowered<void> added = known.file->addShared(ComponentOccurrence(), labels, lowering, shared); !added)
+    if (Lowered<void> added = known.forWholeFile->collectSharedLabels(ComponentOccurrence(), labels, lowering, shared);
+        !added)
       return std::unexpected(added.error());
   if (!isPart || seesParts)
     shared.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());

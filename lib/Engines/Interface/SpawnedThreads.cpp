@@ -30,11 +30,12 @@ std::optional<SpawnedThreads> findSpawnedThreads(const Model &model, StringRef n
       continue;
     SpawnedThreads threads{whole};
     for (auto [number, leaf] : enumerate(whole->leaves))
-      if (leaf.parent && (leaf.definition == name || nameToLabelText(leaf.name) == nameToLabelText(name.str())))
+      if (leaf.parentLeafIndex &&
+          (leaf.definition == name || nameToLabelText(leaf.name) == nameToLabelText(name.str())))
         threads.leaves.push_back(number);
     if (threads.leaves.empty())
       continue;
-    threads.isNamedByUser = !system.empty() || threads.first().definition != name;
+    threads.isNamedByUser = !system.empty() || threads.firstThread().definition != name;
     return threads;
   }
   return std::nullopt;

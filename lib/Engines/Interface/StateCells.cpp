@@ -19,37 +19,37 @@ static std::string suffixOfScalars(DataType type, ArrayRef<Rational> value) {
     return value.front() == Rational() ? ".none" : suffixOfScalars(type.part(1), value.drop_front());
   std::string suffix;
   if (std::optional<ContainerMembers> members = membersOfValue(type, value)) {
-    suffix = "." + std::to_string(members->all.size());
-    for (const ContainerMembers::Member &member : members->all)
+    suffix = "." + std::to_string(members->members.size());
+    for (const ContainerMembers::Member &member : members->members)
       suffix += suffixOfScalars(type.element(), member.value) + (member.isDuplicated ? ".twice" : "");
     return suffix;
   }
-  for (auto [scalar, number] : zip(type.scalars(), value))
+  for (auto [scalar, number] : zip(type.scalarTypes(), value))
     suffix += "." + textOf(scalar, number);
   return suffix;
 }
 
-std::string StateCell::suffixOf(const CellValue &value) const {
+std::string StateCell::labelSuffixOf(const CellValue &value) const {
   std::vector<Rational> numbers;
   for (int64_t number : value)
     numbers.emplace_back(DynamicAPInt(number));
   return suffixOfScalars(type, numbers);
 }
 
-std::string StateCell::suffixOf(const CellAccess &access) const {
+std::string StateCell::labelSuffixOf(const CellAccess &access) const {
   if (kind == Kind::Mutex && access.written)
     return access.written->front() != 0 ? ".lock" : ".unlock";
   std::string suffix;
   if (access.read)
-    suffix += kind != Kind::Flag ? ".read" + suffixOf(*access.read)
-                                 : (access.read->front() != 0 ? ".has" : ".lacks") + member;
+    suffix += kind != Kind::SetMembership ? ".read" + labelSuffixOf(*access.read)
+                                          : (access.read->front() != 0 ? ".has" : ".lacks") + setMemberSuffix;
   if (access.written)
-    suffix += kind != Kind::Flag ? ".write" + suffixOf(*access.written)
-                                 : (access.written->front() != 0 ? ".add" : ".remove") + member;
+    suffix += kind != Kind::SetMembership ? ".write" + labelSuffixOf(*access.written)
+                                          : (access.written->front() != 0 ? ".add" : ".remove") + setMemberSuffix;
   return suffix;
 }
 
-BitVector watchedVariablesOf(const ProgramSystem &system) {
+BitVector variablesReadByConstraints(const ProgramSystem &system) {
   BitVector watched(system.variables.size());
   auto add = [&](Term term) {
     // The ID of `old(x)` is that of `x` plus the number of variables, so map it back.
@@ -61,7 +61,7 @@ BitVector watchedVariablesOf(const ProgramSystem &system) {
   if (!system.monitor)
     return watched;
   for (const ProgramTransition &transition : system.monitor->program.transitions) {
-    add(transition.breach);
+    add(transition.stepViolation);
     for (VariableId id : transition.action.variablesRead())
       watched.set(id);
   }
@@ -69,7 +69,7 @@ BitVector watchedVariablesOf(const ProgramSystem &system) {
 }
 
 StateCells::StateCells(const ProgramSystem &system) : layout(system.variables) {
-  BitVector matters = watchedVariablesOf(system);
+  BitVector matters = variablesReadByConstraints(system);
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions)
       for (VariableId id : transition.action.variablesRead())
@@ -84,9 +84,9 @@ StateCells::StateCells(const ProgramSystem &system) : layout(system.variables) {
   for (VariableId id : matters.set_bits()) {
     const ProgramVariable &column = system.variables[id];
     for (size_t element = 0; !declared.find(id) && element < layout.size(id); ++element)
-      add({column.linksThreads ? StateCell::Kind::Link : StateCell::Kind::Value,
+      add({column.linksThreads ? StateCell::Kind::ThreadLink : StateCell::Kind::Value,
            nameToLabelText(column.name) + (layout.size(id) > 1 ? "." + std::to_string(element) : ""),
-           column.item.isScalar() ? column.item : DataType::boolean(),
+           column.elementType.isScalar() ? column.elementType : DataType::boolean(),
            {{id, element}}});
   }
 }
@@ -94,21 +94,21 @@ StateCells::StateCells(const ProgramSystem &system) : layout(system.variables) {
 void StateCells::addCells(const DeclaredVariable &variable, const ProgramSystem &system) {
   using Kind = StateCell::Kind;
   std::vector<VariableElement> homes(variable.type.scalarCount());
-  for (auto [id, positions] : zip(variable.columns, variable.positions))
+  for (auto [id, positions] : zip(variable.columns, variable.scalarPositions))
     for (auto [element, position] : enumerate(positions))
       homes[position] = {id, element};
-  for (const VariableCell &cell : variable.cells()) {
+  for (const VariablePart &cell : variable.parts()) {
     ArrayRef<VariableElement> scalars = ArrayRef(homes).slice(cell.offset, cell.type.scalarCount());
     const ProgramVariable &column = system.variables[scalars.front().first];
     std::string owner = column.isShared ? "" : system.components[column.component].name + ".";
-    std::string name = nameToLabelText(owner + variable.root + cell.path);
+    std::string name = nameToLabelText(owner + variable.name + cell.path);
     if (!cell.type.isSet()) {
-      add({column.written->isMutex ? Kind::Mutex : Kind::Value, name, cell.type, scalars});
+      add({column.sourcePath->isMutex ? Kind::Mutex : Kind::Value, name, cell.type, scalars});
       continue;
     }
     DataType member = cell.type.element();
     for (int64_t position = 0; VariableElement flag : scalars)
-      add({Kind::Flag,
+      add({Kind::SetMembership,
            name,
            DataType::boolean(),
            {flag},
@@ -118,13 +118,13 @@ void StateCells::addCells(const DeclaredVariable &variable, const ProgramSystem 
 
 void StateCells::add(StateCell cell) {
   for (VariableElement scalar : cell.scalars)
-    numbers[scalar] = cells.size();
+    cellIndexOfScalar[scalar] = cells.size();
   cells.push_back(std::move(cell));
 }
 
 std::optional<uint32_t> StateCells::find(VariableElement element) const {
-  auto found = numbers.find(element);
-  return found == numbers.end() ? std::nullopt : std::optional(found->second);
+  auto found = cellIndexOfScalar.find(element);
+  return found == cellIndexOfScalar.end() ? std::nullopt : std::optional(found->second);
 }
 
 CellValue StateCells::valueOf(uint32_t cell, ValueRow row) const {

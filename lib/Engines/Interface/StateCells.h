@@ -18,28 +18,29 @@ struct CellAccess {
   friend auto operator<=>(const CellAccess &, const CellAccess &) = default;
 };
 
-/// A memory location as the interface of a thread sees it: a variable, an array element, a record member, or the flag that
-/// says whether a set contains one value.
+/// A memory location as the interface of a thread sees it: a variable, an array element, a record member, or the flag
+/// that says whether a set contains one value.
 struct StateCell {
-  enum class Kind { Value, Flag, Mutex, Link };
+  enum class Kind { Value, SetMembership, Mutex, ThreadLink };
   Kind kind = Kind::Value;
-  /// The location's name, such as `Worker.1.x`. The name of a ThreadLink, which starts or joins threads, is never shown.
+  /// The location's name, such as `Worker.1.x`. The name of a ThreadLink, which starts or joins threads, is never
+  /// shown.
   std::string name;
   DataType type;
   std::vector<VariableElement> scalars;
-  std::string member = {}; ///< For a SetMembership flag, the value whose membership it records, as in `.3`.
+  std::string setMemberSuffix = {}; ///< For a SetMembership flag, the value whose membership it records, as in `.3`.
 
   /// Returns a value as the end of a label, as in `.3.ack`. A list gives its length and its elements.
-  std::string suffixOf(const CellValue &value) const;
+  std::string labelSuffixOf(const CellValue &value) const;
   /// Returns what follows the cell's name in the label of an access, as in `.read.0.write.1`.
-  std::string suffixOf(const CellAccess &access) const;
+  std::string labelSuffixOf(const CellAccess &access) const;
 };
 
 /// Returns the variables that a system's monitor, `bound` or `initially` reads.
-llvm::BitVector watchedVariablesOf(const ProgramSystem &system);
+llvm::BitVector variablesReadByConstraints(const ProgramSystem &system);
 
-/// The memory locations through which the threads of a system affect each other or its monitor. Condition variables are left
-/// out: a wait may wake spuriously, so a signal allows nothing new.
+/// The memory locations through which the threads of a system affect each other or its monitor. Condition variables are
+/// left out: a wait may wake spuriously, so a signal allows nothing new.
 class StateCells {
 public:
   explicit StateCells(const ProgramSystem &system);
@@ -55,7 +56,7 @@ private:
   void add(StateCell cell);
 
   std::vector<StateCell> cells;
-  std::map<VariableElement, uint32_t> numbers;
+  std::map<VariableElement, uint32_t> cellIndexOfScalar;
 };
 
 /// Converts a name like `Worker[1].x` to the label `Worker.1.x`.

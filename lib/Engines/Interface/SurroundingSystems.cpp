@@ -8,6 +8,8 @@
 #include "ThreadsInSystem.h"
 #include "WatchedNames.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/MapVector.h"
 
 using namespace llvm;
@@ -15,21 +17,21 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the systems that contain the definition, each with a bit set for the leaves that belong to its instances.
-static MapVector<const SystemModel *, BitVector> systemsAround(StringRef definition, const Model &model) {
+static MapVector<const SystemModel *, BitVector> systemsContaining(StringRef definition, const Model &model) {
   MapVector<const SystemModel *, BitVector> systems;
   for (const InstanceContext &place : instanceContextsOf(definition, model)) {
-    if (place.whole->name == definition)
+    if (place.enclosingSystem->name == definition)
       continue;
-    BitVector &isOwn = systems.try_emplace(place.whole, place.whole->leaves.size()).first->second;
-    for (auto [number, leaf] : enumerate(place.whole->leaves))
-      if (place.copy.leaves.contains(&leaf))
+    BitVector &isOwn = systems.try_emplace(place.enclosingSystem, place.enclosingSystem->leaves.size()).first->second;
+    for (auto [number, leaf] : enumerate(place.enclosingSystem->leaves))
+      if (place.occurrence.leaves.contains(&leaf))
         isOwn.set(number);
   }
   return systems;
 }
 
-static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question,
-                                      ConstraintReading reading) {
+static Lowered<SystemSurvey> lowerAndSurveySystem(const SystemModel &whole, Lowering &lowering,
+                                                  const InterfaceQuestion &question, ConstraintReading reading) {
   Lowered<ProgramSystem> system =
       lowerWithPropertyMonitor(whole, question.componentName(lowering.theModel()), lowering, question, reading);
   if (!system)
@@ -37,17 +39,19 @@ static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &loweri
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
-/// Returns an explanation if the system hides or renames something that the property observes in the isolated definition, so
-/// that the system's monitor would miss it. Otherwise returns an empty string.
-static std::string whyUnwatched(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question) {
+/// Returns an explanation if the system hides or renames something that the property observes in the isolated
+/// definition, so that the system's monitor would miss it. Otherwise returns an empty string.
+static std::string whyMonitorMissesInstance(const SystemModel &whole, Lowering &lowering,
+                                            const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
   const SystemModel &alone = *model.findSystem(question.componentName(model));
   WatchedNames names(alone, lowering, question);
   for (ComponentOccurrence &copy : occurrencesIn(whole, alone.name, model)) {
     InstanceContext place{&whole, std::move(copy)};
-    std::vector<LabelId> unseen = names.namesLostIn(place);
+    std::vector<LabelId> unseen = names.namesHiddenOrRenamedIn(place);
     copy_if(names.actions(), std::back_inserter(unseen), [&](LabelId action) {
-      return !names.isOwn(action) && labelsInSystem(action, place.copy.outside, *model.labels) != std::vector{action};
+      return !names.definitionHasAction(action) &&
+             labelsInSystem(action, place.occurrence.outerLabelOperators, *model.labels) != std::vector{action};
     });
     if (!unseen.empty())
       return whole.name + " hides or renames '" + model.labels->text(unseen.front()).str() + "'";
@@ -68,12 +72,12 @@ std::string whyNotProvedSafe(Lowering &lowering, const InterfaceQuestion &questi
   if (faultless.contains(keyOf(question, reading, model)))
     return "";
   StringRef definition = question.componentName(model);
-  MapVector<const SystemModel *, BitVector> systems = systemsAround(definition, model);
+  MapVector<const SystemModel *, BitVector> systems = systemsContaining(definition, model);
   if (systems.empty())
     return "no system with " + definition.str() + " can be searched for that";
   QuietLowering quiet(lowering);
   for (const auto &[whole, isOwn] : systems) {
-    Lowered<SystemSurvey> survey = surveyOf(*whole, quiet.lowering, question, reading);
+    Lowered<SystemSurvey> survey = lowerAndSurveySystem(*whole, quiet.lowering, question, reading);
     if (survey && survey->failedComponents.any())
       return failsInSystem(*survey, isOwn) ? "it fails in " + whole->name
                                            : whole->name + " fails in another part, which ends its runs";
@@ -82,7 +86,7 @@ std::string whyNotProvedSafe(Lowering &lowering, const InterfaceQuestion &questi
     if (!survey || survey->whyIncomplete)
       return whole->name +
              " could not be searched for that: " + (survey ? *survey->whyIncomplete : survey.error()).reason;
-    if (std::string why = whyUnwatched(*whole, quiet.lowering, question); !why.empty())
+    if (std::string why = whyMonitorMissesInstance(*whole, quiet.lowering, question); !why.empty())
       return why;
   }
   faultless.insert(keyOf(question, reading, model));
@@ -95,10 +99,10 @@ std::vector<std::string> systemsWithFailure(Lowering &lowering, const InterfaceQ
     return {};
   StringRef definition = question.componentName(lowering.theModel());
   QuietLowering quiet(lowering);
-  quiet.limits.limitWork(WorkOfBriefSurvey);
+  quiet.limits.limitWork(tuning::MaxOptionalSurveyWork);
   std::vector<std::string> names;
-  for (const auto &[whole, isOwn] : systemsAround(definition, lowering.theModel()))
-    if (Lowered<SystemSurvey> survey = surveyOf(*whole, quiet.lowering, question, reading);
+  for (const auto &[whole, isOwn] : systemsContaining(definition, lowering.theModel()))
+    if (Lowered<SystemSurvey> survey = lowerAndSurveySystem(*whole, quiet.lowering, question, reading);
         survey && failsInSystem(*survey, isOwn))
       names.push_back(whole->name);
   return names;

@@ -16,13 +16,14 @@ namespace tenon {
 
 /// A cache, kept by a lowering, of the questions for which whyNotProvedSafe() has found no problem.
 struct ProvedSafeQuestions {
-  using Key = std::tuple<std::string, std::string, ConstraintReading>; ///< The component's name, the property's name, and how its constraints are interpreted.
+  using Key = std::tuple<std::string, std::string, ConstraintReading>; ///< The component's name, the property's name,
+                                                                       ///< and how its constraints are interpreted.
   std::set<Key> keys;
 };
 
-/// Searches all systems of the model that contain the question's component, which must have data. Returns an empty string if
-/// there is at least one, none renames what the property observes, and each is searched completely without any failure.
-/// Otherwise returns the reason, as in "it fails in Main".
+/// Searches all systems of the model that contain the question's component, which must have data. Returns an empty
+/// string if there is at least one, none renames what the property observes, and each is searched completely without
+/// any failure. Otherwise returns the reason, as in "it fails in Main".
 std::string whyNotProvedSafe(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading);
 
 /// Returns the names of the systems in which a brief search finds a failure of the component or the property.

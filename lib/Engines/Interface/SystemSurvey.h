@@ -12,12 +12,12 @@ namespace tenon {
 /// A step that occurs in some run, with its concrete values.
 struct ObservedStep {
   /// The component and transition of each participant, except the monitor.
-  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
+  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> participants;
   std::vector<DataValue> message = {};
   std::map<uint32_t, CellAccess> accesses = {}; ///< The step's reads and writes, keyed by the index of the StateCell.
   bool fails = false;
-  /// True if the step can occur while the monitor and all memory locations (StateCells) have their initial values. The flags
-  /// that start or join threads are ignored.
+  /// True if the step can occur while the monitor and all memory locations (StateCells) have their initial values. The
+  /// flags that start or join threads are ignored.
   bool isEnabledAtStart = false;
 };
 
@@ -26,14 +26,15 @@ struct SystemSurvey {
   ProgramSystem system;
   StateCells cells{system};
   std::vector<ObservedStep> steps = {};
-  std::map<VariableId, SmallDomain> ranges = {}; ///< The observed range of each number with a large domain.
-  llvm::BitVector failedComponents = {};         ///< The components that reach ERROR. The last bit is for the monitor.
+  std::map<VariableId, SmallDomain> observedRanges = {}; ///< The observed range of each number with a large domain.
+  llvm::BitVector failedComponents = {}; ///< The components that reach ERROR. The last bit is for the monitor.
 
   struct Edge {
     uint32_t from, to;
     std::optional<uint32_t> step; ///< An index into `steps`, or nullopt if only the monitor moves.
   };
-  uint32_t stateCount = 0, initialCount = 0; ///< The number of states, and the number of initial states, which are numbered first.
+  uint32_t stateCount = 0,
+           initialStateCount = 0; ///< The number of states, and the number of initial states, which are numbered first.
   std::vector<Edge> edges = {};
   /// Each failing state, paired with the index in `failedComponents` of the component that failed.
   std::vector<std::pair<uint32_t, uint32_t>> failingStates = {};
@@ -48,7 +49,8 @@ struct SystemSurvey {
 uint64_t stateLimitOfThreads(const Budget &budget);
 
 /// Explores a system up to its violations and records its steps, in time linear in the transitions. No step may have
-/// ProgramAction::choices. Fails with Limit::States and a message about the system `name` if its values cannot be enumerated.
+/// ProgramAction::choices. Fails with Limit::States and a message about the system `name` if its values cannot be
+/// enumerated.
 Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name, const Budget &budget);
 
 } // namespace tenon

@@ -1,11 +1,11 @@
 //===- ThreadInterfaces.cpp - A thread in its system, or in isolation -----===//
 //
 // A thread is analyzed within its system if it has arguments, an `int` or a shared container, if it relies on what its
-// parent does before starting it, if the property names other threads, or if the system lacks the definition's `bound` or
-// `initially`. The method maymust starts with the isolated definition if the threads use its default constants.
+// parent does before starting it, if the property names other threads, or if the system lacks the definition's `bound`
+// or `initially`. The method maymust starts with the isolated definition if the threads use its default constants.
 //
-// The environment of an isolated definition can refuse the definition's actions. So the definition may have an interface
-// although its threads have none. That interface is then the answer, unless the user has named the system.
+// The environment of an isolated definition can refuse the definition's actions. So the definition may have an
+// interface although its threads have none. That interface is then the answer, unless the user has named the system.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,6 +23,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -36,33 +37,33 @@ public:
   using Results = std::vector<ThreadInterface>;
 
   ThreadInterfaceTask(const SpawnedThreads &threads, Lowering &lowering, const InterfaceQuestion &question,
-                      const InterfaceOptions &options, const GivenInterfaces &given)
-      : threads(threads), lowering(lowering), question(question), options(options), given(given) {}
+                      const InterfaceOptions &options, const InterfaceLoader &given)
+      : threads(threads), lowering(lowering), question(question), options(options), loadGivenInterface(given) {}
   Results run();
 
 private:
-  std::optional<InterfaceResult> byDefinition(Lowering &within);
-  std::optional<InterfaceResult> byDefinitionQuietly(bool mayDiverge);
+  std::optional<InterfaceResult> analyzeInIsolation(Lowering &within);
+  std::optional<InterfaceResult> analyzeInIsolationQuietly(bool mayDiverge);
   Lowered<SystemSurvey> surveyBriefly();
   std::vector<uint32_t> failingCopies(const SystemSurvey &survey) const;
   bool mayAllowFailure(const InterfaceResult &general, const SystemSurvey &survey, uint32_t copy) const;
   bool isValidForThreads(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const;
   Results withIsolationNotes(InterfaceResult general, const Lowered<SystemSurvey> &survey,
                              const Twine &cause = "") const;
-  Results unknown(const LoweringFailure &failure, const Lowered<SystemSurvey> &survey) const;
-  bool needsSystem(const Lowered<SystemSurvey> &survey);
-  Results fromSystem(bool mayFallBack);
+  Results unknownResults(const LoweringFailure &failure, const Lowered<SystemSurvey> &survey) const;
+  bool needsAnalysisInSystem(const Lowered<SystemSurvey> &survey);
+  Results analyzeInSystem(bool mayFallBack);
 
   const SpawnedThreads &threads;
   Lowering &lowering;
   const InterfaceQuestion &question;
   const InterfaceOptions &options;
-  const GivenInterfaces &given;
+  const InterfaceLoader &loadGivenInterface;
   const Model &model = lowering.theModel();
   const Budget &budget = lowering.theBudget();
-  const std::string &definition = threads.first().definition;
-  const SystemModel &whole = *threads.system;
-  IsolatedDefinition alone{threads, lowering, question};
+  const std::string &definition = threads.firstThread().definition;
+  const SystemModel &enclosingSystem = *threads.system;
+  IsolatedDefinition isolatedDefinition{threads, lowering, question};
 };
 
 } // namespace
@@ -71,39 +72,39 @@ static bool hasVerdict(ArrayRef<ThreadInterface> results, Verdict verdict) {
   return any_of(results, [&](const ThreadInterface &one) { return one.evidence.verdict == verdict; });
 }
 
-std::optional<InterfaceResult> ThreadInterfaceTask::byDefinition(Lowering &within) {
-  LtsRef interface = given ? given(interfaceNameOf(definition)) : nullptr;
-  if (given && !interface)
+std::optional<InterfaceResult> ThreadInterfaceTask::analyzeInIsolation(Lowering &within) {
+  LtsRef interface = loadGivenInterface ? loadGivenInterface(interfaceNameOf(definition)) : nullptr;
+  if (loadGivenInterface && !interface)
     return std::nullopt;
   InterfaceOptions how = options;
-  if (outsideUsesOf(alone.system(), model).empty() && !whyUnbounded(alone.system(), within).empty())
+  if (outsideUsesOf(isolatedDefinition.system(), model).empty() &&
+      !whyUnbounded(isolatedDefinition.system(), within).empty())
     how.method = InterfaceOptions::Method::MayMust;
   return analyzeDefinition(within, question, how, interface.get());
 }
 
 /// Analyzes the isolated definition without diagnostics. If `mayDiverge`, predicate discovery may not terminate on a
 /// growing integer, so it gets a time limit (the solver does not count its work).
-std::optional<InterfaceResult> ThreadInterfaceTask::byDefinitionQuietly(bool mayDiverge) {
-  constexpr double SecondsForPredicates = 5;
+std::optional<InterfaceResult> ThreadInterfaceTask::analyzeInIsolationQuietly(bool mayDiverge) {
   QuietLowering quiet(lowering);
   quiet.lowering.memo<ProvedSafeQuestions>() = lowering.memo<ProvedSafeQuestions>();
-  if (mayDiverge && !whyInfinite(alone.system()).empty())
-    quiet.limits.limitTo(SecondsForPredicates);
-  return byDefinition(quiet.lowering);
+  if (mayDiverge && !whyInfinite(isolatedDefinition.system()).empty())
+    quiet.limits.limitTo(tuning::MaxPredicateFallbackSeconds);
+  return analyzeInIsolation(quiet.lowering);
 }
 
 Lowered<SystemSurvey> ThreadInterfaceTask::surveyBriefly() {
   QuietLowering quiet(lowering);
-  quiet.limits.limitWork(WorkOfBriefSurvey);
+  quiet.limits.limitWork(tuning::MaxOptionalSurveyWork);
   return surveyForThreads(threads, quiet.lowering, question, options.reading);
 }
 
-/// Returns the instances of the definition, spawned or composed, that fail in an explored run of the system. A failure of
-/// the property, or of a thread that the instance starts, counts too.
+/// Returns the instances of the definition, spawned or composed, that fail in an explored run of the system. A failure
+/// of the property, or of a thread that the instance starts, counts too.
 std::vector<uint32_t> ThreadInterfaceTask::failingCopies(const SystemSurvey &survey) const {
   std::vector<uint32_t> failedComponents;
-  for (auto [number, leaf] : enumerate(whole.leaves))
-    if (leaf.definition == definition && failsInSystem(survey, threadAndDescendants(number, whole)))
+  for (auto [number, leaf] : enumerate(enclosingSystem.leaves))
+    if (leaf.definition == definition && failsInSystem(survey, threadAndDescendants(number, enclosingSystem)))
       failedComponents.push_back(number);
   return failedComponents;
 }
@@ -111,17 +112,18 @@ std::vector<uint32_t> ThreadInterfaceTask::failingCopies(const SystemSurvey &sur
 /// Returns true if the interface may allow a run of the system in which this instance fails.
 bool ThreadInterfaceTask::mayAllowFailure(const InterfaceResult &general, const SystemSurvey &survey,
                                           uint32_t copy) const {
-  Lowered<ThreadWithEnvironment> thread = threadWithEnvironment(survey, whole, copy);
+  Lowered<ThreadWithEnvironment> thread = threadWithEnvironment(survey, enclosingSystem, copy);
   if (!thread || !general.automaton)
     return true;
-  LtsRef runs = runsOverAccesses(survey, *thread, options.alphabet, alone.namesOf(copy), general.automaton->alphabet(),
-                                 general.letterByCondition);
+  LtsRef runs =
+      runsOverDefinitionAlphabet(survey, *thread, options.alphabet, isolatedDefinition.isolatedLabelsOfThread(copy),
+                                 general.automaton->alphabet(), general.letterByCondition);
   WordSearch search = findWronglyAllowed(*runs, *general.automaton, budget);
   return search.word || search.limit != Budget::Limit::None;
 }
 
-/// Returns true if a label of the alphabet combines several accesses, as `x.read.0.write.1` does. Only the interface of a
-/// thread in its system has such labels; the isolated definition would treat one as an action without effect.
+/// Returns true if a label of the alphabet combines several accesses, as `x.read.0.write.1` does. Only the interface of
+/// a thread in its system has such labels; the isolated definition would treat one as an action without effect.
 static bool hasCompoundLetter(const Alphabet &alphabet, const OutsideUses &uses) {
   return any_of(make_first_range(uses), [&](StringRef variable) {
     return any_of(alphabet.startingWith(readPath(variable)),
@@ -133,10 +135,10 @@ static bool hasCompoundLetter(const Alphabet &alphabet, const OutsideUses &uses)
 bool ThreadInterfaceTask::isValidForThreads(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const {
   const InterfaceEvidence &found = general.evidence;
   // The isolated definition may fail only for an argument that the system never passes.
-  if (!given && found.verdict == Verdict::Violated)
-    return !alone.hasOtherArguments();
-  if (given && general.automaton &&
-      hasCompoundLetter(general.automaton->alphabet(), outsideUsesOf(alone.system(), model)))
+  if (!loadGivenInterface && found.verdict == Verdict::Violated)
+    return !isolatedDefinition.threadsHaveOtherArguments();
+  if (loadGivenInterface && general.automaton &&
+      hasCompoundLetter(general.automaton->alphabet(), outsideUsesOf(isolatedDefinition.system(), model)))
     return false;
   return !survey || !found.report || !found.report->safe ||
          none_of(failingCopies(*survey), [&](uint32_t copy) { return mayAllowFailure(general, *survey, copy); });
@@ -147,51 +149,56 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::withIsolationNotes(InterfaceRe
                                                                      const Lowered<SystemSurvey> &survey,
                                                                      const Twine &cause) const {
   InterfaceEvidence &found = general.evidence;
-  if (alone.hasOtherConstants())
+  if (isolatedDefinition.threadsHaveOtherConstants())
     weakenForOtherConstants(found, definition, lowering);
-  found.notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
+  found.notes.push_back(
+      (definition + " is taken by itself, and not as " + enclosingSystem.name + " starts it" + cause).str());
   if (found.verdict == Verdict::Holds && survey && !failingCopies(*survey).empty())
-    found.notes.push_back("it fails in " + whole.name + optionAdvice("; --system asks about its threads there"));
+    found.notes.push_back("it fails in " + enclosingSystem.name +
+                          optionAdvice("; --system asks about its threads there"));
   else if (found.verdict == Verdict::Holds && survey && survey->failedComponents.any())
-    found.notes.push_back(whole.name + " fails in another part");
+    found.notes.push_back(enclosingSystem.name + " fails in another part");
   if (found.report && found.report->safe && (!survey || survey->whyIncomplete))
-    found.notes.push_back("it was not tested on all runs of " + whole.name + ", which may do what it does not cover");
+    found.notes.push_back("it was not tested on all runs of " + enclosingSystem.name +
+                          ", which may do what it does not cover");
   return {{definition, std::move(found)}};
 }
 
-ThreadInterfaceTask::Results ThreadInterfaceTask::unknown(const LoweringFailure &failure,
-                                                          const Lowered<SystemSurvey> &survey) const {
+ThreadInterfaceTask::Results ThreadInterfaceTask::unknownResults(const LoweringFailure &failure,
+                                                                 const Lowered<SystemSurvey> &survey) const {
   if (!failure.isLimit())
     return {};
-  ThreadInterface result{threads.leaves.size() == 1 ? threads.first().name : definition, {}};
+  ThreadInterface result{threads.leaves.size() == 1 ? threads.firstThread().name : definition, {}};
   result.evidence.reason = failure.reason;
-  result.evidence.technique = given ? GivenMethod : ConstructMethod;
+  result.evidence.technique = loadGivenInterface ? GivenMethod : ConstructMethod;
   if (survey && !failingCopies(*survey).empty())
-    result.evidence.notes.push_back("it fails in " + whole.name);
+    result.evidence.notes.push_back("it fails in " + enclosingSystem.name);
   return {std::move(result)};
 }
 
-ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
+ThreadInterfaceTask::Results ThreadInterfaceTask::analyzeInSystem(bool mayFallBack) {
   Lowered<SystemSurvey> survey = surveyForThreads(threads, lowering, question, options.reading);
   auto [all, forbidsFallback, usesSurveyedRanges] =
-      survey ? interfacesInSystem(threads, *survey, lowering, question, options, given)
+      survey ? interfacesInSystem(threads, *survey, lowering, question, options, loadGivenInterface)
              : InterfacesInSystem{std::unexpected(survey.error())};
   if (!mayFallBack || forbidsFallback || (!all && !all.error().hasTooManyStates()))
-    return all ? std::move(*all) : unknown(all.error(), survey);
+    return all ? std::move(*all) : unknownResults(all.error(), survey);
   if (!all) {
-    std::optional<InterfaceResult> general = byDefinition(lowering);
+    std::optional<InterfaceResult> general = analyzeInIsolation(lowering);
     if (!general)
       return {};
     return isValidForThreads(*general, survey)
                ? withIsolationNotes(std::move(*general), survey, ", because " + all.error().reason)
-               : unknown(all.error(), survey);
+               : unknownResults(all.error(), survey);
   }
   // Try the isolated definition, which may have an interface although its threads have none: its environment can refuse
   // its actions, and predicate abstraction needs no ranges.
   bool mayHold = hasVerdict(*all, Verdict::Violated)
-                     ? !alone.hasOtherConstants()
-                     : hasVerdict(*all, Verdict::Unknown) && (given || !whyInfinite(alone.system()).empty());
-  std::optional<InterfaceResult> general = mayHold ? byDefinitionQuietly(usesSurveyedRanges || given) : std::nullopt;
+                     ? !isolatedDefinition.threadsHaveOtherConstants()
+                     : hasVerdict(*all, Verdict::Unknown) &&
+                           (loadGivenInterface || !whyInfinite(isolatedDefinition.system()).empty());
+  std::optional<InterfaceResult> general =
+      mayHold ? analyzeInIsolationQuietly(usesSurveyedRanges || loadGivenInterface) : std::nullopt;
   Verdict verdict = general ? general->evidence.verdict : Verdict::Unknown;
   if (verdict != Verdict::Unknown && verdict != mergeThreadInterfaces(*all).verdict &&
       isValidForThreads(*general, survey))
@@ -200,30 +207,32 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
 }
 
 /// Returns true if the isolated definition has no interface that is valid for its threads.
-bool ThreadInterfaceTask::needsSystem(const Lowered<SystemSurvey> &survey) {
-  std::optional<InterfaceResult> general = byDefinitionQuietly(/*mayDiverge=*/true);
+bool ThreadInterfaceTask::needsAnalysisInSystem(const Lowered<SystemSurvey> &survey) {
+  std::optional<InterfaceResult> general = analyzeInIsolationQuietly(/*mayDiverge=*/true);
   return general && (general->evidence.verdict != Verdict::Holds || !isValidForThreads(*general, survey));
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
-  if (threads.isNamedByUser || !alone.isQuestionApplicable(options.reading))
-    return fromSystem(/*mayFallBack=*/false);
-  if (options.method == InterfaceOptions::Method::MayMust ? alone.hasOtherConstants() : alone.isConstrainedBySystem())
-    return fromSystem(/*mayFallBack=*/true);
+  if (threads.isNamedByUser || !isolatedDefinition.isQuestionApplicable(options.reading))
+    return analyzeInSystem(/*mayFallBack=*/false);
+  if (options.method == InterfaceOptions::Method::MayMust ? isolatedDefinition.threadsHaveOtherConstants()
+                                                          : isolatedDefinition.isConstrainedBySystem())
+    return analyzeInSystem(/*mayFallBack=*/true);
   Lowered<SystemSurvey> survey = surveyBriefly();
   // Check the user's interface against the threads in their system if finding an interface would analyze them there.
-  if (given && survey && ThreadInterfaceTask(threads, lowering, question, options, {}).needsSystem(survey))
-    return fromSystem(/*mayFallBack=*/true);
-  std::optional<InterfaceResult> general = byDefinition(lowering);
+  if (loadGivenInterface && survey &&
+      ThreadInterfaceTask(threads, lowering, question, options, {}).needsAnalysisInSystem(survey))
+    return analyzeInSystem(/*mayFallBack=*/true);
+  std::optional<InterfaceResult> general = analyzeInIsolation(lowering);
   if (!general)
     return {};
   if (!isValidForThreads(*general, survey))
-    return fromSystem(/*mayFallBack=*/false);
-  // The threads may have an interface although their definition has none, for example if their parent initializes shared
-  // variables before it starts them.
-  if (!given && general->evidence.verdict != Verdict::Holds && survey &&
+    return analyzeInSystem(/*mayFallBack=*/false);
+  // The threads may have an interface although their definition has none, for example if their parent initializes
+  // shared variables before it starts them.
+  if (!loadGivenInterface && general->evidence.verdict != Verdict::Holds && survey &&
       (!survey->whyIncomplete || failingCopies(*survey).empty()))
-    if (Results all = fromSystem(/*mayFallBack=*/false);
+    if (Results all = analyzeInSystem(/*mayFallBack=*/false);
         all.empty() || mergeThreadInterfaces(all).verdict == Verdict::Holds)
       return all;
   return withIsolationNotes(std::move(*general), survey);
@@ -231,13 +240,13 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
 
 std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, Lowering &lowering,
                                                  const InterfaceQuestion &question, const InterfaceOptions &options,
-                                                 const GivenInterfaces &given) {
+                                                 const InterfaceLoader &given) {
   std::vector<ThreadInterface> all = ThreadInterfaceTask(threads, lowering, question, options, given).run();
   if (threads.isNamedByUser || all.empty())
     return all;
   // Check the instances in the other systems too, but report them only if the answer does not hold there.
-  const std::string &definition = threads.first().definition;
-  for (const SystemModel *system : systemsOfFile(lowering)) {
+  const std::string &definition = threads.firstThread().definition;
+  for (const SystemModel *system : topLevelAndGoalSystems(lowering)) {
     auto isComposedHere = [&](const DefinitionUse &use) { return use.system == system->name && !use.isSpawned; };
     if (system == threads.system || mergeThreadInterfaces(all).verdict != Verdict::Holds)
       continue;
@@ -265,7 +274,7 @@ InterfaceEvidence mergeThreadInterfaces(ArrayRef<ThreadInterface> all) {
   auto badness = [](const ThreadInterface &one) {
     const InterfaceEvidence &found = one.evidence;
     return std::tuple(found.certified == false, found.verdict == Verdict::Violated, found.verdict == Verdict::Unknown,
-                      found.report && found.report->outcome == InterfaceReport::Outcome::Some);
+                      found.report && found.report->outcome == InterfaceReport::Outcome::SomeEnvironmentsSafe);
   };
   InterfaceEvidence worst = std::ranges::max_element(all, {}, badness)->evidence;
   if (all.size() == 1)

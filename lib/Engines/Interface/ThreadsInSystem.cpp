@@ -13,6 +13,7 @@
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/Sequence.h"
 
@@ -22,23 +23,24 @@ namespace tenon {
 
 namespace {
 
-class ThreadJudge {
+class ThreadInterfaceAnalyzer {
 public:
-  ThreadJudge(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
-              const InterfaceQuestion &question, const InterfaceOptions &options)
+  ThreadInterfaceAnalyzer(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
+                          const InterfaceQuestion &question, const InterfaceOptions &options)
       : threads(threads), survey(survey), lowering(lowering), question(question), options(options) {}
-  Lowered<std::vector<ThreadInterface>> run(const GivenInterfaces &given);
+  Lowered<std::vector<ThreadInterface>> run(const InterfaceLoader &given);
 
-  bool forbidsFallback = false, usesSurveyedRanges = false; ///< The values for the members of InterfacesInSystem that have these names.
+  bool forbidsFallback = false,
+       usesSurveyedRanges = false; ///< The values for the members of InterfacesInSystem that have these names.
 
 private:
-  Lowered<std::vector<OpenThread>> openThreads();
-  std::string whyForeign(const OpenThread &thread, const Lts &interface) const;
+  Lowered<std::vector<OpenThread>> exploreOpenThreads();
+  std::string whyInterfaceHasUnknownAction(const OpenThread &thread, const Lts &interface) const;
   void dropNeedlessLetters(OpenThread &thread, const Lts *interface) const;
-  std::string whyUnconfirmed(const OpenThread &thread, const Lts &interface) const;
-  void refuteEachStart(InterfaceEvidence &found, const OpenThread &thread, const Lts &interface);
-  std::optional<InterfaceEvidence> judge(const OpenThread &thread, const Lts *interface);
-  void discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface);
+  std::string whyFailingRunMayBeAllowed(const OpenThread &thread, const Lts &interface) const;
+  void reportFailureOnEveryStart(InterfaceEvidence &found, const OpenThread &thread, const Lts &interface);
+  std::optional<InterfaceEvidence> findOrCheckInterface(const OpenThread &thread, const Lts *interface);
+  void correctForArtificialErrors(InterfaceEvidence &found, OpenThread thread, const Lts *interface);
 
   const SpawnedThreads &threads;
   const SystemSurvey &survey;
@@ -47,18 +49,19 @@ private:
   const InterfaceOptions &options;
   const Model &model = lowering.theModel();
   const Budget &budget = lowering.theBudget();
-  const std::string &definition = threads.first().definition;
-  const SystemModel &whole = *threads.system;
+  const std::string &definition = threads.firstThread().definition;
+  const SystemModel &enclosingSystem = *threads.system;
 };
 
 } // namespace
 
-static LoweringFailure notInSystem(const Twine &reason) {
+static LoweringFailure unsuitableSystemFailure(const Twine &reason) {
   return {Budget::Limit::States, reason.str()};
 }
 
 /// Returns the synchronization rules of all parts that are not properties.
-static DenseSet<LabelId> rulesOfActors(const ProgramSystem &system, const SystemModel &whole, const Model &model) {
+static DenseSet<LabelId> syncRulesOfNonProperties(const ProgramSystem &system, const SystemModel &whole,
+                                                  const Model &model) {
   DenseSet<LabelId> rules;
   for (auto [leaf, program] : zip(whole.leaves, system.components))
     if (!isWatcher(leaf, model))
@@ -67,11 +70,11 @@ static DenseSet<LabelId> rulesOfActors(const ProgramSystem &system, const System
   return rules;
 }
 
-/// Disables the properties outside the definition. A property never blocks a step, so it is no real partner, and its failure
-/// must not end the search. Each keeps only the actions that no other part has, and always allows them.
-static void disarmProperties(ProgramSystem &system, const SystemModel &whole, StringRef definition,
-                             const Model &model) {
-  DenseSet<LabelId> ofActors = rulesOfActors(system, whole, model);
+/// Disables the properties outside the definition. A property never blocks a step, so it is no real partner, and its
+/// failure must not end the search. Each keeps only the actions that no other part has, and always allows them.
+static void disableOuterProperties(ProgramSystem &system, const SystemModel &whole, StringRef definition,
+                                   const Model &model) {
+  DenseSet<LabelId> ofActors = syncRulesOfNonProperties(system, whole, model);
   std::vector<ComponentOccurrence> copies = occurrencesIn(whole, definition, model);
   for (auto [leaf, program] : zip(whole.leaves, system.components)) {
     auto hasLeaf = [own = &leaf](const ComponentOccurrence &copy) { return copy.leaves.contains(own); };
@@ -87,10 +90,10 @@ static void disarmProperties(ProgramSystem &system, const SystemModel &whole, St
 }
 
 /// Returns an action of the monitor that only properties have, if there is one.
-static std::optional<LabelId> findUnknownAction(const ProgramSystem &system, const SystemModel &whole,
-                                                const Model &model) {
+static std::optional<LabelId> findPropertyOnlyAction(const ProgramSystem &system, const SystemModel &whole,
+                                                     const Model &model) {
   DenseSet<LabelId> known;
-  for (LabelId rule : rulesOfActors(system, whole, model))
+  for (LabelId rule : syncRulesOfNonProperties(system, whole, model))
     known.insert(system.visible(rule));
   for (LabelId label : system.monitor->program.events)
     if (!known.contains(label))
@@ -106,17 +109,19 @@ Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, String
   constexpr FeatureSet Handled = FeaturesOfSteps | FeatureSet{Feature::Initially};
   StringRef property = question.propertyName(model);
   if (std::string why = whyDeclined(featuresOf(whole.name, property, model), Handled); !why.empty())
-    return std::unexpected(notInSystem(why));
+    return std::unexpected(unsuitableSystemFailure(why));
   LtsRef process = question.property ? lowering.lts(*question.property).value_or(nullptr) : nullptr;
   auto fitsProperty = [&](const SystemModel &system) {
-    return hasPropertyNames(system, question, lowering) && !(process && namesMissingValue(*process, system, model));
+    return hasAllNamesUsedByProperty(system, question, lowering) &&
+           !(process && namesMissingValue(*process, system, model));
   };
   if (!fitsProperty(whole) && alone && fitsProperty(*alone))
-    return std::unexpected(notInSystem(property + " does not use the names that the threads have in " + whole.name));
+    return std::unexpected(
+        unsuitableSystemFailure(property + " does not use the names that the threads have in " + whole.name));
   Lowered<ProgramSystem> system = lowerSystem(whole, lowering);
   if (!system)
     return std::unexpected(system.error());
-  disarmProperties(*system, whole, definition, model);
+  disableOuterProperties(*system, whole, definition, model);
   system->reading = reading;
   if (!property.empty()) {
     if (Lowered<void> watched = addMonitor(*system, whole, property, nullptr, lowering); !watched)
@@ -132,12 +137,12 @@ Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &
   const Model &model = lowering.theModel();
   const SystemModel &whole = *threads.system;
   Lowered<ProgramSystem> system =
-      lowerWithPropertyMonitor(whole, threads.first().definition, lowering, question, reading);
+      lowerWithPropertyMonitor(whole, threads.firstThread().definition, lowering, question, reading);
   if (!system)
     return std::unexpected(system.error());
-  if (std::optional<LabelId> action = system->monitor ? findUnknownAction(*system, whole, model) : std::nullopt)
-    return std::unexpected(notInSystem(whole.name + " lacks the action '" + model.labels->text(*action) + "' of " +
-                       question.propertyName(model)));
+  if (std::optional<LabelId> action = system->monitor ? findPropertyOnlyAction(*system, whole, model) : std::nullopt)
+    return std::unexpected(unsuitableSystemFailure(whole.name + " lacks the action '" + model.labels->text(*action) +
+                                                   "' of " + question.propertyName(model)));
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
@@ -161,38 +166,41 @@ static bool haveSameStates(const OpenThread &one, const OpenThread &other) {
          all_of(seq(a.stateCount()), [&](StateId s) { return a.successors(s) == b.successors(s); });
 }
 
-Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
-  auto isComposedCopy = [&](const SystemLeaf &leaf) { return !leaf.parent && leaf.definition == definition; };
-  if (any_of(whole.leaves, isComposedCopy))
-    return std::unexpected(notInSystem(whole.name + " also has a " + definition + " that is not spawned"));
-  if (peeksIntoBuffers(whole))
-    return std::unexpected(notInSystem(whole.name + " looks into a buffer"));
-  if (std::string why = whyPropertyIsRenamed(whole, lowering, question); !why.empty())
-    return std::unexpected(notInSystem(why));
+Lowered<std::vector<OpenThread>> ThreadInterfaceAnalyzer::exploreOpenThreads() {
+  auto isComposedCopy = [&](const SystemLeaf &leaf) { return !leaf.parentLeafIndex && leaf.definition == definition; };
+  if (any_of(enclosingSystem.leaves, isComposedCopy))
+    return std::unexpected(
+        unsuitableSystemFailure(enclosingSystem.name + " also has a " + definition + " that is not spawned"));
+  if (peeksIntoBuffers(enclosingSystem))
+    return std::unexpected(unsuitableSystemFailure(enclosingSystem.name + " looks into a buffer"));
+  if (std::string why = whyPropertyIsRenamed(enclosingSystem, lowering, question); !why.empty())
+    return std::unexpected(unsuitableSystemFailure(why));
   std::vector<OpenThread> all;
   for (uint32_t leaf : threads.leaves) {
     if (!isEverStarted(survey, leaf))
       continue;
-    Lowered<OpenThread> thread = openThread(survey, whole, leaf, options.alphabet, budget);
+    Lowered<OpenThread> thread = exploreOpenThread(survey, enclosingSystem, leaf, options.alphabet, budget);
     if (!thread)
       return std::unexpected(thread.error());
     all.push_back(std::move(*thread));
   }
   if (all.empty())
-    return std::unexpected(notInSystem("no run of " + whole.name + " starts " + threads.first().name + " before it ends or fails"));
+    return std::unexpected(unsuitableSystemFailure("no run of " + enclosingSystem.name + " starts " +
+                                                   threads.firstThread().name + " before it ends or fails"));
   for (const std::string &prefix : options.alphabet) {
     auto hasPrefix = [&](LabelId label) { return hasListedPrefix(label, prefix, *model.labels); };
     auto hasLetter = [&](const OpenThread &thread) {
-      return any_of(thread.visible, hasPrefix) ||
-             any_of(thread.compoundLetters, [&](const auto &letter) { return any_of(letter.second, hasPrefix); });
+      return any_of(thread.visibleLabels, hasPrefix) ||
+             any_of(thread.partsOfCompoundLabel, [&](const auto &letter) { return any_of(letter.second, hasPrefix); });
     };
     if (none_of(all, hasLetter))
-      return std::unexpected(notInSystem("no step of the other threads that concerns " + definition + " begins with '" + prefix + "'"));
+      return std::unexpected(unsuitableSystemFailure("no step of the other threads that concerns " + definition +
+                                                     " begins with '" + prefix + "'"));
   }
   for (uint32_t leaf : threads.leaves)
     if (!isEverStarted(survey, leaf))
       for (OpenThread &thread : all)
-        thread.notes.push_back("no run starts " + whole.leaves[leaf].name + " before it ends or fails");
+        thread.notes.push_back("no run starts " + enclosingSystem.leaves[leaf].name + " before it ends or fails");
   if (all.size() > 1 && all_of(all, std::bind_front(haveSameStates, std::cref(all.front())))) {
     all.front().name = definition;
     for (const OpenThread &equal : drop_begin(all))
@@ -202,34 +210,35 @@ Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
   return all;
 }
 
-/// Returns an explanation if the interface has an action that no other thread performs, or an empty string. The search of the
-/// system has found no effect for such an action, so the interface cannot be checked.
-std::string ThreadJudge::whyForeign(const OpenThread &thread, const Lts &interface) const {
+/// Returns an explanation if the interface has an action that no other thread performs, or an empty string. The search
+/// of the system has found no effect for such an action, so the interface cannot be checked.
+std::string ThreadInterfaceAnalyzer::whyInterfaceHasUnknownAction(const OpenThread &thread,
+                                                                  const Lts &interface) const {
   for (Action action : interface.alphabet().actions()) {
     LabelId label = model.labels->intern(interface.alphabet().parts(action));
     if (!all_of(lowering.channelsOf(definition).expandChannels(label, thread.lts->alphabet()),
-                [&](LabelId message) { return is_contained(thread.visible, message); }))
+                [&](LabelId message) { return is_contained(thread.visibleLabels, message); }))
       return "'" + model.labels->text(label).str() + "' is no step of the other threads that concerns " + thread.name;
   }
   return "";
 }
 
 /// Hides the letters that the interface does not need, unless the user's `interface` mentions one of them.
-void ThreadJudge::dropNeedlessLetters(OpenThread &thread, const Lts *interface) const {
+void ThreadInterfaceAnalyzer::dropNeedlessLetters(OpenThread &thread, const Lts *interface) const {
   Budget limits;
   limits.inherit(budget);
   limits.limitWork(1000 * WorkPerMillisecond / threads.leaves.size());
   OpenThread smaller = thread;
-  smaller.visible = neededLetters(*thread.lts, thread.visible, limits);
-  model.labels->sortUnique(thread.visible);
-  for (LabelId letter : thread.visible)
-    if (!is_contained(smaller.visible, letter))
-      smaller.internal.push_back(model.labels->text(letter).str());
-  if (!interface || whyForeign(smaller, *interface).empty())
+  smaller.visibleLabels = neededLetters(*thread.lts, thread.visibleLabels, limits);
+  model.labels->sortUnique(thread.visibleLabels);
+  for (LabelId letter : thread.visibleLabels)
+    if (!is_contained(smaller.visibleLabels, letter))
+      smaller.internalActions.push_back(model.labels->text(letter).str());
+  if (!interface || whyInterfaceHasUnknownAction(smaller, *interface).empty())
     thread = std::move(smaller);
 }
 
-static void withdraw(InterfaceEvidence &found, std::string reason) {
+static void withdrawVerdict(InterfaceEvidence &found, std::string reason) {
   found.verdict = Verdict::Unknown;
   found.reason = std::move(reason);
   found.report.reset();
@@ -237,39 +246,40 @@ static void withdraw(InterfaceEvidence &found, std::string reason) {
   found.certified.reset();
 }
 
-/// Returns an empty string if the interface forbids every explored run of the system in which the thread fails. Otherwise
-/// returns the reason why that is not confirmed.
-std::string ThreadJudge::whyUnconfirmed(const OpenThread &thread, const Lts &interface) const {
+/// Returns an empty string if the interface forbids every explored run of the system in which the thread fails.
+/// Otherwise returns the reason why that is not confirmed.
+std::string ThreadInterfaceAnalyzer::whyFailingRunMayBeAllowed(const OpenThread &thread, const Lts &interface) const {
   for (const LtsRef &runs : thread.failingRuns) {
     WordSearch search = findWronglyAllowed(*runs, interface, budget);
     if (search.limit != Budget::Limit::None)
       return budget.describe(search.limit);
     if (search.word)
-      return thread.name + " fails in " + whole.name + " in a way that no interface describes";
+      return thread.name + " fails in " + enclosingSystem.name + " in a way that no interface describes";
   }
   return "";
 }
 
 static bool forbidsEachStart(const OpenThread &thread, const Lts &interface, const Budget &budget) {
-  if (thread.startLetters.empty())
+  if (thread.startLabels.empty())
     return false;
   // Redirect each start to ERROR. The interface is safe, so it can allow no other path to ERROR.
   const Alphabet &alphabet = thread.lts->alphabet();
   LtsBuilder marked(alphabet);
   marked.copy(*thread.lts, [&](StateId, const Transition &edge) {
-    return is_contained(thread.startLetters, alphabet.label(edge.action)) ? ErrorState : edge.target;
+    return is_contained(thread.startLabels, alphabet.label(edge.action)) ? ErrorState : edge.target;
   });
   return !findWronglyAllowed(marked.build(thread.name), interface, budget).word;
 }
 
-/// Reports a violation if the interface is safe only because it never lets the thread start. The counterexample contains one
-/// of the forbidden starts.
-void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &thread, const Lts &interface) {
+/// Reports a violation if the interface is safe only because it never lets the thread start. The counterexample
+/// contains one of the forbidden starts.
+void ThreadInterfaceAnalyzer::reportFailureOnEveryStart(InterfaceEvidence &found, const OpenThread &thread,
+                                                        const Lts &interface) {
   LtsBuilder starting(interface.alphabet());
   starting.copy(interface);
   StateId started = starting.addState();
   for (Action letter : interface.alphabet().actions())
-    if (is_contained(thread.startLetters, interface.alphabet().label(letter)))
+    if (is_contained(thread.startLabels, interface.alphabet().label(letter)))
       for (StateId state : seq(interface.stateCount()))
         starting.addAction(state, letter, started);
   Lts withStarts = starting.build(interface.name());
@@ -278,23 +288,24 @@ void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &th
   std::optional<InterfaceResult> weakest = analyzeOpenThread(thread, lowering, question, options, &interface);
   if (!failed || !failed->evidence.counterexample || !weakest || weakest->evidence.verdict != Verdict::Holds ||
       budget.exceeded() != Budget::Limit::None)
-    return withdraw(found, "no interface was found that lets " + thread.name + " start");
+    return withdrawVerdict(found, "no interface was found that lets " + thread.name + " start");
   found.verdict = Verdict::Violated;
   found.reason = "in every environment: " + thread.name + " comes to ERROR by itself, whenever it is started";
   found.counterexample = std::move(failed->evidence.counterexample);
-  found.report->outcome = InterfaceReport::Outcome::None;
+  found.report->outcome = InterfaceReport::Outcome::NoEnvironmentSafe;
   found.report->safe = false;
   found.report->automaton.reset();
 }
 
 /// Finds or checks the interface of one thread. An interface can have exponentially many states, so the state limit
 /// also bounds the work of finding one.
-std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, const Lts *interface) {
-  constexpr Work WorkPerState = 4000;
+std::optional<InterfaceEvidence> ThreadInterfaceAnalyzer::findOrCheckInterface(const OpenThread &thread,
+                                                                               const Lts *interface) {
   Budget limits;
   limits.inherit(budget);
   if (!interface && !options.certify)
-    limits.limitWork(SaturatingMultiply(stateLimitOfThreads(budget), WorkPerState / threads.leaves.size() + 1));
+    limits.limitWork(SaturatingMultiply(stateLimitOfThreads(budget),
+                                        tuning::ThreadInterfaceWorkPerState / threads.leaves.size() + 1));
   Lowering limited = lowering.sibling(limits);
   std::optional<InterfaceResult> judged = analyzeOpenThread(thread, limited, question, options, interface);
   if (!judged)
@@ -303,51 +314,53 @@ std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, co
   if (found.verdict == Verdict::Unknown && limits.exceeded() == Budget::Limit::States)
     found.reason = "the interface has to follow too many combinations of values" +
                    optionAdvice("; --alphabet can leave steps out, and --max-states raises the limit");
-  if (!found.report || found.report->outcome == InterfaceReport::Outcome::None)
+  if (!found.report || found.report->outcome == InterfaceReport::Outcome::NoEnvironmentSafe)
     return found;
-  if (std::string why = found.report->safe ? whyUnconfirmed(thread, *judged->automaton) : ""; !why.empty()) {
-    withdraw(found, std::move(why));
+  if (std::string why = found.report->safe ? whyFailingRunMayBeAllowed(thread, *judged->automaton) : ""; !why.empty()) {
+    withdrawVerdict(found, std::move(why));
     return found;
   }
-  if (found.report->outcome == InterfaceReport::Outcome::All && found.verdict == Verdict::Holds)
-    found.reason = "whatever the order of the steps that the others take in " + whole.name;
-  found.notes.push_back("it covers only the steps and values that occur in " + whole.name +
+  if (found.report->outcome == InterfaceReport::Outcome::AllEnvironmentsSafe && found.verdict == Verdict::Holds)
+    found.reason = "whatever the order of the steps that the others take in " + enclosingSystem.name;
+  found.notes.push_back("it covers only the steps and values that occur in " + enclosingSystem.name +
                         (survey.system.bound ? " within its bound" : "") +
                         (options.alphabet.empty() ? "" : ", and only the accesses that the alphabet lists"));
   if (found.verdict == Verdict::Holds && forbidsEachStart(thread, *judged->automaton, budget))
-    refuteEachStart(found, thread, *judged->automaton);
+    reportFailureOnEveryStart(found, thread, *judged->automaton);
   else if (found.report->safe && any_of(thread.failingRuns, std::mem_fn(&Lts::hasError)))
-    found.notes.push_back(whole.name + " does not keep to it");
+    found.notes.push_back(enclosingSystem.name + " does not keep to it");
   else if (found.report->safe && survey.failedComponents.any())
-    found.notes.push_back(whole.name + (thread.failingRuns.empty() ? " fails in another part, which ends its runs"
-                                                                   : " fails through an access that is left out"));
+    found.notes.push_back(enclosingSystem.name + (thread.failingRuns.empty()
+                                                      ? " fails in another part, which ends its runs"
+                                                      : " fails through an access that is left out"));
   return found;
 }
 
-/// Corrects the evidence for *escapes*: steps on which the thread leaves the values that it has in the real system. They were
-/// treated as ERROR, but are not faults. So only a run to a real ERROR refutes safety, and a safe interface may forbid too
-/// much.
-void ThreadJudge::discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface) {
-  if (!thread.withoutEscapes || !found.report || (!interface && thread.internalFailure))
+/// Corrects the evidence for *escapes*: steps on which the thread leaves the values that it has in the real system.
+/// They were treated as ERROR, but are not faults. So only a run to a real ERROR refutes safety, and a safe interface
+/// may forbid too much.
+void ThreadInterfaceAnalyzer::correctForArtificialErrors(InterfaceEvidence &found, OpenThread thread,
+                                                         const Lts *interface) {
+  if (!thread.ltsWithOnlyRealErrors || !found.report || (!interface && thread.internalFailure))
     return;
   if (found.report->safe) {
     if (found.verdict == Verdict::Holds) {
-      found.report->permissive = InterfaceReport::Permissive::Unknown;
-      found.reason +=
-          (interface ? " within the values of " : "; it is permissive only within the values of ") + whole.name;
+      found.report->permissive = InterfaceReport::Permissiveness::Unknown;
+      found.reason += (interface ? " within the values of " : "; it is permissive only within the values of ") +
+                      enclosingSystem.name;
     }
     return;
   }
-  thread.lts = thread.withoutEscapes;
-  std::optional<InterfaceEvidence> real = interface ? judge(thread, interface) : std::nullopt;
-  if (!real || !real->report || !real->report->allowed)
-    return withdraw(found, thread.escape + ", and is not followed further");
-  found.report->allowed = std::move(real->report->allowed);
+  thread.lts = thread.ltsWithOnlyRealErrors;
+  std::optional<InterfaceEvidence> real = interface ? findOrCheckInterface(thread, interface) : std::nullopt;
+  if (!real || !real->report || !real->report->wronglyAllowedTrace)
+    return withdrawVerdict(found, thread.artificialErrorDescription + ", and is not followed further");
+  found.report->wronglyAllowedTrace = std::move(real->report->wronglyAllowedTrace);
   found.counterexample = std::move(real->counterexample);
 }
 
-Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &given) {
-  Lowered<std::vector<OpenThread>> all = openThreads();
+Lowered<std::vector<ThreadInterface>> ThreadInterfaceAnalyzer::run(const InterfaceLoader &given) {
+  Lowered<std::vector<OpenThread>> all = exploreOpenThreads();
   if (!all)
     return std::unexpected(all.error());
   std::vector<ThreadInterface> results;
@@ -357,29 +370,30 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
     if (given && !interface)
       return reportedErrors();
     auto hasCompound = [&](auto isMeant) {
-      return any_of(thread.compoundLetters,
-                    [&](const auto &letter) { return isMeant(model.labels->text(letter.first)); });
+      return any_of(thread.partsOfCompoundLabel,
+                    [&](const auto &letter) { return isMeant(model.labels->text(letter.firstThread)); });
     };
     if (interface) {
       forbidsFallback |= (thread.name != definition && interface->name() == name) ||
                          hasCompound([&](StringRef letter) { return interface->alphabet().find(letter).has_value(); });
-      if (std::string why = whyForeign(thread, *interface); !why.empty())
-        return std::unexpected(notInSystem(why));
+      if (std::string why = whyInterfaceHasUnknownAction(thread, *interface); !why.empty())
+        return std::unexpected(unsuitableSystemFailure(why));
     }
     if (options.alphabet.empty())
       dropNeedlessLetters(thread, interface.get());
-    std::optional<InterfaceEvidence> found = judge(thread, interface.get());
+    std::optional<InterfaceEvidence> found = findOrCheckInterface(thread, interface.get());
     if (!found)
       return reportedErrors();
-    discountEscapes(*found, thread, interface.get());
-    usesSurveyedRanges |= thread.withoutEscapes != nullptr;
-    // Allow a fallback to the isolated definition only where its answer could differ. Its environment can refuse the thread's
-    // actions, and treats a step with several accesses as a sequence of single ones.
-    forbidsFallback |=
-        !interface && thread.internalFailure && options.alphabet.empty() && threads.first().component->alphabet.empty();
-    if (found->report && found->report->allowed)
-      forbidsFallback |= !options.alphabet.empty() ||
-                         !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
+    correctForArtificialErrors(*found, thread, interface.get());
+    usesSurveyedRanges |= thread.ltsWithOnlyRealErrors != nullptr;
+    // Allow a fallback to the isolated definition only where its answer could differ. Its environment can refuse the
+    // thread's actions, and treats a step with several accesses as a sequence of single ones.
+    forbidsFallback |= !interface && thread.internalFailure && options.alphabet.empty() &&
+                       threads.firstThread().component->alphabet.empty();
+    if (found->report && found->report->wronglyAllowedTrace)
+      forbidsFallback |= !options.alphabet.empty() || !hasCompound([&](StringRef letter) {
+        return is_contained(*found->report->wronglyAllowedTrace, letter);
+      });
     results.push_back({thread.name, std::move(*found)});
   }
   return results;
@@ -387,10 +401,10 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
 
 InterfacesInSystem interfacesInSystem(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
                                       const InterfaceQuestion &question, const InterfaceOptions &options,
-                                      const GivenInterfaces &given) {
+                                      const InterfaceLoader &given) {
   if (survey.whyIncomplete)
     return {std::unexpected(*survey.whyIncomplete)};
-  ThreadJudge judge(threads, survey, lowering, question, options);
+  ThreadInterfaceAnalyzer judge(threads, survey, lowering, question, options);
   Lowered<std::vector<ThreadInterface>> all = judge.run(given);
   return {std::move(all), judge.forbidsFallback, judge.usesSurveyedRanges};
 }

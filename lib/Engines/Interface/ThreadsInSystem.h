@@ -9,8 +9,6 @@
 
 namespace tenon {
 
-constexpr Work WorkOfBriefSurvey = 100 * WorkPerMillisecond;
-
 /// Lowers a system that contains the definition, with the property as its monitor. Any other property outside the
 /// definition is disabled, so that it neither fails nor synchronizes. Fails with Limit::States and a user-visible
 /// message if the question does not apply to that system.
@@ -18,8 +16,8 @@ Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, llvm::
                                                 Lowering &lowering, const InterfaceQuestion &question,
                                                 ConstraintReading reading);
 
-/// Lowers the threads' system by lowerWithPropertyMonitor(), and explores it by surveySystem(). Also fails if the system
-/// lacks an action of the property.
+/// Lowers the threads' system by lowerWithPropertyMonitor(), and explores it by surveySystem(). Also fails if the
+/// system lacks an action of the property.
 Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
                                        const InterfaceQuestion &question, ConstraintReading reading);
 
@@ -29,9 +27,10 @@ std::string whyPropertyIsRenamed(const SystemModel &whole, Lowering &lowering, c
 
 struct InterfacesInSystem {
   /// The interfaces, or a failure with Limit::States if the threads cannot be extracted from their system.
-  Lowered<std::vector<ThreadInterface>> all = notLowered();
-  /// True if the caller must not fall back on analyzing the isolated definition. That is the case if the user's interface is
-  /// written for the threads, or if they have a fault that the definition's environment cannot prevent either.
+  Lowered<std::vector<ThreadInterface>> interfaces = notLowered();
+  /// True if the caller must not fall back on analyzing the isolated definition. That is the case if the user's
+  /// interface is written for the threads, or if they have a fault that the definition's environment cannot prevent
+  /// either.
   bool forbidsFallback = false;
   bool usesSurveyedRanges = false; ///< True if a thread was explored only within the values that it has in the system.
 };
@@ -39,7 +38,7 @@ struct InterfacesInSystem {
 /// Like interfacesOfThreads(), but never falls back on the definition in isolation.
 InterfacesInSystem interfacesInSystem(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
                                       const InterfaceQuestion &question, const InterfaceOptions &options,
-                                      const GivenInterfaces &given);
+                                      const InterfaceLoader &given);
 
 } // namespace tenon
 

@@ -37,23 +37,26 @@ Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &questio
 }
 
 /// Matches leaves by position rather than by name, because a system numbers all threads of one definition together.
-const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const InstanceContext &place) {
+const SystemLeaf *correspondingLeafInInstance(const SystemLeaf &general, const SystemModel &alone,
+                                              const InstanceContext &place) {
   auto isAlike = [&](const SystemLeaf &leaf) { return leaf.definition == general.definition; };
   ptrdiff_t earlier = std::count_if(alone.leaves.data(), &general, isAlike);
-  for (const SystemLeaf &leaf : place.whole->leaves)
-    if (isAlike(leaf) && !isBufferLeaf(leaf) && place.copy.leaves.contains(&leaf) && earlier-- == 0)
+  for (const SystemLeaf &leaf : place.enclosingSystem->leaves)
+    if (isAlike(leaf) && !isBufferLeaf(leaf) && place.occurrence.leaves.contains(&leaf) && earlier-- == 0)
       return &leaf;
   return nullptr;
 }
 
-/// Returns true if the label is a prefix or an extension of one of `others`. For example, `c.1` may be a message on `c`.
-static bool mayBeAmong(LabelId label, ArrayRef<LabelId> others, const LabelTable &labels) {
+/// Returns true if the label is a prefix or an extension of one of `others`. For example, `c.1` may be a message on
+/// `c`.
+static bool overlapsAnyByPrefix(LabelId label, ArrayRef<LabelId> others, const LabelTable &labels) {
   return any_of(others, [&](LabelId other) { return labels.covers(label, other) || labels.covers(other, label); });
 }
 
 /// Returns the sorted names that these labels of a leaf have in its system. Individual messages may be renamed
 /// separately.
-static std::vector<LabelId> shownNames(ArrayRef<LabelId> written, const SystemLeaf &leaf, const Model &model) {
+static std::vector<LabelId> sortedSystemLabelsOf(ArrayRef<LabelId> written, const SystemLeaf &leaf,
+                                                 const Model &model) {
   std::vector<LabelId> names;
   for (LabelId label : written) {
     std::optional<uint32_t> channel = model.findChannel(label);
@@ -69,42 +72,42 @@ static std::vector<std::pair<LabelId, LabelId>> namesAtAllLevels(const SystemLea
   LabelTable &labels = *lowering.theModel().labels;
   std::vector<std::pair<LabelId, LabelId>> names;
   for (LabelId label : labelsOf(leaf, lowering)) {
-    auto note = [&](ArrayRef<LabelId> way, size_t) {
-      for (LabelId name : way)
+    auto note = [&](ArrayRef<LabelId> labelAtLevel, size_t) {
+      for (LabelId name : labelAtLevel)
         names.emplace_back(label, name);
     };
     traceLabelRenaming(label, leaf, labels, note);
     if (lowering.theModel().findChannel(label))
       for (const ExtendedLabel &message : extendedLabelsOf(label, leaf, labels))
-        traceLabelRenaming(labels.extended(label, message.parts), leaf, labels, note);
+        traceLabelRenaming(labels.extended(label, message.suffix), leaf, labels, note);
   }
   return names;
 }
 
 WatchedNames::WatchedNames(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question)
-    : alone(alone), lowering(lowering), question(question),
+    : isolatedSystem(alone), lowering(lowering), question(question),
       propertyActions(actionsOfProperty(question, alone, lowering).value_or(std::vector<LabelId>())) {}
 
-bool WatchedNames::isOwn(LabelId action) const {
-  // `door.open` belongs to `door` only if `door` is a channel, an operation or a step with arguments, and not if it is a plain
-  // action.
-  const ChannelNames &channels = lowering.channelsOf(alone.name);
+bool WatchedNames::definitionHasAction(LabelId action) const {
+  // `door.open` belongs to `door` only if `door` is a channel, an operation or a step with arguments, and not if it is
+  // a plain action.
+  const ChannelNames &channels = lowering.channelsOf(isolatedSystem.name);
   auto isAction = [&](LabelId name) {
     return name == action || channels.channelOf(action) == name || channels.channelOf(name) == action;
   };
-  return any_of(alone.leaves, [&](const SystemLeaf &leaf) {
-    return any_of(shownNames(labelsOf(leaf, lowering), leaf, model), isAction);
+  return any_of(isolatedSystem.leaves, [&](const SystemLeaf &leaf) {
+    return any_of(sortedSystemLabelsOf(labelsOf(leaf, lowering), leaf, model), isAction);
   });
 }
 
 /// Compares the names at all nesting levels of the system, because a property can be composed at any of them.
 std::vector<LabelId> WatchedNames::namesAddedIn(const InstanceContext &place) const {
   DenseSet<std::pair<LabelId, LabelId>> namedAlone;
-  for (const SystemLeaf &leaf : alone.leaves)
+  for (const SystemLeaf &leaf : isolatedSystem.leaves)
     for (std::pair<LabelId, LabelId> named : namesAtAllLevels(leaf, lowering))
       namedAlone.insert(named);
   std::vector<LabelId> names;
-  for (const SystemLeaf *leaf : place.copy.leaves)
+  for (const SystemLeaf *leaf : place.occurrence.leaves)
     for (std::pair<LabelId, LabelId> named : namesAtAllLevels(*leaf, lowering))
       if (!namedAlone.contains(named))
         names.push_back(named.second);
@@ -113,36 +116,38 @@ std::vector<LabelId> WatchedNames::namesAddedIn(const InstanceContext &place) co
 
 /// Returns true if the system contains the property as a part, and renames its `action` to an action of the instance.
 bool WatchedNames::isRenamedToInstance(LabelId action, const InstanceContext &place) const {
-  for (const SystemLeaf &part : place.whole->leaves) {
-    if (part.definition != question.propertyName(model) || place.copy.leaves.contains(&part))
+  for (const SystemLeaf &part : place.enclosingSystem->leaves) {
+    if (part.definition != question.propertyName(model) || place.occurrence.leaves.contains(&part))
       continue;
     for (LabelId name : labelsInSystem(action, part, labels))
-      for (const SystemLeaf *leaf : place.copy.leaves)
-        if (mayBeAmong(name, shownNames(labelsOf(*leaf, lowering), *leaf, model), labels))
+      for (const SystemLeaf *leaf : place.occurrence.leaves)
+        if (overlapsAnyByPrefix(name, sortedSystemLabelsOf(labelsOf(*leaf, lowering), *leaf, model), labels))
           return true;
   }
   return false;
 }
 
-std::vector<LabelId> WatchedNames::actionsGainedIn(const InstanceContext &place) const {
+std::vector<LabelId> WatchedNames::actionsNewlyMatchedIn(const InstanceContext &place) const {
   if (propertyActions.empty())
     return {};
   std::vector<LabelId> given = namesAddedIn(place), gained;
   for (LabelId action : propertyActions)
-    if (mayBeAmong(action, given, labels) || (isRenamedToInstance(action, place) && !isOwn(action)))
+    if (overlapsAnyByPrefix(action, given, labels) ||
+        (isRenamedToInstance(action, place) && !definitionHasAction(action)))
       gained.push_back(action);
   return gained;
 }
 
-std::vector<LabelId> WatchedNames::namesLostIn(const InstanceContext &place) const {
+std::vector<LabelId> WatchedNames::namesHiddenOrRenamedIn(const InstanceContext &place) const {
   std::vector<LabelId> lost;
-  for (const SystemLeaf &general : alone.leaves) {
-    const SystemLeaf *leaf = counterpartOf(general, alone, place);
+  for (const SystemLeaf &general : isolatedSystem.leaves) {
+    const SystemLeaf *leaf = correspondingLeafInInstance(general, isolatedSystem, place);
     for (LabelId label : labelsOf(general, lowering)) {
-      std::vector<LabelId> byItself = shownNames(label, general, model);
-      if (byItself != (leaf ? shownNames(label, *leaf, model) : shownNames(byItself, place.copy.outside, model)))
+      std::vector<LabelId> byItself = sortedSystemLabelsOf(label, general, model);
+      if (byItself != (leaf ? sortedSystemLabelsOf(label, *leaf, model)
+                            : sortedSystemLabelsOf(byItself, place.occurrence.outerLabelOperators, model)))
         copy_if(byItself, std::back_inserter(lost),
-                [&](LabelId name) { return mayBeAmong(name, propertyActions, labels); });
+                [&](LabelId name) { return overlapsAnyByPrefix(name, propertyActions, labels); });
     }
   }
   return lost;
@@ -151,11 +156,12 @@ std::vector<LabelId> WatchedNames::namesLostIn(const InstanceContext &place) con
 std::vector<const SystemLeaf *> WatchedNames::leavesRenamedIn(const InstanceContext &place) const {
   StringSet<> read = namesReadBy(question.propertyName(model), model);
   std::vector<const SystemLeaf *> renamed;
-  for (const SystemLeaf &general : alone.leaves) {
+  for (const SystemLeaf &general : isolatedSystem.leaves) {
     StringRef root = StringRef(general.name).take_until([](char c) { return c == '.' || c == '['; });
     if (!general.component || general.component->isShared || isBufferLeaf(general) || !read.contains(root))
       continue;
-    if (const SystemLeaf *leaf = counterpartOf(general, alone, place); !leaf || leaf->name != general.name)
+    if (const SystemLeaf *leaf = correspondingLeafInInstance(general, isolatedSystem, place);
+        !leaf || leaf->name != general.name)
       renamed.push_back(&general);
   }
   return renamed;
@@ -164,19 +170,19 @@ std::vector<const SystemLeaf *> WatchedNames::leavesRenamedIn(const InstanceCont
 std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
   WatchedNames names(alone, lowering, question);
-  auto isOwn = [&](LabelId action) { return names.isOwn(action); };
+  auto isOwn = [&](LabelId action) { return names.definitionHasAction(action); };
   if (all_of(names.actions(), isOwn))
     return "";
-  // Accept a system in which some instance keeps the definition's names. The renamed instances are then just part of that
-  // instance's environment.
+  // Accept a system in which some instance keeps the definition's names. The renamed instances are then just part of
+  // that instance's environment.
   std::vector<std::pair<const SystemModel *, LabelId>> taken;
   DenseSet<const SystemModel *> withPlainCopy;
   for (const InstanceContext &place : instanceContextsOf(alone.name, model)) {
-    std::vector<LabelId> gained = names.actionsGainedIn(place);
+    std::vector<LabelId> gained = names.actionsNewlyMatchedIn(place);
     if (auto action = find_if_not(gained, isOwn); action != gained.end())
-      taken.emplace_back(place.whole, *action);
-    else if (names.namesAddedIn(place).empty() && names.namesLostIn(place).empty())
-      withPlainCopy.insert(place.whole);
+      taken.emplace_back(place.enclosingSystem, *action);
+    else if (names.namesAddedIn(place).empty() && names.namesHiddenOrRenamedIn(place).empty())
+      withPlainCopy.insert(place.enclosingSystem);
   }
   for (auto [whole, action] : taken)
     if (!withPlainCopy.contains(whole))

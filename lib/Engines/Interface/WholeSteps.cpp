@@ -20,7 +20,8 @@ namespace tenon {
 
 bool observesStuttering(const ProgramSystem &system) {
   return hasStepInvariant(system) && any_of(system.monitor->program.transitions, [&](const ProgramTransition &test) {
-           return test.breach && conditionAfter(test.breach, SystemStep(), system) != system.terms->boolean(false);
+           return test.stepViolation &&
+                  conditionAfter(test.stepViolation, SystemStep(), system) != system.terms->boolean(false);
          });
 }
 
@@ -30,7 +31,7 @@ bool observesStuttering(const ProgramSystem &system) {
 
 /// Returns true if the component assigns a whole non-scalar value. Looks at the code before the passes, which turn a
 /// small set into one number.
-static bool storesWholeValues(const ComponentModel &component) {
+static bool assignsAggregateValues(const ComponentModel &component) {
   using Kind = ir::Stmt::Kind;
   bool stores = false;
   auto note = [&](const ir::Stmt &s) {
@@ -43,7 +44,7 @@ static bool storesWholeValues(const ComponentModel &component) {
 
 /// Returns true if an atomic statement may store to several of the named variables, or to several elements or members
 /// of one.
-static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component, const StringSet<> &names) {
+static bool mayStoreSeveralLocations(const ir::Stmt &step, const ComponentModel &component, const StringSet<> &names) {
   std::set<std::string> roots;
   unsigned elements = 0;
   bool repeats = false;
@@ -54,12 +55,12 @@ static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component,
       place = place->operands.front().get();
     if (!place || !place->variable || place->variable->storage != ir::Storage::Shared)
       return;
-    const auto &written = component.variable(place->variable->number).written;
-    if (!names.contains(written.root))
+    const auto &written = component.variable(place->variable->firstColumnId).sourcePath;
+    if (!names.contains(written.variableName))
       return;
-    roots.insert(written.root);
-    if (!written.type.isScalar() && !written.type.isList() && !written.type.isOption())
-      elements += s.target->type.isScalar() && !storesWholeValues(component) ? 1 : 2;
+    roots.insert(written.variableName);
+    if (!written.variableType.isScalar() && !written.variableType.isList() && !written.variableType.isOption())
+      elements += s.target->type.isScalar() && !assignsAggregateValues(component) ? 1 : 2;
   };
   walk(step, {.statement = noteStore});
   return roots.size() > 1 || elements > (repeats ? 0 : 1);
@@ -67,8 +68,9 @@ static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component,
 
 static bool hasStepWithSeveralStores(const ComponentModel &component, const StringSet<> &names) {
   bool hasOne = false;
-  walk(*component.code,
-       {.statement = [&](const ir::Stmt &s) { hasOne |= s.isAtomic() && storesSeveral(s, component, names); }});
+  walk(*component.code, {.statement = [&](const ir::Stmt &s) {
+    hasOne |= s.isAtomic() && mayStoreSeveralLocations(s, component, names);
+  }});
   return hasOne;
 }
 
@@ -79,64 +81,67 @@ static bool hasStepWithSeveralStores(const ComponentModel &component, const Stri
 namespace {
 
 /// The shared variables that some code uses, by declared name. The value is true if the code writes the variable.
-using UsedNames = std::map<std::string, bool>;
+using IsWrittenByVariable = std::map<std::string, bool>;
 
 /// One component's share of a labeled step, with the shared variables that it uses.
-struct Meeting {
+struct SyncStepAccesses {
   const ComponentModel *component;
   LabelId label;
   ActionKind kind;
-  bool hasPartners = true;              ///< False for a named step, which does not synchronize.
-  std::array<UsedNames, 2> halves = {}; ///< The variables used before and after the communication.
+  bool hasPartners = true;                                  ///< False for a named step, which does not synchronize.
+  std::array<IsWrittenByVariable, 2> accessesOfHalves = {}; ///< The variables used before and after the communication.
 };
 
 /// A `bound` or property that can distinguish an atomic step from a sequence of single accesses.
-struct Watcher {
-  std::string title;
-  StringSet<> names;
-  bool seesLabels = false;
+struct AtomicityObserver {
+  std::string description;
+  StringSet<> readVariables;
+  bool observesLabels = false;
 };
 
 } // namespace
 
-static void noteUse(const Program &program, VariableId id, bool isWritten, UsedNames &used) {
-  if (const ProgramVariable &variable = program.variables[id]; variable.isShared && variable.written)
-    used[variable.written->root] |= isWritten;
+static void recordSharedAccess(const Program &program, VariableId id, bool isWritten, IsWrittenByVariable &used) {
+  if (const ProgramVariable &variable = program.variables[id]; variable.isShared && variable.sourcePath)
+    used[variable.sourcePath->variableName] |= isWritten;
 }
 
 /// Collects the shared variables that an action uses. An operation runs in one piece, so it has no second half.
-static Meeting meetingOf(const ProgramAction &action, const Program &program, const ComponentModel &component) {
-  Meeting meeting{&component, action.label, action.kind, /*hasPartners=*/!action.signature};
+static SyncStepAccesses syncStepAccessesOf(const ProgramAction &action, const Program &program,
+                                           const ComponentModel &component) {
+  SyncStepAccesses meeting{&component, action.label, action.kind, /*hasPartners=*/!action.signature};
   ArrayRef<ProgramAction> halves = action.halves.empty() ? ArrayRef(action) : ArrayRef(action.halves);
-  for (auto [half, used] : zip(halves, meeting.halves)) {
+  for (auto [half, used] : zip(halves, meeting.accessesOfHalves)) {
     for (const ProgramAction::Store &store : half.stores)
-      noteUse(program, store.variable, /*isWritten=*/true, used);
+      recordSharedAccess(program, store.variable, /*isWritten=*/true, used);
     for (Term term : half.terms())
       for (VariableId id : variablesOf(term))
         if (id < FirstInput)
-          noteUse(program, declaredVariable(id), /*isWritten=*/false, meeting.halves[isResumed(id)]);
+          recordSharedAccess(program, declaredVariable(id), /*isWritten=*/false,
+                             meeting.accessesOfHalves[isResumed(id)]);
   }
   return meeting;
 }
 
-static std::vector<Meeting> meetingsOf(const ComponentModel &component, const Model &model) {
+static std::vector<SyncStepAccesses> syncStepsOfComponent(const ComponentModel &component, const Model &model) {
   TermContext terms;
   Program program = lowerAsPartner(component, model, terms);
-  std::vector<Meeting> meetings;
+  std::vector<SyncStepAccesses> meetings;
   for (const ProgramTransition &transition : program.transitions)
     if (transition.action.label != LabelTable::Tau)
-      meetings.push_back(meetingOf(transition.action, program, component));
+      meetings.push_back(syncStepAccessesOf(transition.action, program, component));
   // For a step that could not be split into halves, assume that both use every variable that it mentions.
   for (const JointStep &step : program.jointSteps)
     if (step.obstacle != JointStep::Obstacle::None)
-      for (UsedNames &used : meetings.emplace_back(Meeting{&component, step.label, step.kind}).halves)
-        for (VariableId id : step.named)
-          noteUse(program, id, is_contained(step.stored, id), used);
+      for (IsWrittenByVariable &used :
+           meetings.emplace_back(SyncStepAccesses{&component, step.label, step.kind}).accessesOfHalves)
+        for (VariableId id : step.mentionedVariables)
+          recordSharedAccess(program, id, is_contained(step.storedVariables, id), used);
   return meetings;
 }
 
 /// Returns true if the part, or a system that contains it, may merge two different labels.
-static bool mayJoinLabels(const SystemModel &part, const Model &model) {
+static bool mayRelabelingMergeLabels(const SystemModel &part, const Model &model) {
   auto renames = [](const SystemLeaf &leaf) {
     using Kind = LabelOperation::Kind;
     return any_of(leaf.operations, [](const LabelOperation *operation) {
@@ -145,12 +150,12 @@ static bool mayJoinLabels(const SystemModel &part, const Model &model) {
   };
   return any_of(part.leaves, renames) ||
          any_of(instanceContextsOf(part.name, model),
-                [&](const InstanceContext &place) { return any_of(place.whole->leaves, renames); });
+                [&](const InstanceContext &place) { return any_of(place.enclosingSystem->leaves, renames); });
 }
 
 /// Returns true if the partner uses one of these variables, and at least one of the two sides writes it.
-static bool isContestedBy(const UsedNames &used, const Meeting &partner) {
-  return any_of(partner.halves, [&](const UsedNames &theirs) {
+static bool conflictsWithPartner(const IsWrittenByVariable &used, const SyncStepAccesses &partner) {
+  return any_of(partner.accessesOfHalves, [&](const IsWrittenByVariable &theirs) {
     return any_of(used, [&](const auto &own) {
       auto same = theirs.find(own.first);
       return same != theirs.end() && (own.second || same->second);
@@ -158,17 +163,18 @@ static bool isContestedBy(const UsedNames &used, const Meeting &partner) {
   });
 }
 
-static bool storesOneOf(const Meeting &meeting, const StringSet<> &names) {
-  return any_of(meeting.halves, [&](const UsedNames &used) {
+static bool writesAnyVariableOf(const SyncStepAccesses &meeting, const StringSet<> &names) {
+  return any_of(meeting.accessesOfHalves, [&](const IsWrittenByVariable &used) {
     return any_of(used, [&](const auto &use) { return use.second && names.contains(use.first); });
   });
 }
 
-/// Returns the `bound`s and the property that can distinguish an atomic step from a sequence of single accesses. An invariant
-/// without `old` cannot, because the sequence ends in the same state as the step.
-static std::vector<Watcher> watchersOf(const SystemModel &part, StringRef property, const Model &model) {
-  std::vector<Watcher> watchers;
-  if (any_of(part.restrictions, std::mem_fn(&Restriction::isBound)))
+/// Returns the `bound`s and the property that can distinguish an atomic step from a sequence of single accesses. An
+/// invariant without `old` cannot, because the sequence ends in the same state as the step.
+static std::vector<AtomicityObserver> atomicityObserversOf(const SystemModel &part, StringRef property,
+                                                           const Model &model) {
+  std::vector<AtomicityObserver> watchers;
+  if (any_of(part.restrictions, std::mem_fn(&Restriction::isBoundRestriction)))
     watchers.push_back({"a bound", namesReadByBounds(part, model)});
   if (const ObserverModel *observer = model.findObserver(property);
       observer && (observer->isAboutSteps || !observer->isInvariant))
@@ -178,55 +184,55 @@ static std::vector<Watcher> watchersOf(const SystemModel &part, StringRef proper
 
 namespace {
 
-class WholeStepFinder {
+class IndivisibleStepFinder {
 public:
-  WholeStepFinder(const SystemModel &part, const Model &model);
+  IndivisibleStepFinder(const SystemModel &part, const Model &model);
 
-  std::string findWithinStep(bool restricts) const;
-  std::string findSeenBy(const Watcher &watcher) const;
+  std::string describeMidStepConflict(bool restricts) const;
+  std::string describeStepObservableBy(const AtomicityObserver &watcher) const;
 
 private:
-  bool mayBeOneStep(const Meeting &one, const Meeting &other) const;
-  ptrdiff_t piecesContestedBy(const Meeting &partner) const;
-  bool mayMeetOthers(const Meeting &meeting) const;
-  std::string stepOf(const Meeting &meeting) const {
+  bool maySynchronize(const SyncStepAccesses &one, const SyncStepAccesses &other) const;
+  ptrdiff_t countConflictingHalves(const SyncStepAccesses &partner) const;
+  bool mayHaveOtherPartners(const SyncStepAccesses &meeting) const;
+  std::string describeLabeledStep(const SyncStepAccesses &meeting) const {
     return "the step '" + model.labels->text(meeting.label).str() + "'";
   }
 
   const SystemModel &part;
   const Model &model;
-  std::vector<const ComponentModel *> others = outsideUsersOf(part, model);
-  std::vector<Meeting> outside;
-  std::vector<std::vector<Meeting>> inside; ///< The labeled steps of each of the part's components.
-  bool ignoresLabels = !others.empty() && mayJoinLabels(part, model);
+  std::vector<const ComponentModel *> outsideComponents = outsideUsersOf(part, model);
+  std::vector<SyncStepAccesses> outsideSteps;
+  std::vector<std::vector<SyncStepAccesses>> stepsOfEachLeaf; ///< The labeled steps of each of the part's components.
+  bool mayAnyLabelsMatch = !outsideComponents.empty() && mayRelabelingMergeLabels(part, model);
 };
 
 } // namespace
 
-WholeStepFinder::WholeStepFinder(const SystemModel &part, const Model &model) : part(part), model(model) {
-  for (const ComponentModel *other : others)
-    append_range(outside, meetingsOf(*other, model));
+IndivisibleStepFinder::IndivisibleStepFinder(const SystemModel &part, const Model &model) : part(part), model(model) {
+  for (const ComponentModel *other : outsideComponents)
+    append_range(outsideSteps, syncStepsOfComponent(*other, model));
   for (const SystemLeaf &leaf : part.leaves)
-    if (!outside.empty() && leaf.component && !leaf.component->isShared && !isBufferLeaf(leaf))
-      inside.push_back(meetingsOf(*leaf.component, model));
+    if (!outsideSteps.empty() && leaf.component && !leaf.component->isShared && !isBufferLeaf(leaf))
+      stepsOfEachLeaf.push_back(syncStepsOfComponent(*leaf.component, model));
 }
 
-bool WholeStepFinder::mayBeOneStep(const Meeting &one, const Meeting &other) const {
+bool IndivisibleStepFinder::maySynchronize(const SyncStepAccesses &one, const SyncStepAccesses &other) const {
   const LabelTable &labels = *model.labels;
   return one.hasPartners && other.hasPartners && (one.kind != other.kind || one.kind == ActionKind::Event) &&
-         (ignoresLabels || labels.covers(one.label, other.label) || labels.covers(other.label, one.label));
+         (mayAnyLabelsMatch || labels.covers(one.label, other.label) || labels.covers(other.label, one.label));
 }
 
 /// A step of the analyzed part has two halves, before and after its communication. Counts the halves whose accesses can
 /// conflict with those of `partner` within one step.
-ptrdiff_t WholeStepFinder::piecesContestedBy(const Meeting &partner) const {
-  auto isContested = [&](const UsedNames &used) { return isContestedBy(used, partner); };
+ptrdiff_t IndivisibleStepFinder::countConflictingHalves(const SyncStepAccesses &partner) const {
+  auto isContested = [&](const IsWrittenByVariable &used) { return conflictsWithPartner(used, partner); };
   ptrdiff_t pieces = 0;
-  for (ArrayRef<Meeting> ofLeaf : inside) {
+  for (ArrayRef<SyncStepAccesses> ofLeaf : stepsOfEachLeaf) {
     ptrdiff_t most = 0;
-    for (const Meeting &own : ofLeaf)
-      if (mayBeOneStep(own, partner))
-        most = std::max(most, count_if(own.halves, isContested));
+    for (const SyncStepAccesses &own : ofLeaf)
+      if (maySynchronize(own, partner))
+        most = std::max(most, count_if(own.accessesOfHalves, isContested));
     pieces += most;
   }
   return pieces;
@@ -234,48 +240,50 @@ ptrdiff_t WholeStepFinder::piecesContestedBy(const Meeting &partner) const {
 
 /// Describes a partner's step that may access shared variables in the middle of a step of the part. Accesses that
 /// affect only one half can be moved before or after the part's step, but that may reorder them.
-std::string WholeStepFinder::findWithinStep(bool restricts) const {
-  for (const Meeting &partner : outside)
-    if (piecesContestedBy(partner) > (restricts ? 0 : 1))
-      return "in " + stepOf(partner) + ", " + partner.component->name +
+std::string IndivisibleStepFinder::describeMidStepConflict(bool restricts) const {
+  for (const SyncStepAccesses &partner : outsideSteps)
+    if (countConflictingHalves(partner) > (restricts ? 0 : 1))
+      return "in " + describeLabeledStep(partner) + ", " + partner.component->name +
              " may use shared variables in the middle of a step of " + part.name;
   return "";
 }
 
-/// Returns true if another component with variables may take part in the step. Errs toward true, because the steps of buffers
-/// are not recorded.
-bool WholeStepFinder::mayMeetOthers(const Meeting &meeting) const {
+/// Returns true if another component with variables may take part in the step. Errs toward true, because the steps of
+/// buffers are not recorded.
+bool IndivisibleStepFinder::mayHaveOtherPartners(const SyncStepAccesses &meeting) const {
   auto hasCopies = [&](const InstanceContext &place) {
-    return count_if(place.whole->leaves,
+    return count_if(place.enclosingSystem->leaves,
                     [&](const SystemLeaf &leaf) { return leaf.definition == meeting.component->declaredName; }) > 1;
   };
-  auto isPartner = [&](const Meeting &other) { return mayBeOneStep(meeting, other); };
-  auto isOtherPartner = [&](const Meeting &other) {
+  auto isPartner = [&](const SyncStepAccesses &other) { return maySynchronize(meeting, other); };
+  auto isOtherPartner = [&](const SyncStepAccesses &other) {
     return other.component->declaredName != meeting.component->declaredName && isPartner(other);
   };
   return meeting.hasPartners &&
-         (meeting.kind != ActionKind::Event || any_of(part.leaves, isBufferLeaf) || any_of(outside, isOtherPartner) ||
-          any_of(inside, [&](ArrayRef<Meeting> ofLeaf) { return any_of(ofLeaf, isPartner); }) ||
+         (meeting.kind != ActionKind::Event || any_of(part.leaves, isBufferLeaf) ||
+          any_of(outsideSteps, isOtherPartner) ||
+          any_of(stepsOfEachLeaf, [&](ArrayRef<SyncStepAccesses> ofLeaf) { return any_of(ofLeaf, isPartner); }) ||
           any_of(instanceContextsOf(part.name, model), hasCopies));
 }
 
-std::string WholeStepFinder::findSeenBy(const Watcher &watcher) const {
-  std::string ending = ", and " + watcher.title + " may tell that from the single writes of an environment";
-  for (const ComponentModel *other : others)
-    if (hasStepWithSeveralStores(*other, watcher.names))
+std::string IndivisibleStepFinder::describeStepObservableBy(const AtomicityObserver &watcher) const {
+  std::string ending = ", and " + watcher.description + " may tell that from the single writes of an environment";
+  for (const ComponentModel *other : outsideComponents)
+    if (hasStepWithSeveralStores(*other, watcher.readVariables))
       return other->name + " may change several values in one step" + ending;
-  for (const Meeting &meeting : outside)
-    if (storesOneOf(meeting, watcher.names) && (watcher.seesLabels || mayMeetOthers(meeting)))
-      return meeting.component->name + " changes a shared variable within " + stepOf(meeting) + ending;
+  for (const SyncStepAccesses &meeting : outsideSteps)
+    if (writesAnyVariableOf(meeting, watcher.readVariables) &&
+        (watcher.observesLabels || mayHaveOtherPartners(meeting)))
+      return meeting.component->name + " changes a shared variable within " + describeLabeledStep(meeting) + ending;
   return "";
 }
 
 std::string describeIndivisibleStep(const SystemModel &part, StringRef property, const Model &model, bool restricts) {
-  WholeStepFinder finder(part, model);
-  std::string step = finder.findWithinStep(restricts);
-  for (const Watcher &watcher : watchersOf(part, property, model))
+  IndivisibleStepFinder finder(part, model);
+  std::string step = finder.describeMidStepConflict(restricts);
+  for (const AtomicityObserver &watcher : atomicityObserversOf(part, property, model))
     if (step.empty())
-      step = finder.findSeenBy(watcher);
+      step = finder.describeStepObservableBy(watcher);
   return step;
 }
 

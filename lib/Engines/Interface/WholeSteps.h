@@ -17,16 +17,16 @@ namespace tenon {
 
 /// The label for a stuttering step: a step of other components that changes nothing in the analyzed part. It is always
 /// visible.
-constexpr llvm::StringLiteral SkipLetter = "others.skip";
+constexpr llvm::StringLiteral StutteringLabel = "others.skip";
 
 /// Returns true if a stuttering step may violate the invariant that monitors a system. Only then does an environment
-/// need SkipLetter.
+/// need StutteringLabel.
 bool observesStuttering(const ProgramSystem &system);
 
-/// An interface's environment makes one shared access at a time. Describes an atomic step of a component outside `part` that
-/// a sequence of such accesses may fail to simulate, or returns an empty string. The analysis is static, so it also reports
-/// harmless steps. `property` may be empty. If the interface `restricts` its environment, the sequence must also keep the
-/// order of the step's accesses.
+/// An interface's environment makes one shared access at a time. Describes an atomic step of a component outside `part`
+/// that a sequence of such accesses may fail to simulate, or returns an empty string. The analysis is static, so it
+/// also reports harmless steps. `property` may be empty. If the interface `restricts` its environment, the sequence
+/// must also keep the order of the step's accesses.
 std::string describeIndivisibleStep(const SystemModel &part, llvm::StringRef property, const Model &model,
                                     bool restricts);
 

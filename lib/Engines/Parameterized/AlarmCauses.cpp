@@ -14,17 +14,17 @@ static std::vector<std::string> variableNamesIn(ArrayRef<Term> terms, const Fami
   for (Term term : terms)
     for (VariableId id : variablesOf(term)) {
       const ProgramVariable *variable = id < system.fields.size() && counts(id) ? declarationOf(id, system) : nullptr;
-      if (std::string name = variable ? "`" + variable->written->root + "`" : "";
+      if (std::string name = variable ? "`" + variable->sourcePath->variableName + "`" : "";
           variable && !is_contained(names, name))
         names.push_back(name);
     }
   return names;
 }
 
-SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &classified) {
+ParametricObstacle explainFailedProof(const ViewSearchResult &outcome, const ClassifiedSystem &classified) {
   const FamilySystem &system = classified.system;
   if (!outcome.failingRule)
-    return {system.parametric->programs.variables[system.fields[outcome.unboundedField].variable].range,
+    return {system.parametric->programs.variables[system.fields[outcome.outOfBoundsField].variable].range,
             "the proof cannot show that a variable stays within its range"};
   const FamilyRule &failingRule = *outcome.failingRule;
   if (!outcome.approximatedRules.empty()) {

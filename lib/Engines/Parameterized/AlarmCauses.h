@@ -8,8 +8,10 @@
 
 namespace tenon {
 
-/// Returns the likeliest reason why view abstraction could not rule out a failure. In order of preference, it blames approximated arithmetic, a number that the views track too coarsely to decide some comparison, or the variables in the guard of the failing rule.
-SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &classified);
+/// Returns the likeliest reason why view abstraction could not rule out a failure. In order of preference, it blames
+/// approximated arithmetic, a number that the views track too coarsely to decide some comparison, or the variables in
+/// the guard of the failing rule.
+ParametricObstacle explainFailedProof(const ViewSearchResult &outcome, const ClassifiedSystem &classified);
 
 } // namespace tenon
 

@@ -3,6 +3,8 @@
 #include "ClosureCertificate.h"
 #include "FamilyStep.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -16,8 +18,9 @@ static FamilyRule ruleOfInitialStates(const FamilySystem &system) {
   return rule;
 }
 
-/// Returns the total change that a step makes to a per-thread array (`column`), summed over the indices that the assignment mentions explicitly.
-static DistinctSum namedChangesOf(FieldId column, FamilyStep &step) {
+/// Returns the total change that a step makes to a per-thread array (`column`), summed over the indices that the
+/// assignment mentions explicitly.
+static DistinctSum sumOfExplicitChanges(FieldId column, FamilyStep &step) {
   FamilyState &state = step.state;
   DistinctSum changes(state);
   for (const FamilyRule::Update &update : step.rule.updates)
@@ -25,43 +28,45 @@ static DistinctSum namedChangesOf(FieldId column, FamilyStep &step) {
       if (test->op() != TermOp::Equal || test->operand(0) != state.system.elementIndex ||
           !test->operand(1)->freeIndices().empty())
         continue;
-      const StatePoint &point = state.pointAt(state.system.fields[column].family, step.ground(test->operand(1)));
-      Term change = state.terms.subtract(step.valueAfter(column, &point), point.elements.at(column));
-      changes.add(point.position, state.isMember(point), change);
+      const SymbolicThread &point = state.threadAt(state.system.fields[column].family, step.ground(test->operand(1)));
+      Term change = state.terms.subtract(step.valueAfter(column, &point), point.fieldValues.at(column));
+      changes.add(point.position, state.isIndexInFamily(point), change);
     }
   return changes;
 }
 
-/// Returns a symbol for the sum of a per-thread array (`column`) after a step. The symbol is constrained only if the step changes just the explicitly indexed elements, or sets all elements to zero.
+/// Returns a symbol for the sum of a per-thread array (`column`) after a step. The symbol is constrained only if the
+/// step changes just the explicitly indexed elements, or sets all elements to zero.
 static Term totalAfterStep(FieldId column, Term before, FamilyStep &step) {
   FamilyState &state = step.state;
   TermContext &terms = state.terms;
   FamilyId family = state.system.fields[column].family;
-  DistinctSum changes = namedChangesOf(column, step);
-  Term after = state.symbol(), zero = terms.integer(0);
+  DistinctSum changes = sumOfExplicitChanges(column, step);
+  Term after = state.freshSymbol(), zero = terms.integer(0);
 
-  const StatePoint &other = state.pointAt(family, state.symbol());
-  Term changesOther = terms.andOf({state.isMember(other), changes.differsFromAll(other.position),
-                                   terms.notEqual(step.valueAfter(column, &other), other.elements.at(column))});
+  const SymbolicThread &other = state.threadAt(family, state.freshSymbol());
+  Term changesOther = terms.andOf({state.isIndexInFamily(other), changes.differsFromAll(other.position),
+                                   terms.notEqual(step.valueAfter(column, &other), other.fieldValues.at(column))});
   state.assume(terms.orOf({changesOther, terms.equal(after, terms.add(before, changes.total))}));
 
-  const StatePoint &holder = state.pointAt(family, state.symbol());
-  Term leavesSome = terms.andOf({state.isMember(holder), terms.notEqual(step.valueAfter(column, &holder), zero)});
+  const SymbolicThread &holder = state.threadAt(family, state.freshSymbol());
+  Term leavesSome =
+      terms.andOf({state.isIndexInFamily(holder), terms.notEqual(step.valueAfter(column, &holder), zero)});
   state.assume(terms.orOf({leavesSome, terms.equal(after, zero)}));
   return after;
 }
 
 /// Returns the condition that a step stores a value outside the bounds of a field. All later steps rely on these
 /// bounds.
-static Term leavesFieldBounds(FamilyStep &step) {
+static Term violatesFieldBounds(FamilyStep &step) {
   FamilyState &state = step.state;
-  Term position = state.symbol();
+  Term position = state.freshSymbol();
   SmallVector<Term> cases;
   for (const FamilyRule::Update &update : step.rule.updates) {
     const Field &field = state.system.fields[update.field];
-    const StatePoint *point = field.isColumn ? &state.pointAt(field.family, position) : nullptr;
+    const SymbolicThread *point = field.isPerThread ? &state.threadAt(field.family, position) : nullptr;
     Term isOutside = state.terms.notOf(state.isWithin(step.valueAfter(update.field, point), field.low, field.high));
-    cases.push_back(point ? state.terms.andOf({state.isMember(*point), isOutside}) : isOutside);
+    cases.push_back(point ? state.terms.andOf({state.isIndexInFamily(*point), isOutside}) : isOutside);
   }
   return state.terms.orOf(cases);
 }
@@ -73,7 +78,7 @@ public:
   ClosureCertifier(const ViewInvariant &invariant, const Budget &budget) : invariant(invariant), budget(budget) {}
 
   std::optional<bool> run() {
-    checkRule(start);
+    checkRule(initializationRule);
     for (const FamilyRule &rule : system.rules)
       checkRule(rule);
     return verdict;
@@ -81,90 +86,94 @@ public:
 
 private:
   /// A temporary context for the terms of the queries, so that they do not accumulate in the system's.
-  struct Scratch {
-    explicit Scratch(const FamilySystem &system) : terms(system.parametric->programs.terms, system.terms().size()) {}
+  struct ScratchContext {
+    explicit ScratchContext(const FamilySystem &system)
+        : terms(system.parametric->programs.terms, system.terms().size()) {}
     TermContext terms;
     SmtContext context{terms};
   };
 
-  /// Checks that no step of the rule satisfies the condition that `faultOf` builds, and updates `verdict`. `families` and `leader` are passed to the constructor of FamilyStep.
-  void exclude(const FamilyRule &rule, const FamilyTuple &families, unsigned leader,
-               function_ref<Term(FamilyStep &)> faultOf) {
-    constexpr size_t MaxKeptTerms = 200'000;
+  /// Checks that no step of the rule satisfies the condition that `faultOf` builds, and updates `verdict`. `families`
+  /// and `leader` are passed to the constructor of FamilyStep.
+  void checkNoStepSatisfies(const FamilyRule &rule, const FamilyTuple &families, unsigned leader,
+                            function_ref<Term(FamilyStep &)> faultOf) {
     if (verdict != true)
       return;
-    if (!scratch || scratch->terms.size() > system.terms().size() + MaxKeptTerms)
+    if (!scratch || scratch->terms.size() > system.terms().size() + tuning::MaxClosureScratchTerms)
       scratch.emplace(system);
     FamilyStep step(invariant, scratch->context, rule, families, leader);
     step.state.assume(faultOf(step));
-    verdict = step.isImpossible(/*hasInvariant=*/&rule != &start, budget);
+    verdict = step.isImpossible(/*hasInvariant=*/&rule != &initializationRule, budget);
   }
 
   void checkRule(const FamilyRule &rule) {
-    FamilyTuple leader(ArrayRef(rule.movers).take_front());
+    FamilyTuple leader(ArrayRef(rule.participantFamilies).take_front());
     if (rule.fails)
-      return exclude(rule, leader, 0, [](FamilyStep &step) { return step.state.terms.boolean(true); });
-    exclude(rule, leader, 0, leavesFieldBounds);
-    for (const Ledger &ledger : system.ledgers)
-      exclude(rule, leader, 0, [&](FamilyStep &step) { return breaksLedger(step, ledger); });
-    for (const FamilyTuple &families : make_first_range(invariant.tables))
-      if (!isAlwaysPartOfLarger(families))
-        checkViews(rule, families);
+      return checkNoStepSatisfies(rule, leader, 0, [](FamilyStep &step) { return step.state.terms.boolean(true); });
+    checkNoStepSatisfies(rule, leader, 0, violatesFieldBounds);
+    for (const CounterDecomposition &decomposition : system.counterDecompositions)
+      checkNoStepSatisfies(rule, leader, 0,
+                           [&](FamilyStep &step) { return violatesCounterEquation(step, decomposition); });
+    for (const FamilyTuple &families : make_first_range(invariant.viewsByFamilies))
+      if (!isImpliedByLargerViews(families))
+        checkViewsPreserved(rule, families);
   }
 
-  /// Returns true if every view of threads from `families` can be extended to a view with more threads. Such a view needs no query of its own, because the set of views is closed under removing threads.
-  bool isAlwaysPartOfLarger(const FamilyTuple &families) const {
+  /// Returns true if every view of threads from `families` can be extended to a view with more threads. Such a view
+  /// needs no query of its own, because the set of views is closed under removing threads.
+  bool isImpliedByLargerViews(const FamilyTuple &families) const {
     int64_t leastMembers = 0;
-    for (const MemberFamily &family : system.families)
-      leastMembers += invariant.proof.leastSize + family.sizeOffset;
-    return std::ssize(families) < std::min<int64_t>(invariant.proof.members, leastMembers);
+    for (const ReplicatedThreadFamily &family : system.families)
+      leastMembers += invariant.proof.leastSize + family.threadCountMinusN;
+    return std::ssize(families) < std::min<int64_t>(invariant.proof.threadsPerView, leastMembers);
   }
 
-  /// Checks that the rule preserves the views of threads from `families`. The rule's first participant may be one of the view's threads, or another thread whose index is before, between or after theirs.
-  void checkViews(const FamilyRule &rule, const FamilyTuple &families) {
-    auto ofAll = [&](FamilyStep &step) { return leavesViews(step, step.members); };
-    if (rule.movers.empty())
-      return exclude(rule, families, 0, ofAll);
+  /// Checks that the rule preserves the views of threads from `families`. The rule's first participant may be one of
+  /// the view's threads, or another thread whose index is before, between or after theirs.
+  void checkViewsPreserved(const FamilyRule &rule, const FamilyTuple &families) {
+    auto ofAll = [&](FamilyStep &step) { return reachesUnknownView(step, step.viewThreads); };
+    if (rule.participantFamilies.empty())
+      return checkNoStepSatisfies(rule, families, 0, ofAll);
     for (auto [place, family] : enumerate(families))
-      if (family == rule.movers.front())
-        exclude(rule, families, place, ofAll);
+      if (family == rule.participantFamilies.front())
+        checkNoStepSatisfies(rule, families, place, ofAll);
     FamilyTuple extended = families;
-    extended.insert(upper_bound(extended, rule.movers.front()), rule.movers.front());
+    extended.insert(upper_bound(extended, rule.participantFamilies.front()), rule.participantFamilies.front());
     for (unsigned place = 0; place < extended.size(); ++place)
-      if (extended[place] == rule.movers.front())
-        exclude(rule, extended, place, [&](FamilyStep &step) {
-          StatePoints others = step.members;
+      if (extended[place] == rule.participantFamilies.front())
+        checkNoStepSatisfies(rule, extended, place, [&](FamilyStep &step) {
+          SymbolicThreads others = step.viewThreads;
           others.erase(others.begin() + place);
-          return leavesViews(step, others);
+          return reachesUnknownView(step, others);
         });
   }
 
-  Term leavesViews(FamilyStep &step, const StatePoints &members) const {
+  Term reachesUnknownView(FamilyStep &step, const SymbolicThreads &members) const {
     TermContext &terms = step.state.terms;
-    Term before = &step.rule == &start ? terms.boolean(true) : step.facts.isView(members);
-    Term after = step.facts.isView(members, std::bind_front(&FamilyStep::valueAfter, &step));
+    Term before = &step.rule == &initializationRule ? terms.boolean(true) : step.invariantFacts.isView(members);
+    Term after = step.invariantFacts.isView(members, std::bind_front(&FamilyStep::valueAfter, &step));
     return before == after ? terms.boolean(false) : terms.andOf({before, terms.notOf(after)});
   }
 
-  Term breaksLedger(FamilyStep &step, const Ledger &ledger) const {
+  Term violatesCounterEquation(FamilyStep &step, const CounterDecomposition &decomposition) const {
     FamilyState &state = step.state;
     TermContext &terms = state.terms;
-    Term before = state.scalar(ledger.base), after = step.valueAfter(ledger.base, nullptr);
-    for (FieldId share : ledger.shares) {
-      Term total = state.symbol();
+    Term before = state.scalar(decomposition.base), after = step.valueAfter(decomposition.base, nullptr);
+    for (FieldId share : decomposition.shares) {
+      Term total = state.freshSymbol();
       before = terms.add(before, total);
       after = terms.add(after, totalAfterStep(share, total, step));
     }
-    if (&step.rule != &start)
-      state.assume(terms.equal(state.scalar(ledger.counter), before));
-    return terms.notEqual(step.valueAfter(ledger.counter, nullptr), after);
+    if (&step.rule != &initializationRule)
+      state.assume(terms.equal(state.scalar(decomposition.counter), before));
+    return terms.notEqual(step.valueAfter(decomposition.counter, nullptr), after);
   }
 
   const ViewInvariant &invariant;
   const Budget &budget;
   const FamilySystem &system = invariant.proof.system;
-  const FamilyRule start = ruleOfInitialStates(system);
-  std::optional<Scratch> scratch;
+  const FamilyRule initializationRule = ruleOfInitialStates(system);
+  std::optional<ScratchContext> scratch;
   std::optional<bool> verdict = true;
 };
 

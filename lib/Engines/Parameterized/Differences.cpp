@@ -2,50 +2,55 @@
 
 #include "Differences.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
 
 namespace {
 
-class ShapeBuilder {
+class ViewShapeBuilder {
 public:
-  ShapeBuilder(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members)
-      : system(system), classified(classified), members(members) {
-    shape.perMember.resize(system.families.size());
-    shape.perPair.assign(system.families.size(), shape.perMember);
+  ViewShapeBuilder(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members)
+      : system(system), classified(classified), threadsPerView(members) {
+    shape.threadDifferences.resize(system.families.size());
+    shape.pairDifferences.assign(system.families.size(), shape.threadDifferences);
   }
 
   ViewShape run() {
-    add(FamilySystem::SizeField, NoField, classified.classOf(FamilySystem::SizeField).nearZero);
+    addDifference(FamilySystem::SizeField, NoField, classified.classOf(FamilySystem::SizeField).windowNearZero);
     std::vector<FieldId> related;
-    for (FieldId field = FamilySystem::SizeField + 1; field < classified.uses.size(); ++field) {
+    for (FieldId field = FamilySystem::SizeField + 1; field < classified.fieldUses.size(); ++field) {
       if (!system.fields[field].isRelevant)
         continue;
-      addValue(field, field);
-      if (isPosition(field) || (!hasFewValues(system.fields[field]) && !classified.uses[field].isComparisonBound))
+      addDifferencesToZeroAndN(field, field);
+      if (isThreadIndex(field) ||
+          (!hasFewValues(system.fields[field]) && !classified.fieldUses[field].isComparisonBound))
         related.push_back(field);
     }
-    for (const Ledger &ledger : system.ledgers) {
-      addValue(ledger.base, ledger.counter);
-      for (FieldId share : ledger.shares)
-        add(share, NoField, NumberWindow{-1, 1}.widened((members + 1) * strideOf(classified.classOf(ledger.counter))));
+    for (const CounterDecomposition &decomposition : system.counterDecompositions) {
+      addDifferencesToZeroAndN(decomposition.base, decomposition.counter);
+      for (FieldId share : decomposition.shares)
+        addDifference(
+            share, NoField,
+            NumberWindow{-1, 1}.widened((threadsPerView + 1) * strideOf(classified.classOf(decomposition.counter))));
     }
     for (auto [count, later] : enumerate(related))
       for (FieldId earlier : ArrayRef(related).take_front(count + 1))
-        if (classified.uses[earlier].numberClass == classified.uses[later].numberClass)
-          relate(later, earlier);
+        if (classified.fieldUses[earlier].numberClass == classified.fieldUses[later].numberClass)
+          addDifferencesBetween(later, earlier);
     return std::move(shape);
   }
 
 private:
-  bool isPosition(FieldId field) const { return system.fields[field].role == Field::Role::Position; }
+  bool isThreadIndex(FieldId field) const { return system.fields[field].role == Field::Role::ThreadIndex; }
   static int64_t strideOf(const NumberClass &all) { return std::max<int64_t>(all.maxIncrement, 1); }
 
-  static void addTo(std::vector<FieldDifference> &row, FieldDifference::Operand left, FieldDifference::Operand right,
-                    NumberWindow window) {
+  static void appendDifference(std::vector<FieldDifference> &row, FieldDifference::Operand left,
+                               FieldDifference::Operand right, NumberWindow window) {
     auto codeOf = [](int64_t number) {
-      return static_cast<ViewCode>(std::clamp<int64_t>(number, -INT32_MAX, INT32_MAX));
+      return static_cast<ClampedValue>(std::clamp<int64_t>(number, -INT32_MAX, INT32_MAX));
     };
     if (codeOf(window.low) < codeOf(window.high))
       row.push_back({left, right, codeOf(window.low), codeOf(window.high)});
@@ -54,91 +59,96 @@ private:
   FamilyId familyOf(FieldId field) const { return field == NoField ? NoFamily : system.fields[field].family; }
 
   /// Makes views record `left - right`, where the two fields are shared or belong to the same thread.
-  void add(FieldId left, FieldId right, NumberWindow window) {
+  void addDifference(FieldId left, FieldId right, NumberWindow window) {
     FamilyId family = std::min(familyOf(left), familyOf(right));
-    addTo(family == NoFamily ? shape.shared : shape.perMember[family], {left}, {right}, window);
+    appendDifference(family == NoFamily ? shape.sharedDifferences : shape.threadDifferences[family], {left}, {right},
+                     window);
   }
 
   /// Makes views record `field` and `field - N`, exactly within the ranges that suit the uses of the field `like`.
-  void addValue(FieldId field, FieldId like) {
+  void addDifferencesToZeroAndN(FieldId field, FieldId like) {
     const Field &type = system.fields[like];
     if (hasFewValues(type))
-      return add(field, NoField, NumberWindow{*type.low, *type.high}.widened(1));
+      return addDifference(field, NoField, NumberWindow{*type.low, *type.high}.widened(1));
     if (type.sort.kind == SortKind::Bits)
-      return add(field, NoField, {-1, FewFieldValues});
-    const FieldUse &use = classified.uses[like];
+      return addDifference(field, NoField, {-1, tuning::MaxExactViewFieldValues});
+    const FieldUse &use = classified.fieldUses[like];
     const NumberClass &all = classified.classOf(like);
-    NumberWindow nearZero = all.nearZero.shifted(use.origin), nearSize = all.nearSize.shifted(use.origin);
+    NumberWindow nearZero = all.windowNearZero.shifted(use.offsetInClass),
+                 nearSize = all.windowNearN.shifted(use.offsetInClass);
     for (FamilyId number : all.families) {
-      const MemberFamily &family = system.families[number];
-      int64_t first = use.origin - classified.uses[family.position].origin;
-      nearZero.add({first - 1, first});
-      nearSize.add(NumberWindow{-1, 1}.shifted(first + family.sizeOffset));
+      const ReplicatedThreadFamily &family = system.families[number];
+      int64_t first = use.offsetInClass - classified.fieldUses[family.threadIndexField].offsetInClass;
+      nearZero.extendToInclude({first - 1, first});
+      nearSize.extendToInclude(NumberWindow{-1, 1}.shifted(first + family.threadCountMinusN));
     }
-    if (isPosition(field)) {
+    if (isThreadIndex(field)) {
       nearZero.low = 0;
-      nearSize.high = system.families[type.family].sizeOffset - 1;
+      nearSize.high = system.families[type.family].threadCountMinusN - 1;
     } else if (use.isComparisonBound) {
-      nearZero = use.nearZero;
-      nearSize = use.nearSize;
+      nearZero = use.windowNearZero;
+      nearSize = use.windowNearN;
     } else if (all.families.empty()) {
-      // Widen the exactly tracked range, since a value may move past the constants that it is compared with, and later come back. A product or remainder needs a larger margin.
-      constexpr int64_t MarginOfComputed = 8;
-      nearZero =
-          nearZero.widened((members - 1) * (all.hasNonlinearUse ? MarginOfComputed * strideOf(all) : all.maxIncrement));
+      // Widen the exactly tracked range, since a value may move past the constants that it is compared with, and later
+      // come back. A product or remainder needs a larger margin.
+      nearZero = nearZero.widened((threadsPerView - 1) * (all.hasNonlinearUse
+                                                              ? tuning::NonlinearViewWindowMargin * strideOf(all)
+                                                              : all.maxIncrement));
     }
-    add(field, NoField, nearZero);
-    add(field, FamilySystem::SizeField, nearSize);
+    addDifference(field, NoField, nearZero);
+    addDifference(field, FamilySystem::SizeField, nearSize);
   }
 
-  /// Makes views record the useful differences between two fields of the same NumberClass. Both may be the same per-thread array, which is then read at two threads.
-  void relate(FieldId left, FieldId right) {
+  /// Makes views record the useful differences between two fields of the same NumberClass. Both may be the same
+  /// per-thread array, which is then read at two threads.
+  void addDifferencesBetween(FieldId left, FieldId right) {
     const NumberClass &all = classified.classOf(left);
     bool isCompared = classified.comparedFields.contains({right, left});
     bool isCounted = all.hasCounter || (all.families.empty() &&
                                         (all.maxIncrement > 0 || all.maxComparedDistance > 0 || all.hasNonlinearUse));
-    NumberWindow order = NumberWindow{-1, 1}.shifted(classified.uses[left].origin - classified.uses[right].origin);
-    if (isPosition(left) && isPosition(right)) {
+    NumberWindow order = NumberWindow{-1, 1}.shifted(classified.fieldUses[left].offsetInClass -
+                                                     classified.fieldUses[right].offsetInClass);
+    if (isThreadIndex(left) && isThreadIndex(right)) {
       if (left == right ? all.maxComparedDistance > 0 : isCompared)
-        addBetweenMembers(left, right, order.widened(all.maxComparedDistance));
-    } else if (isPosition(left) || isPosition(right)) {
-      addWithinMember(left, right, order.widened(all.maxComparedDistance));
-      addBetweenMembers(left, right, order);
+        addBetweenThreads(left, right, order.widened(all.maxComparedDistance));
+    } else if (isThreadIndex(left) || isThreadIndex(right)) {
+      addWithinThread(left, right, order.widened(all.maxComparedDistance));
+      addBetweenThreads(left, right, order);
     } else if (isCounted) {
-      addWithinMember(left, right, order.widened(std::max(all.maxIncrement, all.maxComparedDistance)));
+      addWithinThread(left, right, order.widened(std::max(all.maxIncrement, all.maxComparedDistance)));
       if (all.isShared)
-        addBetweenMembers(left, right, order);
+        addBetweenThreads(left, right, order);
     } else if (isCompared) {
-      addWithinMember(left, right, order);
+      addWithinThread(left, right, order);
     }
   }
 
-  void addWithinMember(FieldId left, FieldId right, NumberWindow window) {
+  void addWithinThread(FieldId left, FieldId right, NumberWindow window) {
     if (left != right &&
         (familyOf(left) == familyOf(right) || familyOf(left) == NoFamily || familyOf(right) == NoFamily))
-      add(left, right, window);
+      addDifference(left, right, window);
   }
 
-  void addBetweenMembers(FieldId left, FieldId right, NumberWindow window) {
+  void addBetweenThreads(FieldId left, FieldId right, NumberWindow window) {
     FamilyId ofLeft = familyOf(left), ofRight = familyOf(right);
-    if (members < 2 || ofLeft == NoFamily || ofRight == NoFamily)
+    if (threadsPerView < 2 || ofLeft == NoFamily || ofRight == NoFamily)
       return;
     if (ofLeft >= ofRight)
-      addTo(shape.perPair[ofRight][ofLeft], {left, true}, {right, false}, window);
+      appendDifference(shape.pairDifferences[ofRight][ofLeft], {left, true}, {right, false}, window);
     if (ofLeft <= ofRight && left != right)
-      addTo(shape.perPair[ofLeft][ofRight], {left, false}, {right, true}, window);
+      appendDifference(shape.pairDifferences[ofLeft][ofRight], {left, false}, {right, true}, window);
   }
 
   const FamilySystem &system;
   const ClassifiedSystem &classified;
-  const int64_t members;
+  const int64_t threadsPerView;
   ViewShape shape;
 };
 
 } // namespace
 
 ViewShape viewShapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members) {
-  return ShapeBuilder(system, classified, members).run();
+  return ViewShapeBuilder(system, classified, members).run();
 }
 
 } // namespace tenon

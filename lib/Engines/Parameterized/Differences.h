@@ -8,7 +8,9 @@
 
 namespace tenon {
 
-/// Chooses which differences of fields a view with `members` threads records, and within which ranges it records them exactly. The ranges grow with `members`, so an attempt with larger views also distinguishes more values. `system` is `classified.system`, possibly extended by withCounterShares().
+/// Chooses which differences of fields a view with `members` threads records, and within which ranges it records them
+/// exactly. The ranges grow with `members`, so an attempt with larger views also distinguishes more values. `system` is
+/// `classified.system`, possibly extended by withCounterShares().
 ViewShape viewShapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members);
 
 } // namespace tenon

@@ -13,14 +13,14 @@ static constexpr uint64_t EffortOfClosureCheck = 200 * DefaultSmtEffort;
 FamilyState::FamilyState(const FamilySystem &system, SmtContext &context, int64_t leastSize, FieldValues fixed)
     : system(system), terms(context.terms()), solver(context, EffortOfClosureCheck), scalars(std::move(fixed)) {
   for (auto [number, field] : enumerate(system.fields))
-    if (!field.isColumn)
-      addValue(scalars, number);
+    if (!field.isPerThread)
+      addSymbolForField(scalars, number);
   assume(isWithin(scalar(FamilySystem::SizeField), leastSize, std::nullopt));
 }
 
-void FamilyState::addValue(FieldValues &values, FieldId field) {
+void FamilyState::addSymbolForField(FieldValues &values, FieldId field) {
   const Field &type = system.fields[field];
-  Term value = values.try_emplace(field, symbol(type.sort)).first->second;
+  Term value = values.try_emplace(field, freshSymbol(type.sort)).first->second;
   assumeWithin(value, type.low, type.high);
 }
 
@@ -30,19 +30,19 @@ void FamilyState::assumeWithin(Term value, std::optional<int64_t> low, std::opti
     intervals.assume(value, {integral(*low), integral(*high)});
 }
 
-Term FamilyState::symbolFor(Term number) {
+Term FamilyState::boundedSymbolFor(Term number) {
   auto [low, high] = intervals.bounds(number);
-  Term value = symbol(number->sort());
-  assumeWithin(value, low ? trackedNumber(*low) : std::nullopt, high ? trackedNumber(*high) : std::nullopt);
+  Term value = freshSymbol(number->sort());
+  assumeWithin(value, low ? toInt64IfTracked(*low) : std::nullopt, high ? toInt64IfTracked(*high) : std::nullopt);
   return value;
 }
 
-const StatePoint &FamilyState::addPoint(StatePoint point) {
-  point.elements[system.families[point.family].position] = point.position;
+const SymbolicThread &FamilyState::addThread(SymbolicThread point) {
+  point.fieldValues[system.families[point.family].threadIndexField] = point.position;
   for (auto [number, field] : enumerate(system.fields))
-    if (field.isColumn && field.family == point.family && field.isRelevant)
-      addValue(point.elements, number);
-  for (const StatePoint &other : points) {
+    if (field.isPerThread && field.family == point.family && field.isRelevant)
+      addSymbolForField(point.fieldValues, number);
+  for (const SymbolicThread &other : symbolicThreads) {
     if (other.family != point.family)
       continue;
     if (other.isOrderedMember && point.isOrderedMember) {
@@ -50,35 +50,36 @@ const StatePoint &FamilyState::addPoint(StatePoint point) {
       continue;
     }
     Term coincide = equalityOf(other.position, point.position);
-    for (auto [field, value] : point.elements)
-      assume(terms.implies(coincide, terms.equal(other.elements.at(field), value)));
+    for (auto [field, value] : point.fieldValues)
+      assume(terms.implies(coincide, terms.equal(other.fieldValues.at(field), value)));
   }
-  return points.emplace_back(std::move(point));
+  return symbolicThreads.emplace_back(std::move(point));
 }
 
-const StatePoint &FamilyState::addMember(FamilyId family, FieldValues fixed) {
-  StatePoint point{family, symbol(), std::move(fixed)};
-  assume(isMember(point));
+const SymbolicThread &FamilyState::addOrderedMember(FamilyId family, FieldValues fixed) {
+  SymbolicThread point{family, freshSymbol(), std::move(fixed)};
+  assume(isIndexInFamily(point));
   point.isOrderedMember = true;
-  return addPoint(std::move(point));
+  return addThread(std::move(point));
 }
 
-const StatePoint &FamilyState::pointAt(FamilyId family, Term position) {
+const SymbolicThread &FamilyState::threadAt(FamilyId family, Term position) {
   position = normalized(position);
-  for (const StatePoint &point : points)
+  for (const SymbolicThread &point : symbolicThreads)
     if (point.family == family && point.position == position)
       return point;
-  return addPoint({family, position});
+  return addThread({family, position});
 }
 
-Term FamilyState::countOf(FamilyId family) const {
-  return terms.add(scalar(FamilySystem::SizeField), terms.integer(system.families[family].sizeOffset));
+Term FamilyState::threadCountOf(FamilyId family) const {
+  return terms.add(scalar(FamilySystem::SizeField), terms.integer(system.families[family].threadCountMinusN));
 }
 
-Term FamilyState::isMember(const StatePoint &point) const {
+Term FamilyState::isIndexInFamily(const SymbolicThread &point) const {
   if (point.isOrderedMember)
     return terms.boolean(true);
-  return terms.andOf({isWithin(point.position, 0, std::nullopt), terms.less(point.position, countOf(point.family))});
+  return terms.andOf(
+      {isWithin(point.position, 0, std::nullopt), terms.less(point.position, threadCountOf(point.family))});
 }
 
 Term FamilyState::normalized(Term number) const {
@@ -89,15 +90,15 @@ Term FamilyState::equalityOf(Term a, Term b) const {
   Term distance = normalized(terms.subtract(a, b));
   if (isConstant(distance))
     return terms.equal(distance, terms.integer(0));
-  auto ordered = make_filter_range(points, std::mem_fn(&StatePoint::isOrderedMember));
-  for (const StatePoint &one : ordered)
-    for (const StatePoint &other : ordered)
+  auto ordered = make_filter_range(symbolicThreads, std::mem_fn(&SymbolicThread::isOrderedMember));
+  for (const SymbolicThread &one : ordered)
+    for (const SymbolicThread &other : ordered)
       if (one.family == other.family && distance == normalized(terms.subtract(one.position, other.position)))
         return terms.boolean(false);
   return terms.equal(a, b);
 }
 
-Term FamilyState::numberOf(Term value) const {
+Term FamilyState::toInteger(Term value) const {
   if (value->sort().kind == SortKind::Bool)
     return terms.ifThenElse(value, terms.integer(1), terms.integer(0));
   return value->sort().kind == SortKind::Bits ? terms.make(TermOp::BitsToInt, value, Sort::integer()) : value;
@@ -117,7 +118,7 @@ Term FamilyState::isAtMost(Term number, int64_t bound) const {
 }
 
 Term FamilyState::isWithin(Term value, std::optional<int64_t> low, std::optional<int64_t> high) const {
-  Term number = numberOf(value);
+  Term number = toInteger(value);
   return terms.andOf({low ? terms.notOf(isAtMost(number, *low - 1)) : terms.boolean(true),
                       high ? isAtMost(number, *high) : terms.boolean(true)});
 }
@@ -135,12 +136,12 @@ Rational FamilyState::valueInSolution(Term term) const {
   return value ? value->scalar() : Rational();
 }
 
-StatePoints FamilyState::membersInSolution() const {
-  std::map<std::pair<FamilyId, DynamicAPInt>, const StatePoint *> sorted;
-  for (const StatePoint &point : points)
-    if (isTrueInSolution(isMember(point)))
+SymbolicThreads FamilyState::threadsInSolution() const {
+  std::map<std::pair<FamilyId, DynamicAPInt>, const SymbolicThread *> sorted;
+  for (const SymbolicThread &point : symbolicThreads)
+    if (isTrueInSolution(isIndexInFamily(point)))
       sorted.try_emplace({point.family, valueInSolution(point.position).numerator}, &point);
-  StatePoints members;
+  SymbolicThreads members;
   append_range(members, make_second_range(sorted));
   return members;
 }
@@ -157,7 +158,7 @@ Term DistinctSum::add(Term index, Term exists, Term summand) {
   Term counts = terms.andOf({exists, differsFromAll(index)});
   indices.push_back(index);
   total = terms.add(total, terms.ifThenElse(counts, summand, terms.integer(0)));
-  count = terms.add(count, state.numberOf(counts));
+  count = terms.add(count, state.toInteger(counts));
   return counts;
 }
 

@@ -2,11 +2,15 @@
 
 #include "FamilyStep.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
 
-/// Returns the constants that conjuncts such as `x == 3` in the guard require: for the scalar fields if `family` is NoFamily, and otherwise for the first participating thread's fields. Using these constants instead of symbols eliminates most views before the solver sees them.
+/// Returns the constants that conjuncts such as `x == 3` in the guard require: for the scalar fields if `family` is
+/// NoFamily, and otherwise for the first participating thread's fields. Using these constants instead of symbols
+/// eliminates most views before the solver sees them.
 static FieldValues valuesFixedBy(Term guard, FamilyId family, const FamilySystem &system, TermContext &terms) {
   FieldValues fixed;
   for (Term part : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard)) {
@@ -19,7 +23,7 @@ static FieldValues valuesFixedBy(Term guard, FamilyId family, const FamilySystem
     if (read->op() != TermOp::Select || read->operand(1) != terms.variable(FirstInput, Sort::integer()))
       continue;
     FieldId column = read->operand(0)->variable();
-    if (system.fields[column].family == family && system.fields[column].offset == 0)
+    if (system.fields[column].family == family && system.fields[column].threadIndexOffset == 0)
       fixed[column] = value;
   }
   return fixed;
@@ -29,36 +33,36 @@ FamilyStep::FamilyStep(const ViewInvariant &invariant, SmtContext &context, cons
                        const FamilyTuple &families, unsigned leader)
     : rule(rule), state(invariant.proof.system, context, invariant.proof.leastSize,
                         valuesFixedBy(rule.guard, NoFamily, invariant.proof.system, context.terms())),
-      facts(invariant, state), proof(invariant.proof) {
+      invariantFacts(invariant, state), proof(invariant.proof) {
   for (auto [place, family] : enumerate(families)) {
-    bool leads = !rule.movers.empty() && place == leader;
-    members.push_back(
-        &state.addMember(family, leads ? valuesFixedBy(rule.guard, family, proof.system, terms) : FieldValues()));
+    bool leads = !rule.participantFamilies.empty() && place == leader;
+    viewThreads.push_back(&state.addOrderedMember(family, leads ? valuesFixedBy(rule.guard, family, proof.system, terms)
+                                                                : FieldValues()));
   }
   addInputs(leader);
   state.assume(ground(rule.guard));
 }
 
 void FamilyStep::addInputs(unsigned leader) {
-  for (FamilyId family : rule.movers) {
-    const StatePoint &mover = inputs.empty() ? *members[leader] : state.pointAt(family, state.symbol());
-    state.assume(state.isMember(mover));
-    for (auto [position, itsFamily] : zip(inputs, rule.movers))
+  for (FamilyId family : rule.participantFamilies) {
+    const SymbolicThread &mover = inputs.empty() ? *viewThreads[leader] : state.threadAt(family, state.freshSymbol());
+    state.assume(state.isIndexInFamily(mover));
+    for (auto [position, itsFamily] : zip(inputs, rule.participantFamilies))
       if (itsFamily == family)
         state.assume(terms.notEqual(position, mover.position));
     inputs.push_back(mover.position);
   }
-  for (const FamilyRule::Input &input : drop_begin(rule.inputs, rule.movers.size())) {
-    inputs.push_back(state.symbol(input.sort));
+  for (const FamilyRule::Input &input : drop_begin(rule.inputs, rule.participantFamilies.size())) {
+    inputs.push_back(state.freshSymbol(input.sort));
     state.assumeWithin(inputs.back(), input.low, input.high);
   }
 }
 
 Term FamilyStep::ground(Term term) {
-  if (Term known = grounded.lookup(term))
+  if (Term known = groundTermCache.lookup(term))
     return known;
   Term result = groundUncached(term);
-  return grounded[term] = result;
+  return groundTermCache[term] = result;
 }
 
 Term FamilyStep::groundUncached(Term term) {
@@ -72,14 +76,15 @@ Term FamilyStep::groundUncached(Term term) {
     FieldId column = term->operand(0)->variable();
     const Field &field = proof.system.fields[column];
     Term index = ground(term->operand(1));
-    return state.pointAt(field.family, terms.add(index, terms.integer(-field.offset))).elements.at(column);
+    return state.threadAt(field.family, terms.add(index, terms.integer(-field.threadIndexOffset)))
+        .fieldValues.at(column);
   }
   if (isBinder(op)) {
     // The search for the proof has looked at the threads of a view and at most this many others.
-    constexpr unsigned OtherMembers = 2;
-    auto binder =
-        BinderFacts::make(term, state, std::bind_front(&FamilyStep::ground, this), proof.members + OtherMembers);
-    return binders.emplace_back(std::move(binder))->result;
+    constexpr unsigned MaxThreadsOutsideView = 2;
+    auto binder = BinderFacts::make(term, state, std::bind_front(&FamilyStep::ground, this),
+                                    proof.threadsPerView + MaxThreadsOutsideView);
+    return binderFacts.emplace_back(std::move(binder))->resultSymbol;
   }
   if (Term test = ground(term->operand(0)); op == TermOp::IfThenElse && isConstant(test))
     return ground(term->operand(test == terms.boolean(true) ? 1 : 2));
@@ -88,47 +93,49 @@ Term FamilyStep::groundUncached(Term term) {
     operands.push_back(ground(operand));
   if (op == TermOp::Equal && operands[0]->sort().kind == SortKind::Int)
     return state.equalityOf(operands[0], operands[1]);
-  return operators.linearized(terms.make(op, operands, term->sort()));
+  return operatorFacts.linearized(terms.make(op, operands, term->sort()));
 }
 
-Term FamilyStep::valueAfter(FieldId field, const StatePoint *point) {
+Term FamilyStep::valueAfter(FieldId field, const SymbolicThread *point) {
   auto update = find_if(rule.updates, [&](const FamilyRule::Update &one) { return one.field == field; });
   if (update == rule.updates.end())
     return state.valueOf(field, point);
   if (!point)
     return ground(update->value);
-  Term index = terms.add(point->position, terms.integer(proof.system.fields[field].offset));
+  Term index = terms.add(point->position, terms.integer(proof.system.fields[field].threadIndexOffset));
   return ground(terms.instantiate(update->value, proof.system.elementIndex, index));
 }
 
-/// Adds constraints that rule out the solver's current solution. Kinds of constraint that introduce new thread indices or may not converge are tried last. A quantifier or sum in a new constraint is refined only after the next solution.
-void FamilyStep::refine(const StatePoints &solved, bool hasInvariant) {
+/// Adds constraints that rule out the solver's current solution. Kinds of constraint that introduce new thread indices
+/// or may not converge are tried last. A quantifier or sum in a new constraint is refined only after the next solution.
+void FamilyStep::refine(const SymbolicThreads &solved, bool hasInvariant) {
   if (hasInvariant)
-    facts.refineViews(solved);
+    invariantFacts.refineViews(solved);
   if (hasInvariant && !state.hasNewFacts())
-    facts.refineLedgers();
+    invariantFacts.assumeCounterEquations();
   if (state.hasNewFacts())
     return;
-  size_t count = binders.size(), points = state.allPoints().size();
+  size_t count = binderFacts.size(), points = state.allThreads().size();
   for (size_t i = 0; i < count; ++i)
-    binders[i]->addInstances(solved);
-  // If the instances have introduced new thread indices, add witnesses too, because instantiation alone could go on forever.
-  if (state.hasNewFacts() && points == state.allPoints().size())
+    binderFacts[i]->addInstances(solved);
+  // If the instances have introduced new thread indices, add witnesses too, because instantiation alone could go on
+  // forever.
+  if (state.hasNewFacts() && points == state.allThreads().size())
     return;
   for (size_t i = 0; i < count; ++i)
-    binders[i]->addWitness();
+    binderFacts[i]->addWitness();
   if (!state.hasNewFacts())
-    operators.refine();
+    operatorFacts.refine();
 }
 
 std::optional<bool> FamilyStep::isImpossible(bool hasInvariant, const Budget &budget) {
-  constexpr size_t MaxRounds = 10'000, MaxNewPoints = 100;
-  size_t maxPoints = state.allPoints().size() + MaxNewPoints;
-  for (size_t round = 0; round < MaxRounds && state.allPoints().size() <= maxPoints; ++round) {
+  size_t maxPoints = state.allThreads().size() + tuning::MaxClosureQueryThreads;
+  for (size_t iteration = 0; iteration < tuning::MaxClosureRefinements && state.allThreads().size() <= maxPoints;
+       ++iteration) {
     SmtAnswer answer = state.check(budget);
     if (answer != SmtAnswer::Satisfiable)
       return answer == SmtAnswer::Unsatisfiable ? std::optional(true) : std::nullopt;
-    refine(state.membersInSolution(), hasInvariant);
+    refine(state.threadsInSolution(), hasInvariant);
     if (!state.hasNewFacts())
       return budget.exceeded() == Budget::Limit::None ? std::optional(false) : std::nullopt;
   }

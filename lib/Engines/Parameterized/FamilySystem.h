@@ -1,8 +1,12 @@
 //===- FamilySystem.h - A system of any size as guarded assignments -------===//
 //
-// This is an array-based system, as in Ghilardi and Ranise, "Backward Reachability of Array-based Systems by SMT solving", 2010. A *family* is a group of replicated threads, its *members*, and a member's *position* is its index in the family. The state consists of *fields*: scalars, and *columns*, which are arrays with an element for each member of a family. Control locations are ordinary data.
+// This is an array-based system, as in Ghilardi and Ranise, "Backward Reachability of Array-based Systems by SMT
+// solving", 2010. A *family* is a group of replicated threads, its *members*, and a member's *position* is its index in
+// the family. The state consists of *fields*: scalars, and *columns*, which are arrays with an element for each member
+// of a family. Control locations are ordinary data.
 //
-// All terms have scalar values. A scalar field is written as the Variable term with its FieldId, and a column occurs only as the array of a Select. Quantifiers and sums over a small fixed range have been unrolled.
+// All terms have scalar values. A scalar field is written as the Variable term with its FieldId, and a column occurs
+// only as the array of a Select. Quantifiers and sums over a small fixed range have been unrolled.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,45 +30,51 @@ constexpr FamilyId NoFamily = ~FamilyId(0);
 
 struct Field {
   enum class Role : uint8_t {
-    Size, ///< The parameter N itself, which is the first field.
-    Position, ///< A per-thread array that holds each thread's own index. No term mentions it.
+    ParameterN,  ///< The parameter N itself, which is the first field.
+    ThreadIndex, ///< A per-thread array that holds each thread's own index. No term mentions it.
     Location,
     Data,
-    Share, ///< CounterShare and CounterBase are the ghost fields of a CounterDecomposition.
-    Base,
+    CounterShare, ///< CounterShare and CounterBase are the ghost fields of a CounterDecomposition.
+    CounterBase,
   };
   Role role = Role::Data;
   Sort sort = Sort::integer();                ///< The sort of one element.
   std::optional<int64_t> low = {}, high = {}; ///< Bounds that all elements always respect. Both are set or neither.
-  /// The initial value, or null if it is arbitrary. It may mention N and, for a per-thread array, FamilySystem::elementIndex.
+  /// The initial value, or null if it is arbitrary. It may mention N and, for a per-thread array,
+  /// FamilySystem::elementIndex.
   Term initial = nullptr;
 
   bool isRelevant =
       true; ///< If false, no guard depends on the field, no rule mentions it, and its family may be unset.
 
-  bool isColumn = false;
-  /// For a per-thread array, element `p + threadIndexOffset` belongs to thread p of `family`. Elements that belong to no thread are unconstrained.
+  bool isPerThread = false;
+  /// For a per-thread array, element `p + threadIndexOffset` belongs to thread p of `family`. Elements that belong to
+  /// no thread are unconstrained.
   FamilyId family = NoFamily;
-  int64_t offset = 0;
-  std::optional<int64_t> arraySurplus =
+  int64_t threadIndexOffset = 0;
+  std::optional<int64_t> arrayLengthMinusN =
       {}; ///< If the field comes from a ParametricSystem::Array, the length of that array's outer dimension, minus N.
 
-  /// The field with the control location of the thread that owns this field, if any. Views omit this field at the locations where it is not live.
-  FieldId location = NoField;
+  /// The field with the control location of the thread that owns this field, if any. Views omit this field at the
+  /// locations where it is not live.
+  FieldId ownerLocationField = NoField;
   llvm::BitVector isLiveAt = {};
-  bool mayBePostponed = false; ///< True if a thread-local step that changes the field has been merged into the thread's next step (LocalSteps.h).
+  bool isUpdatePostponed = false; ///< True if a thread-local step that changes the field has been merged into the
+                                  ///< thread's next step (LocalSteps.h).
 
-  /// The program variable and the element of it that a Data field holds. For a per-thread array, `element` is the index within one thread's part.
+  /// The program variable and the element of it that a Data field holds. For a per-thread array, `element` is the index
+  /// within one thread's part.
   VariableId variable = 0;
   uint32_t element = 0;
   uint32_t component = 0; ///< The program that a Location field belongs to.
 };
 
-/// A group of N + `threadCountMinusN` replicated threads. A family without a name has no threads, and only provides the indices of arrays whose length depends on N.
-struct MemberFamily {
+/// A group of N + `threadCountMinusN` replicated threads. A family without a name has no threads, and only provides the
+/// indices of arrays whose length depends on N.
+struct ReplicatedThreadFamily {
   std::string name;
-  int64_t firstNumber = 0, sizeOffset = 0;
-  FieldId position = NoField;
+  int64_t firstThreadNumber = 0, threadCountMinusN = 0;
+  FieldId threadIndexField = NoField;
 };
 
 struct FamilyRule {
@@ -72,31 +82,35 @@ struct FamilyRule {
     Sort sort = Sort::integer();
     std::optional<int64_t> low = {}, high = {};
   };
-  /// How the control location of one participating thread changes. The rule's guard and updates contain the same information.
-  struct Start {
-    FieldId location = NoField;
-    uint32_t mover = 0; ///< For a replicated thread, its index in `participantFamilies`.
-    Location at = 0, to = 0;
+  /// How the control location of one participating thread changes. The rule's guard and updates contain the same
+  /// information.
+  struct LocationChange {
+    FieldId locationField = NoField;
+    uint32_t participant = 0; ///< For a replicated thread, its index in `participantFamilies`.
+    Location from = 0, to = 0;
   };
   /// An assignment. For a per-thread array, `value` is the new value of the element at FamilySystem::elementIndex.
   struct Update {
     FieldId field = NoField;
     Term value = nullptr;
   };
-  /// The family of each replicated thread that takes part in the step. These threads are distinct, and their indices are the first `inputs`.
-  llvm::SmallVector<FamilyId, 2> movers = {};
+  /// The family of each replicated thread that takes part in the step. These threads are distinct, and their indices
+  /// are the first `inputs`.
+  llvm::SmallVector<FamilyId, 2> participantFamilies = {};
   std::vector<Input> inputs = {}; ///< Input i is the variable FirstInput + i.
-  std::vector<Start> locationChanges = {};
+  std::vector<LocationChange> locationChanges = {};
   Term guard = nullptr;
   std::vector<Update> updates = {}; ///< Simultaneous assignments.
   bool fails = false;               ///< True for a failure rule, whose guard must never hold.
-  /// True if the rule fails only because a list would get longer than the state has room for. The other rules omit such steps.
+  /// True if the rule fails only because a list would get longer than the state has room for. The other rules omit such
+  /// steps.
   bool overflowsList = false;
   llvm::SMRange range = {};
 };
 
-/// Ghost fields that record each thread's contribution (its *share*) to a shared counter: the counter always equals `base` plus the shares of all threads. No guard of a step reads the base or a share.
-struct Ledger {
+/// Ghost fields that record each thread's contribution (its *share*) to a shared counter: the counter always equals
+/// `base` plus the shares of all threads. No guard of a step reads the base or a share.
+struct CounterDecomposition {
   FieldId counter = NoField, base = NoField;
   std::vector<FieldId> shares = {}; ///< The per-thread arrays that hold the shares, at most one for each thread family.
 };
@@ -104,13 +118,14 @@ struct Ledger {
 struct FamilySystem {
   static constexpr FieldId SizeField = 0;
 
-  std::string constant, name; ///< The source names of N and of the system.
+  std::string parameterName, name; ///< The source names of N and of the system.
   std::shared_ptr<const ParametricSystem> parametric = {};
-  std::vector<MemberFamily> families = {};
+  std::vector<ReplicatedThreadFamily> families = {};
   std::vector<Field> fields = {};
   std::vector<FamilyRule> rules = {};
-  std::vector<Ledger> ledgers = {};
-  /// The thread-local steps that have been merged into the following step, as (location field, location before, location after).
+  std::vector<CounterDecomposition> counterDecompositions = {};
+  /// The thread-local steps that have been merged into the following step, as (location field, location before,
+  /// location after).
   std::set<std::tuple<FieldId, Location, Location>> postponedSteps = {};
   Term elementIndex = nullptr; ///< The index variable that ranges over the elements of a per-thread array.
   Term initially = nullptr;    ///< The initial condition. It mentions only N and fields without an initial value.
@@ -119,37 +134,42 @@ struct FamilySystem {
   Term scalar(FieldId field) const { return terms().variable(field, fields[field].sort); }
   /// Returns the term for an element of a per-thread array. The length in the array's sort is meaningless.
   Term element(FieldId column, Term index) const {
-    if (fields[column].role == Field::Role::Position)
+    if (fields[column].role == Field::Role::ThreadIndex)
       return index;
     return terms().select(terms().variable(column, Sort::array(fields[column].sort, UINT32_MAX)), index);
   }
   /// Returns the right-hand side of an assignment that leaves the field unchanged.
-  Term unchanged(FieldId field) const { return fields[field].isColumn ? element(field, elementIndex) : scalar(field); }
-  Term moverPosition(uint32_t mover) const { return terms().variable(FirstInput + mover, Sort::integer()); }
-  Term lastPosition(FamilyId family) const {
-    return terms().add(scalar(SizeField), terms().integer(families[family].sizeOffset - 1));
+  Term unchangedValueOf(FieldId field) const {
+    return fields[field].isPerThread ? element(field, elementIndex) : scalar(field);
+  }
+  Term participantThreadIndex(uint32_t mover) const { return terms().variable(FirstInput + mover, Sort::integer()); }
+  Term lastThreadIndex(FamilyId family) const {
+    return terms().add(scalar(SizeField), terms().integer(families[family].threadCountMinusN - 1));
   }
   FieldId add(Field field) {
     fields.push_back(std::move(field));
     return static_cast<FieldId>(fields.size() - 1);
   }
-  FamilyId add(MemberFamily family) {
+  FamilyId add(ReplicatedThreadFamily family) {
     auto number = static_cast<FamilyId>(families.size());
-    family.position = add(Field{.role = Field::Role::Position, .isColumn = true, .family = number});
+    family.threadIndexField = add(Field{.role = Field::Role::ThreadIndex, .isPerThread = true, .family = number});
     families.push_back(std::move(family));
     return number;
   }
 };
 
-/// Generalizes the steps of each family's two representative threads to rules for arbitrary threads. Arrays whose length depends on N are not yet assigned to a family; classifyIntegers() does that. Takes time linear in the steps, times the elements of the fixed-size arrays that they use. The state stores only as many elements of a list as `room` allows, and `room` grows until the initial values fit.
-std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric,
-                                                        ListRoom &room, const Budget &budget);
+/// Generalizes the steps of each family's two representative threads to rules for arbitrary threads. Arrays whose
+/// length depends on N are not yet assigned to a family; classifyIntegers() does that. Takes time linear in the steps,
+/// times the elements of the fixed-size arrays that they use. The state stores only as many elements of a list as
+/// `room` allows, and `room` grows until the initial values fit.
+std::variant<FamilySystem, ParametricObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric,
+                                                              ListRoom &room, const Budget &budget);
 
 /// The largest number that the prover computes with, so that sums and small multiples cannot overflow.
-constexpr int64_t LargestTracked = int64_t(1) << 36;
+constexpr int64_t MaxTrackedMagnitude = int64_t(1) << 36;
 
-inline std::optional<int64_t> trackedNumber(const Rational &number) {
-  if (number.denominator != 1 || abs(number.numerator) > LargestTracked)
+inline std::optional<int64_t> toInt64IfTracked(const Rational &number) {
+  if (number.denominator != 1 || abs(number.numerator) > MaxTrackedMagnitude)
     return std::nullopt;
   return static_cast<int64_t>(number.numerator);
 }

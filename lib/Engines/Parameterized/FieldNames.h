@@ -10,7 +10,8 @@ namespace tenon {
 /// Returns the declaration that a field comes from, or null for a generated field.
 const ProgramVariable *declarationOf(FieldId field, const FamilySystem &system);
 
-/// Returns the field's source name in backquotes, such as `freed[1]`. For a per-thread array, omits the index that selects the thread. Returns an empty string unless the source can name the field as one scalar.
+/// Returns the field's source name in backquotes, such as `freed[1]`. For a per-thread array, omits the index that
+/// selects the thread. Returns an empty string unless the source can name the field as one scalar.
 std::string fieldName(FieldId field, const FamilySystem &system);
 
 /// Joins the parts as "a", "a and b" or "a, b and c".

@@ -2,6 +2,8 @@
 
 #include "LocalSteps.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include <list>
 
 using namespace llvm;
@@ -10,42 +12,44 @@ namespace tenon {
 
 namespace {
 
-class LocalStepJoiner {
+class LocalStepMerger {
 public:
-  explicit LocalStepJoiner(FamilySystem &system)
-      : system(system), terms(system.terms()), isWatched(system.fields.size()) {
+  explicit LocalStepMerger(FamilySystem &system)
+      : system(system), terms(system.terms()), isUsedByOtherThreads(system.fields.size()) {
     for (const FamilyRule &rule : system.rules)
       for (FieldId field : fieldsOf(rule))
-        if (none_of(rule.locationChanges,
-                    [&](const FamilyRule::Start &start) { return start.location == threadOf(field); }))
-          isWatched.set(field);
+        if (none_of(rule.locationChanges, [&](const FamilyRule::LocationChange &start) {
+              return start.locationField == owningThreadOf(field);
+            }))
+          isUsedByOtherThreads.set(field);
     for (const FamilyRule &rule : system.rules)
-      entries.push_back({rule, isLocal(rule)});
+      ruleEntries.push_back({rule, isLocal(rule)});
   }
 
-  /// Merges the local steps. Branching multiplies the number of rules, so merging stops once that number has grown by a fixed factor.
+  /// Merges the local steps. Branching multiplies the number of rules, so merging stops once that number has grown by a
+  /// fixed factor.
   void run() {
-    constexpr size_t MostGrowth = 8;
-    size_t mostRules = MostGrowth * entries.size();
-    for (auto entry = entries.begin(); entry != entries.end() && made < mostRules;) {
+    size_t mostRules = tuning::MaxLocalMergeRuleGrowth * ruleEntries.size();
+    for (auto entry = ruleEntries.begin(); entry != ruleEntries.end() && mergedRuleCount < mostRules;) {
       if (!entry->isLocal) {
         ++entry;
         continue;
       }
-      postpone(entry->rule);
-      entry = entries.erase(entry);
+      mergeIntoSuccessors(entry->rule);
+      entry = ruleEntries.erase(entry);
     }
-    keepReachable();
+    keepReachableRules();
   }
 
 private:
-  struct Entry {
+  struct RuleEntry {
     FamilyRule rule;
-    bool isLocal; ///< True if the rule is thread-local and is to be merged. A self-loop never is, since it could follow itself forever.
+    bool isLocal; ///< True if the rule is thread-local and is to be merged. A self-loop never is, since it could follow
+                  ///< itself forever.
   };
 
-  FieldId threadOf(FieldId field) const {
-    return system.fields[field].role == Field::Role::Location ? field : system.fields[field].location;
+  FieldId owningThreadOf(FieldId field) const {
+    return system.fields[field].role == Field::Role::Location ? field : system.fields[field].ownerLocationField;
   }
 
   static std::vector<FieldId> fieldsOf(const FamilyRule &rule) {
@@ -61,31 +65,35 @@ private:
   bool isLocal(const FamilyRule &rule) const {
     if (rule.fails || rule.locationChanges.size() != 1)
       return false;
-    const FamilyRule::Start &start = rule.locationChanges.front();
-    auto isOwn = [&](FieldId field) { return threadOf(field) == start.location && !isWatched[field]; };
-    return rule.inputs.size() == (system.fields[start.location].isColumn ? 1 : 0) && start.to != start.at &&
+    const FamilyRule::LocationChange &start = rule.locationChanges.front();
+    auto isOwn = [&](FieldId field) {
+      return owningThreadOf(field) == start.locationField && !isUsedByOtherThreads[field];
+    };
+    return rule.inputs.size() == (system.fields[start.locationField].isPerThread ? 1 : 0) && start.to != start.from &&
            all_of(fieldsOf(rule), isOwn);
   }
 
-  /// Merges a local step into each rule that can follow it. The merged rules are appended and visited too, since a second thread of such a rule may start at the same location.
-  void postpone(const FamilyRule &local) {
-    const FamilyRule::Start &step = local.locationChanges.front();
-    system.postponedSteps.insert({step.location, step.at, step.to});
+  /// Merges a local step into each rule that can follow it. The merged rules are appended and visited too, since a
+  /// second thread of such a rule may start at the same location.
+  void mergeIntoSuccessors(const FamilyRule &local) {
+    const FamilyRule::LocationChange &step = local.locationChanges.front();
+    system.postponedSteps.insert({step.locationField, step.from, step.to});
     for (const FamilyRule::Update &update : local.updates)
-      system.fields[update.field].mayBePostponed = true;
-    for (const Entry &next : entries)
+      system.fields[update.field].isUpdatePostponed = true;
+    for (const RuleEntry &next : ruleEntries)
       for (auto [number, start] : enumerate(next.rule.locationChanges)) {
-        if (start.location != step.location || start.at != step.to)
+        if (start.locationField != step.locationField || start.from != step.to)
           continue;
-        ++made;
-        if (FamilyRule both = joined(local, next.rule, number); both.guard != terms.boolean(false))
-          entries.push_back({std::move(both), next.isLocal && start.to != step.at});
+        ++mergedRuleCount;
+        if (FamilyRule both = composeRules(local, next.rule, number); both.guard != terms.boolean(false))
+          ruleEntries.push_back({std::move(both), next.isLocal && start.to != step.from});
       }
   }
 
-  /// Returns a rule that executes `local` and then `next`. The local step is taken by the thread of `next.locationChanges[start]`.
-  FamilyRule joined(const FamilyRule &local, FamilyRule next, size_t start) const {
-    Term position = system.moverPosition(next.locationChanges[start].mover);
+  /// Returns a rule that executes `local` and then `next`. The local step is taken by the thread of
+  /// `next.locationChanges[start]`.
+  FamilyRule composeRules(const FamilyRule &local, FamilyRule next, size_t start) const {
+    Term position = system.participantThreadIndex(next.locationChanges[start].participant);
     auto ofMover = [&](Term term) {
       return terms.substitute(term, [&](VariableId id) { return id == FirstInput ? position : nullptr; });
     };
@@ -95,9 +103,9 @@ private:
     auto storedIn = [&](VariableId id) -> Term {
       if (!stored.contains(id))
         return nullptr;
-      return system.fields[id].isColumn ? terms.tabulate(system.elementIndex, UINT32_MAX, stored[id]) : stored[id];
+      return system.fields[id].isPerThread ? terms.tabulate(system.elementIndex, UINT32_MAX, stored[id]) : stored[id];
     };
-    next.locationChanges[start].at = local.locationChanges.front().at;
+    next.locationChanges[start].from = local.locationChanges.front().from;
     next.guard = terms.andOf({ofMover(local.guard), terms.substitute(next.guard, storedIn)});
     std::map<FieldId, Term> results = stored;
     for (const FamilyRule::Update &update : std::exchange(next.updates, {}))
@@ -108,34 +116,35 @@ private:
     return next;
   }
 
-  void keepReachable() {
+  void keepReachableRules() {
     std::set<std::pair<FieldId, Location>> reached;
-    auto isReached = [&](const FamilyRule::Start &start) {
-      return reached.contains({start.location, start.at}) ||
-             system.fields[start.location].initial == terms.integer(start.at);
+    auto isReached = [&](const FamilyRule::LocationChange &start) {
+      return reached.contains({start.locationField, start.from}) ||
+             system.fields[start.locationField].initial == terms.integer(start.from);
     };
-    auto isPossible = [&](const Entry &entry) { return all_of(entry.rule.locationChanges, isReached); };
+    auto isPossible = [&](const RuleEntry &entry) { return all_of(entry.rule.locationChanges, isReached); };
     for (size_t before = SIZE_MAX; std::exchange(before, reached.size()) != reached.size();)
-      for (const Entry &entry : make_filter_range(entries, isPossible))
-        for (const FamilyRule::Start &start : entry.rule.locationChanges)
+      for (const RuleEntry &entry : make_filter_range(ruleEntries, isPossible))
+        for (const FamilyRule::LocationChange &start : entry.rule.locationChanges)
           if (!entry.rule.fails)
-            reached.insert({start.location, start.to});
+            reached.insert({start.locationField, start.to});
     system.rules.clear();
-    for (const Entry &entry : make_filter_range(entries, isPossible))
+    for (const RuleEntry &entry : make_filter_range(ruleEntries, isPossible))
       system.rules.push_back(entry.rule);
   }
 
   FamilySystem &system;
   TermContext &terms;
-  BitVector isWatched; ///< The fields that occur in some rule in which their owning thread does not take part.
-  std::list<Entry> entries;
-  size_t made = 0;
+  BitVector
+      isUsedByOtherThreads; ///< The fields that occur in some rule in which their owning thread does not take part.
+  std::list<RuleEntry> ruleEntries;
+  size_t mergedRuleCount = 0;
 };
 
 } // namespace
 
 FamilySystem mergeLocalSteps(FamilySystem system) {
-  LocalStepJoiner(system).run();
+  LocalStepMerger(system).run();
   return system;
 }
 

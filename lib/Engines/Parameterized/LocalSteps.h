@@ -13,7 +13,8 @@
 
 namespace tenon {
 
-/// Merges each thread-local step into the rules that can follow it. The resulting system has the same failures, and the same values in all fields except those marked with Field::isUpdatePostponed. Takes time quadratic in the rules.
+/// Merges each thread-local step into the rules that can follow it. The resulting system has the same failures, and the
+/// same values in all fields except those marked with Field::isUpdatePostponed. Takes time quadratic in the rules.
 FamilySystem mergeLocalSteps(FamilySystem system);
 
 } // namespace tenon

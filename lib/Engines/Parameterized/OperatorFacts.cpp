@@ -13,16 +13,16 @@ Term OperatorFacts::linearized(Term term) {
       isInteger && (term->op() == TermOp::Divide || term->op() == TermOp::Remainder) && !isConstant(term->operand(1));
   if (!isProduct && !isDivision && !term->hasWideArithmetic())
     return term;
-  if (Term known = results.lookup(term))
+  if (Term known = symbolOfOperation.lookup(term))
     return known;
-  Term result = state.symbolFor(term), zero = terms.integer(0);
+  Term result = state.boundedSymbolFor(term), zero = terms.integer(0);
   if (isDivision)
     boundDivision(term, result);
   if (term->op() == TermOp::BitAnd)
     for (Term mask : term->operands())
       state.assume(terms.orOf(
           {terms.less(mask, zero), terms.andOf({terms.lessEqual(zero, result), terms.lessEqual(result, mask)})}));
-  return results[term] = result;
+  return symbolOfOperation[term] = result;
 }
 
 /// Constrains a quotient or remainder of natural numbers: exactly if the quotient is below 2, and otherwise by bounds.
@@ -39,8 +39,9 @@ void OperatorFacts::boundDivision(Term term, Term result) {
       terms.orOf({terms.less(a, zero), terms.less(b, one), terms.ifThenElse(terms.less(a, b), fitsNever, fits)}));
 }
 
-/// Asserts that `result` equals `term` whenever the `count` operands from index `first` on have the values of the solver's current solution.
-void OperatorFacts::assumeWithSolved(Term term, Term result, size_t first, size_t count) {
+/// Asserts that `result` equals `term` whenever the `count` operands from index `first` on have the values of the
+/// solver's current solution.
+void OperatorFacts::assumeResultAtSolution(Term term, Term result, size_t first, size_t count) {
   SmallVector<Term, 3> operands(term->operands()), cases;
   for (Term &operand : MutableArrayRef(operands).slice(first, count)) {
     Term value = terms.number(operand->sort(), state.valueInSolution(operand));
@@ -54,14 +55,14 @@ void OperatorFacts::assumeWithSolved(Term term, Term result, size_t first, size_
 }
 
 void OperatorFacts::refine() {
-  for (auto [term, result] : results) {
+  for (auto [term, result] : symbolOfOperation) {
     if (term->hasWideArithmetic()) {
-      assumeWithSolved(term, result, 0, term->operands().size());
+      assumeResultAtSolution(term, result, 0, term->operands().size());
       continue;
     }
-    assumeWithSolved(term, result, 1, 1);
+    assumeResultAtSolution(term, result, 1, 1);
     if (term->op() == TermOp::Multiply)
-      assumeWithSolved(term, result, 0, 1);
+      assumeResultAtSolution(term, result, 0, 1);
   }
 }
 

@@ -15,18 +15,20 @@ class OperatorFacts {
 public:
   explicit OperatorFacts(FamilyState &state) : state(state), terms(state.terms) {}
 
-  /// Returns a symbol that replaces `term` if it is a nonlinear or very wide operation, and otherwise `term` itself. The operands must have been linearized already.
+  /// Returns a symbol that replaces `term` if it is a nonlinear or very wide operation, and otherwise `term` itself.
+  /// The operands must have been linearized already.
   Term linearized(Term term);
-  /// For each replaced operation whose symbol has a wrong value in the solver's current solution, asserts the correct result for those operand values.
+  /// For each replaced operation whose symbol has a wrong value in the solver's current solution, asserts the correct
+  /// result for those operand values.
   void refine();
 
 private:
   void boundDivision(Term term, Term result);
-  void assumeWithSolved(Term term, Term result, size_t first, size_t count);
+  void assumeResultAtSolution(Term term, Term result, size_t first, size_t count);
 
   FamilyState &state;
   TermContext &terms;
-  llvm::MapVector<Term, Term> results;
+  llvm::MapVector<Term, Term> symbolOfOperation;
 };
 
 } // namespace tenon

@@ -11,66 +11,72 @@ using namespace llvm;
 namespace tenon {
 
 /// The state of one evaluation of a binder (a quantifier, sum, minimum or similar).
-class PartialEvaluator::Instances {
+class PartialEvaluator::BinderEvaluation {
 public:
-  Instances(PartialEvaluator &owner, Term binder)
-      : owner(owner), cases(owner.cases), parts(binder), anchors(owner.anchorsOf(binder)),
+  BinderEvaluation(PartialEvaluator &owner, Term binder)
+      : owner(owner), cases(owner.cases), parts(binder), indexMappings(owner.indexMappingsOf(binder)),
         low(owner.valueOf(parts.low)), high(owner.valueOf(parts.high)) {}
 
   /// Returns a fresh symbolic index within the binder's bounds.
-  LinearValue witness() {
+  LinearValue freshWitnessIndex() {
     LinearValue index = cases.freshSymbol();
     cases.assumeAtMost(low, index);
     cases.assumeAtMost(index, high);
     return index;
   }
 
-  /// Returns the indices within the binder's bounds that belong to threads of the current configuration. With `onlyMet`, skips the extra threads that this case has not requested yet.
-  SmallVector<LinearValue, 4> ofMembers(bool onlyMet) {
+  /// Returns the indices within the binder's bounds that belong to threads of the current configuration. With
+  /// `onlyMet`, skips the extra threads that this case has not requested yet.
+  SmallVector<LinearValue, 4> indicesOfKnownThreads(bool onlyMet) {
     SmallVector<LinearValue, 4> found;
-    for (auto [family, offset] : anchors)
-      for (unsigned member = 0; member < owner.state.size(); ++member) {
-        if (owner.state.familyOf(member) != family || (onlyMet && !owner.state.isMemberInUse(member)))
+    for (auto [family, offset] : indexMappings)
+      for (unsigned member = 0; member < owner.state.knownThreadCount(); ++member) {
+        if (owner.state.familyOf(member) != family || (onlyMet && !owner.state.isInViewOrRequested(member)))
           continue;
-        LinearValue index = owner.state.positionOf(member).plus(offset);
+        LinearValue index = owner.state.threadIndexOf(member).plus(offset);
         if (cases.isAtMost(low, index) && cases.isAtMost(index, high))
           found.push_back(index);
       }
     return found;
   }
 
-  /// Instantiates a universal claim: calls `assumeAt` with the index of each thread of the current configuration, and requests no further threads.
-  void forAll(function_ref<void(const LinearValue &)> assumeAt) {
-    SaveAndRestore quiet(owner.mayRequestGuest, false);
-    for (const LinearValue &index : ofMembers(/*onlyMet=*/false))
+  /// Instantiates a universal claim: calls `assumeAt` with the index of each thread of the current configuration, and
+  /// requests no further threads.
+  void forEachKnownThread(function_ref<void(const LinearValue &)> assumeAt) {
+    SaveAndRestore quiet(owner.mayRequestExtraThread, false);
+    for (const LinearValue &index : indicesOfKnownThreads(/*onlyMet=*/false))
       assumeAt(index);
   }
 
   void assume(Term condition, const LinearValue &index, bool outcome) {
-    owner.indices.emplace_back(parts.index, index);
+    owner.boundIndexValues.emplace_back(parts.index, index);
     owner.assume(condition, outcome);
-    owner.indices.pop_back();
+    owner.boundIndexValues.pop_back();
   }
 
-  bool passes(const LinearValue &index) { return cases.isAtMost({1}, owner.valueAt(parts.filter, parts.index, index)); }
-  LinearValue body(const LinearValue &index) { return owner.valueAt(parts.body, parts.index, index); }
-  LinearValue summand(const LinearValue &index) { return passes(index) ? body(index) : LinearValue(); }
+  bool passesFilter(const LinearValue &index) {
+    return cases.isAtMost({1}, owner.valueAt(parts.filter, parts.index, index));
+  }
+  LinearValue bodyAt(const LinearValue &index) { return owner.valueAt(parts.body, parts.index, index); }
+  LinearValue summandAt(const LinearValue &index) { return passesFilter(index) ? bodyAt(index) : LinearValue(); }
 
   PartialEvaluator &owner;
-  Cases &cases;
+  CaseSplitter &cases;
   const BinderParts parts;
-  const ArrayRef<Anchor> anchors;
+  const ArrayRef<IndexMapping> indexMappings;
   const LinearValue low, high;
 };
 
-/// Returns how a binder's index maps to threads, judging by the per-thread arrays that the binder reads with that index.
-ArrayRef<PartialEvaluator::Anchor> PartialEvaluator::anchorsOf(Term binder) {
-  auto [entry, isNew] = anchors.try_emplace(binder->id());
+/// Returns how a binder's index maps to threads, judging by the per-thread arrays that the binder reads with that
+/// index.
+ArrayRef<PartialEvaluator::IndexMapping> PartialEvaluator::indexMappingsOf(Term binder) {
+  auto [entry, isNew] = indexMappingCache.try_emplace(binder->id());
   for (Term part : isNew ? subtermsOf(binder) : std::vector<Term>()) {
     if (part->op() != TermOp::Select || !part->operand(1)->mentionsIndex(binder->operand(0)))
       continue;
     const Field &column = system.fields[part->operand(0)->variable()];
-    Anchor anchor{column.family, column.offset - trackedNumber(linearForm(part->operand(1)).constant).value_or(0)};
+    IndexMapping anchor{column.family,
+                        column.threadIndexOffset - toInt64IfTracked(linearForm(part->operand(1)).constant).value_or(0)};
     if (!is_contained(entry->second, anchor))
       entry->second.push_back(anchor);
   }
@@ -97,48 +103,48 @@ void PartialEvaluator::findSumsComparedWithN() {
   }
 }
 
-LinearValue PartialEvaluator::binder(Term term) {
+LinearValue PartialEvaluator::evaluateBinder(Term term) {
   if (term->op() != TermOp::Exists)
-    return term->op() == TermOp::Sum ? sum(term) : evaluateExtremum(term);
-  bool outcome = cases.choose(2);
+    return term->op() == TermOp::Sum ? evaluateSum(term) : evaluateExtremum(term);
+  bool outcome = cases.chooseBranch(2);
   assumeExists(term, outcome);
   return {outcome};
 }
 
 void PartialEvaluator::assumeExists(Term term, bool outcome) {
-  Instances all(*this, term);
+  BinderEvaluation all(*this, term);
   if (outcome) {
-    LinearValue index = all.witness();
+    LinearValue index = all.freshWitnessIndex();
     all.assume(all.parts.filter, index, true);
     return all.assume(all.parts.body, index, true);
   }
-  all.forAll([&](const LinearValue &index) {
-    if (all.passes(index))
+  all.forEachKnownThread([&](const LinearValue &index) {
+    if (all.passesFilter(index))
       all.assume(all.parts.body, index, false);
   });
 }
 
 /// Evaluates a Minimum, Maximum or First.
 LinearValue PartialEvaluator::evaluateExtremum(Term term) {
-  Instances all(*this, term);
-  if (cases.choose(2) == 0) {
+  BinderEvaluation all(*this, term);
+  if (cases.chooseBranch(2) == 0) {
     if (isConstant(all.parts.filter)) // The filter is true, or the term would have been folded.
       cases.assumeAtMost(all.high.plus(1), all.low);
-    all.forAll([&](const LinearValue &index) { all.assume(all.parts.filter, index, false); });
+    all.forEachKnownThread([&](const LinearValue &index) { all.assume(all.parts.filter, index, false); });
     return all.parts.otherwise ? valueOf(all.parts.otherwise) : LinearValue();
   }
-  LinearValue best = all.witness();
+  LinearValue best = all.freshWitnessIndex();
   all.assume(all.parts.filter, best, true);
-  LinearValue value = all.body(best);
-  all.forAll([&](const LinearValue &index) {
-    if (!all.passes(index))
+  LinearValue value = all.bodyAt(best);
+  all.forEachKnownThread([&](const LinearValue &index) {
+    if (!all.passesFilter(index))
       return;
     if (term->op() == TermOp::First)
       cases.assumeAtMost(best, index);
     else if (term->op() == TermOp::Minimum)
-      cases.assumeAtMost(value, all.body(index));
+      cases.assumeAtMost(value, all.bodyAt(index));
     else
-      cases.assumeAtMost(all.body(index), value);
+      cases.assumeAtMost(all.bodyAt(index), value);
   });
   return value;
 }
@@ -151,7 +157,7 @@ static ValueBounds boundsOfSummand(Term term, const FamilySystem &system) {
   }
   std::optional<int64_t> low, high;
   if (isConstant(term)) {
-    low = high = trackedNumber(term->constant());
+    low = high = toInt64IfTracked(term->constant());
   } else if (term->op() == TermOp::Select) {
     low = system.fields[term->operand(0)->variable()].low;
     high = system.fields[term->operand(0)->variable()].high;
@@ -159,48 +165,51 @@ static ValueBounds boundsOfSummand(Term term, const FamilySystem &system) {
   return low ? ValueBounds{std::min<int64_t>(*low, 0), std::max<int64_t>(*high, 0)} : ValueBounds();
 }
 
-/// Evaluates a Sum. Adds the summands of the threads known so far, and then splits into two cases: either all other summands equal a default value, or one that differs is added and the split repeats. The default is 0. If the sum is compared with N, it alternates between 1 and 0.
-LinearValue PartialEvaluator::sum(Term term) {
-  Instances all(*this, term);
+/// Evaluates a Sum. Adds the summands of the threads known so far, and then splits into two cases: either all other
+/// summands equal a default value, or one that differs is added and the split repeats. The default is 0. If the sum is
+/// compared with N, it alternates between 1 and 0.
+LinearValue PartialEvaluator::evaluateSum(Term term) {
+  BinderEvaluation all(*this, term);
   if (!cases.isAtMost(all.low, all.high))
     return {};
-  LinearValue total, others = cases.combine(all.high, all.low, -1).plus(1);
+  LinearValue total, others = cases.addScaled(all.high, all.low, -1).plus(1);
   SmallVector<LinearValue, 8> counted;
   auto isCounted = [&](const LinearValue &index) {
     return any_of(counted, [&](const LinearValue &earlier) { return cases.isEqual(index, earlier); });
   };
   auto count = [&](const LinearValue &index) {
-    LinearValue summand = all.summand(index);
+    LinearValue summand = all.summandAt(index);
     counted.push_back(index);
-    total = cases.combine(total, summand, 1);
+    total = cases.addScaled(total, summand, 1);
     others = others.plus(-1);
     return summand;
   };
-  for (const LinearValue &index : all.ofMembers(/*onlyMet=*/mayRequestGuest))
+  for (const LinearValue &index : all.indicesOfKnownThreads(/*onlyMet=*/mayRequestExtraThread))
     if (!isCounted(index))
       count(index);
 
-  for (unsigned round = 0, rounds = mayRequestGuest ? state.remainingGuests() : 0; round < rounds; ++round) {
-    int64_t usual = sumsComparedWithN.contains(term->id()) && round % 2 == 0;
-    if (cases.choose(2) == 0) {
-      all.forAll([&](const LinearValue &index) {
+  for (unsigned iteration = 0, iterations = mayRequestExtraThread ? state.remainingExtraThreads() : 0;
+       iteration < iterations; ++iteration) {
+    int64_t defaultValue = sumsComparedWithN.contains(term->id()) && iteration % 2 == 0;
+    if (cases.chooseBranch(2) == 0) {
+      all.forEachKnownThread([&](const LinearValue &index) {
         if (!isCounted(index))
-          cases.assumeEqual(all.summand(index), {usual});
+          cases.assumeEqual(all.summandAt(index), {defaultValue});
       });
-      return cases.combine(total, others, usual);
+      return cases.addScaled(total, others, defaultValue);
     }
-    LinearValue index = all.witness();
-    if (isCounted(index) || cases.isEqual(count(index), {usual}))
-      cases.drop();
+    LinearValue index = all.freshWitnessIndex();
+    if (isCounted(index) || cases.isEqual(count(index), {defaultValue}))
+      cases.dropCase();
   }
 
   auto [low, high] = boundsOfSummand(all.parts.body, system);
   LinearValue rest = cases.freshSymbol();
   if (low != -Zone::Unbounded)
-    cases.assumeAtMost(cases.combine({}, others, low), rest);
+    cases.assumeAtMost(cases.addScaled({}, others, low), rest);
   if (high != Zone::Unbounded)
-    cases.assumeAtMost(rest, cases.combine({}, others, high));
-  return cases.combine(total, rest, 1);
+    cases.assumeAtMost(rest, cases.addScaled({}, others, high));
+  return cases.addScaled(total, rest, 1);
 }
 
 } // namespace tenon

@@ -16,70 +16,73 @@ using namespace llvm;
 
 namespace tenon {
 
-using Classification = std::variant<std::shared_ptr<const ClassifiedSystem>, SizeObstacle>;
+using ClassifiedOrUnsupported = std::variant<std::shared_ptr<const ClassifiedSystem>, ParametricObstacle>;
 
-static Classification classifiedRulesOf(const std::shared_ptr<const ParametricSystem> &parametric, StringRef constant,
-                                        StringRef name, ListRoom &room, const Budget &budget) {
-  std::variant<FamilySystem, SizeObstacle> made = familySystemOf(parametric, room, budget);
-  if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
+static ClassifiedOrUnsupported buildClassifiedSystem(const std::shared_ptr<const ParametricSystem> &parametric,
+                                                     StringRef constant, StringRef name, ListRoom &room,
+                                                     const Budget &budget) {
+  std::variant<FamilySystem, ParametricObstacle> made = familySystemOf(parametric, room, budget);
+  if (const auto *obstacle = std::get_if<ParametricObstacle>(&made))
     return *obstacle;
   FamilySystem &rules = std::get<FamilySystem>(made);
-  rules.constant = constant;
+  rules.parameterName = constant;
   rules.name = name;
   std::optional<NumberUses> uses = numberUsesOf(rules, budget);
   if (!uses)
-    return SizeObstacle{{}, budget.describe(budget.causeOfFailure())};
-  return std::make_shared<const ClassifiedSystem>(classify(std::move(rules), std::move(*uses)));
+    return ParametricObstacle{{}, budget.describe(budget.causeOfFailure())};
+  return std::make_shared<const ClassifiedSystem>(classifyIntegers(std::move(rules), std::move(*uses)));
 }
 
-std::variant<SizeProver, SizeObstacle> SizeProver::make(const Model &model, const SourceMgr &sources,
-                                                        StringRef constant, StringRef system, StringRef property,
-                                                        const Budget &budget) {
-  std::variant<ParametricSystem, SizeObstacle> parametric =
+std::variant<SizeProver, ParametricObstacle> SizeProver::make(const Model &model, const SourceMgr &sources,
+                                                              StringRef constant, StringRef system, StringRef property,
+                                                              const Budget &budget) {
+  std::variant<ParametricSystem, ParametricObstacle> parametric =
       lowerParametricSystem(model, sources, constant, system, property, budget);
-  if (const auto *obstacle = std::get_if<SizeObstacle>(&parametric))
+  if (const auto *obstacle = std::get_if<ParametricObstacle>(&parametric))
     return *obstacle;
   ListRoom room;
-  Classification made =
-      classifiedRulesOf(std::make_shared<const ParametricSystem>(std::get<ParametricSystem>(std::move(parametric))),
-                        constant, system, room, budget);
-  if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
+  ClassifiedOrUnsupported made =
+      buildClassifiedSystem(std::make_shared<const ParametricSystem>(std::get<ParametricSystem>(std::move(parametric))),
+                            constant, system, room, budget);
+  if (const auto *obstacle = std::get_if<ParametricObstacle>(&made))
     return *obstacle;
-  return SizeProver(model, sources, std::get<0>(std::move(made)), room.stateRoom().items);
+  return SizeProver(model, sources, std::get<0>(std::move(made)), room.reservedCapacity().listItems);
 }
 
-static bool overflowsList(const ViewOutcome &outcome, const FamilySystem &system) {
+static bool overflowsList(const ViewSearchResult &outcome, const FamilySystem &system) {
   if (outcome.failingRule)
     return outcome.failingRule->overflowsList;
-  const Field &field = system.fields[outcome.unboundedField];
+  const Field &field = system.fields[outcome.outOfBoundsField];
   return field.role == Field::Role::Data && field.high &&
-         *field.high < capacityOfColumn(system.parametric->programs.variables[field.variable]);
+         *field.high < capacityOfLengthVariable(system.parametric->programs.variables[field.variable]);
 }
 
-/// Runs the search for views and fills in `result`. Returns true if the proof has failed only because a list may get longer than the state has room for.
-static bool searchForProof(const ClassifiedSystem &system, unsigned members, SizeAttempt &result,
+/// Runs the search for views and fills in `result`. Returns true if the proof has failed only because a list may get
+/// longer than the state has room for.
+static bool searchForProof(const ClassifiedSystem &system, unsigned members, ViewProofAttempt &result,
                            const Budget &budget) {
-  for (const MemberFamily &family : system.system.families)
-    result.leastSize = std::max(result.leastSize, members - family.sizeOffset);
+  for (const ReplicatedThreadFamily &family : system.system.families)
+    result.leastSize = std::max(result.leastSize, members - family.threadCountMinusN);
   std::vector<FieldId> counters;
-  for (auto [number, field, use] : enumerate(system.system.fields, system.uses))
+  for (auto [number, field, use] : enumerate(system.system.fields, system.fieldUses))
     if (use.isCounter && field.initial)
       counters.push_back(number);
 
-  // If the threads' shares of a counter keep growing, they prove nothing, so restart the search without decomposing that counter.
+  // If the threads' shares of a counter keep growing, they prove nothing, so restart the search without decomposing
+  // that counter.
   for (;;) {
     auto proof = std::make_shared<ViewProof>(
-        ViewProof{mergeLocalSteps(withLedgers(system, counters)), {}, members, result.leastSize});
+        ViewProof{mergeLocalSteps(withCounterShares(system, counters)), {}, members, result.leastSize});
     proof->shape = viewShapeFor(proof->system, system, members);
-    ViewOutcome outcome = searchViews(*proof, budget);
-    result.views = outcome.views;
-    result.steps += outcome.steps;
-    if (outcome.isClosed) {
-      result.outcome = SizeAttempt::Outcome::Proved;
+    ViewSearchResult outcome = searchViews(*proof, budget);
+    result.viewCount = outcome.viewCount;
+    result.stepCount += outcome.stepCount;
+    if (outcome.reachedFixpoint) {
+      result.outcome = ViewProofAttempt::Outcome::Proved;
       result.proof = proof;
-    } else if (outcome.failingRule || outcome.unboundedField != NoField) {
-      result.outcome = SizeAttempt::Outcome::Alarm;
-      result.alarmCause = explainAlarm(outcome, system);
+    } else if (outcome.failingRule || outcome.outOfBoundsField != NoField) {
+      result.outcome = ViewProofAttempt::Outcome::PossibleFailure;
+      result.failureCause = explainFailedProof(outcome, system);
       return overflowsList(outcome, proof->system);
     } else if (outcome.unboundedCounter != NoField) {
       llvm::erase(counters, outcome.unboundedCounter);
@@ -89,21 +92,22 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
   }
 }
 
-/// Each attempt starts again from the initial list capacity, since views with more threads may bound the lists more tightly.
-SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budget &budget) const {
+/// Each attempt starts again from the initial list capacity, since views with more threads may bound the lists more
+/// tightly.
+ViewProofAttempt SizeProver::tryProof(unsigned members, int64_t leastSize, const Budget &budget) const {
   assert(members > 0 && "a view has a member");
   const FamilySystem &first = system->system;
-  SizeAttempt result{.leastSize = std::max(leastSize, first.parametric->leastSize)};
-  ListRoom room(initialListRoom);
-  for (Classification made = system; searchForProof(*std::get<0>(made), members, result, budget);) {
-    room.growTowards(greatestCapacityOf(first.parametric->programs));
-    made = classifiedRulesOf(first.parametric, first.constant, first.name, room, budget);
-    const auto *obstacle = std::get_if<SizeObstacle>(&made);
+  ViewProofAttempt result{.leastSize = std::max(leastSize, first.parametric->minimumSize)};
+  ListRoom room(initialListCapacity);
+  for (ClassifiedOrUnsupported made = system; searchForProof(*std::get<0>(made), members, result, budget);) {
+    room.growForNextProof(maxListCapacityOf(first.parametric->programs));
+    made = buildClassifiedSystem(first.parametric, first.parameterName, first.name, room, budget);
+    const auto *obstacle = std::get_if<ParametricObstacle>(&made);
     if (obstacle && budget.exceeded() == Budget::Limit::None) {
-      result.alarmCause = *obstacle;
+      result.failureCause = *obstacle;
       break;
     }
-    result.outcome = SizeAttempt::Outcome::Stopped;
+    result.outcome = ViewProofAttempt::Outcome::OutOfBudget;
     if (obstacle)
       break;
   }
@@ -118,7 +122,8 @@ std::optional<bool> SizeProver::certify(const ViewProof &proof, const Budget &bu
   ViewInvariant invariant(proof);
   std::optional<bool> verdict = certifyClosure(invariant, budget);
   for (int64_t size = proof.leastSize; size <= proof.leastSize + 1 && verdict != false; ++size)
-    if (std::optional<bool> isCovered = certifyCover(invariant, *model, *sources, size, budget); isCovered != true)
+    if (std::optional<bool> isCovered = certifyViewsCoverStates(invariant, *model, *sources, size, budget);
+        isCovered != true)
       verdict = isCovered;
   return verdict;
 }

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_VIEWINVARIANT_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_VIEWINVARIANT_H
 
-#include "CodeDiagram.h"
+#include "ViewDiagram.h"
 
 namespace tenon {
 
@@ -11,22 +11,22 @@ namespace tenon {
 using FamilyTuple = llvm::SmallVector<FamilyId, 2>;
 
 /// A difference of two fields in a view, with the index of the view's thread at which each field is read.
-struct PlacedDifference : FieldDifference {
-  unsigned leftPlace = 0, rightPlace = 0;
+struct DifferenceInView : FieldDifference {
+  unsigned leftThread = 0, rightThread = 0;
 
-  ViewCode codeOf(const Rational &value) const;
+  ClampedValue clampToWindow(const Rational &value) const;
 };
 
 /// All views whose threads belong to one FamilyTuple. Each view is a row with one value for each of `differences`.
 struct ViewTable {
-  std::vector<PlacedDifference> differences;
-  CodeDiagram rows;
+  std::vector<DifferenceInView> differences;
+  ViewDiagram rows;
 };
 
 /// Bounds on each thread's share of a counter. They hold in the states whose shared values match one of `sharedRows`.
 struct ShareRange {
   std::optional<int64_t> low, high;
-  CodeDiagram sharedRows;
+  ViewDiagram sharedRows;
 };
 
 struct ViewInvariant {
@@ -37,8 +37,10 @@ struct ViewInvariant {
   bool isDownwardClosed() const;
 
   const ViewProof &proof;
-  std::map<FamilyTuple, ViewTable> tables; ///< The views, grouped by the families of their threads. Each tuple of at most ViewProof::threadsPerView families has an entry.
-  /// The bounds for each field that holds the threads' shares of a counter. If a state matches none of a field's ranges, the field's family has no threads in that state.
+  std::map<FamilyTuple, ViewTable> viewsByFamilies; ///< The views, grouped by the families of their threads. Each tuple
+                                                    ///< of at most ViewProof::threadsPerView families has an entry.
+  /// The bounds for each field that holds the threads' shares of a counter. If a state matches none of a field's
+  /// ranges, the field's family has no threads in that state.
   std::map<FieldId, std::vector<ShareRange>> shareRanges;
 };
 

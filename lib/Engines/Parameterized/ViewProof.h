@@ -1,6 +1,9 @@
 //===- ViewProof.h - Views, and what they record of a state ---------------===//
 //
-// A view records differences of fields, such as `count - N`. Each is recorded exactly within a range (its *window*), and only as "at most" or "at least" outside it. This one form can say that a flag is set, that a counter is near zero or near N, that a stored thread ID is that of a thread in the view, and that a loop over the threads has passed one of them. The choice of differences affects only precision, not soundness.
+// A view records differences of fields, such as `count - N`. Each is recorded exactly within a range (its *window*),
+// and only as "at most" or "at least" outside it. This one form can say that a flag is set, that a counter is near zero
+// or near N, that a stored thread ID is that of a thread in the view, and that a loop over the threads has passed one
+// of them. The choice of differences affects only precision, not soundness.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,35 +17,40 @@
 namespace tenon {
 
 /// The value of a FieldDifference in a view, clamped to the range from `low` to `high`. It is also called a *code*.
-using ViewCode = int32_t;
+using ClampedValue = int32_t;
 /// The value that a view records for a difference if one of its two fields is not live.
-constexpr ViewCode DeadCode = INT32_MIN;
+constexpr ClampedValue NotLiveValue = INT32_MIN;
 
-/// The difference `left - right`, which views record clamped: `low` represents all values up to `low`, and `high` all values from `high` on.
+/// The difference `left - right`, which views record clamped: `low` represents all values up to `low`, and `high` all
+/// values from `high` on.
 struct FieldDifference {
   struct Operand {
     FieldId field = NoField; ///< NoField means the constant 0.
-    /// In a difference between two threads, true if this operand is read at the later thread. False for the earlier or only thread.
-    bool isOfLaterMember = false;
+    /// In a difference between two threads, true if this operand is read at the later thread. False for the earlier or
+    /// only thread.
+    bool isOfLaterThread = false;
   };
   Operand left, right;
-  ViewCode low = 0, high = 0;
+  ClampedValue low = 0, high = 0;
 };
 
 /// Which differences of fields the views record. The threads of a view are sorted by family, and then by index.
 struct ViewShape {
-  std::vector<FieldDifference> shared;
-  std::vector<std::vector<FieldDifference>> perMember; ///< The differences that involve one thread, indexed by its family.
+  std::vector<FieldDifference> sharedDifferences;
+  std::vector<std::vector<FieldDifference>>
+      threadDifferences; ///< The differences that involve one thread, indexed by its family.
   std::vector<std::vector<std::vector<FieldDifference>>>
-      perPair; ///< The differences between two threads, indexed by the earlier thread's family and then the later one's.
+      pairDifferences; ///< The differences between two threads, indexed by the earlier thread's family and then the
+                       ///< later one's.
 };
 
 /// One view, as the clamped value of each difference that the ViewShape lists.
-struct ViewCodes {
-  llvm::ArrayRef<ViewCode> shared;
-  llvm::SmallVector<FamilyId, 2> families;
-  llvm::SmallVector<llvm::ArrayRef<ViewCode>, 2> members;
-  llvm::SmallVector<llvm::ArrayRef<ViewCode>, 1> pairs; ///< The values for each pair of threads, indexed by pairNumber().
+struct ViewValues {
+  llvm::ArrayRef<ClampedValue> sharedValues;
+  llvm::SmallVector<FamilyId, 2> threadFamilies;
+  llvm::SmallVector<llvm::ArrayRef<ClampedValue>, 2> threadValues;
+  llvm::SmallVector<llvm::ArrayRef<ClampedValue>, 1>
+      pairValues; ///< The values for each pair of threads, indexed by pairNumber().
 };
 
 /// Returns the index of a pair of threads in the order (0, 1), (0, 2), (1, 2), (0, 3) and so on.
@@ -50,14 +58,17 @@ constexpr size_t pairNumber(size_t earlier, size_t later) {
   return later * (later - 1) / 2 + earlier;
 }
 
-/// An inductive invariant that excludes all failures, for each N from `leastSize` on. It says that projecting the state onto any `threadsPerView` or fewer distinct threads gives one of `views`, and that each decomposed counter equals its base plus the threads' shares.
+/// An inductive invariant that excludes all failures, for each N from `leastSize` on. It says that projecting the state
+/// onto any `threadsPerView` or fewer distinct threads gives one of `views`, and that each decomposed counter equals
+/// its base plus the threads' shares.
 struct ViewProof {
   FamilySystem system;
   ViewShape shape;
-  unsigned members = 1;
+  unsigned threadsPerView = 1;
   int64_t leastSize = 1;
-  std::vector<ViewCodes> views = {}; ///< All views, including those with fewer threads or none.
-  std::shared_ptr<const void> store = {}; ///< Owns the rows of values that `views` refer to. Equal rows have the same address.
+  std::vector<ViewValues> views = {}; ///< All views, including those with fewer threads or none.
+  std::shared_ptr<const void> rowStorage =
+      {}; ///< Owns the rows of values that `views` refer to. Equal rows have the same address.
 };
 
 } // namespace tenon

@@ -1,17 +1,24 @@
 //===- ViewSearch.cpp - The fixpoint of views -----------------------------===//
 //
-// Views can extend each other only if they agree on the shared values, so the search works on one such *group* of views at a time. Each view of full size takes the steps of its own threads once. Other steps need an *extra thread* from outside the view (PartialState.h). For these steps, the view registers an ExtensionRequest, which is run once on each extension by one thread, also as the group grows later. Failures are found in the same way, starting from the view without threads.
+// Views can extend each other only if they agree on the shared values, so the search works on one such *group* of views
+// at a time. Each view of full size takes the steps of its own threads once. Other steps need an *extra thread* from
+// outside the view (PartialState.h). For these steps, the view registers an ExtensionRequest, which is run once on each
+// extension by one thread, also as the group grows later. Failures are found in the same way, starting from the view
+// without threads.
 //
-// There are far more extensions than views, and few of them give a new view. So the successors of a step are first over-approximated, with less knowledge about the extra threads (SuccessorEstimate). As long as that estimate contains no new view, those extensions are skipped.
+// There are far more extensions than views, and few of them give a new view. So the successors of a step are first
+// over-approximated, with less knowledge about the extra threads (SuccessorEstimate). As long as that estimate contains
+// no new view, those extensions are skipped.
 //
 //===----------------------------------------------------------------------===//
 
 #include "ViewSearch.h"
 
-#include "GuestOutlines.h"
+#include "ThreadProjections.h"
 #include "ViewSteps.h"
 
 #include "tenon/Core/Program/LinearForm.h"
+#include "tenon/Support/Tuning.h"
 
 #include <deque>
 
@@ -19,26 +26,28 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns true if an assignment to a per-thread array changes at most the element of the rule's first participating thread.
-static bool changesOnlyLeader(Term value, FieldId column, const FamilySystem &system) {
-  if (value == system.unchanged(column))
+/// Returns true if an assignment to a per-thread array changes at most the element of the rule's first participating
+/// thread.
+static bool assignsOnlyOwnElement(Term value, FieldId column, const FamilySystem &system) {
+  if (value == system.unchangedValueOf(column))
     return true;
-  if (value->op() != TermOp::IfThenElse || !changesOnlyLeader(value->operand(2), column, system))
+  if (value->op() != TermOp::IfThenElse || !assignsOnlyOwnElement(value->operand(2), column, system))
     return false;
   if (Term test = value->operand(0); test->op() == TermOp::Equal && test->operand(0) == system.elementIndex) {
     LinearForm offset = linearForm(test->operand(1));
-    offset.add(linearForm(system.moverPosition(0)), integral(-1));
-    if (offset.isConstant() && offset.constant == integral(system.fields[column].offset))
+    offset.add(linearForm(system.participantThreadIndex(0)), integral(-1));
+    if (offset.isConstant() && offset.constant == integral(system.fields[column].threadIndexOffset))
       return true;
   }
-  return changesOnlyLeader(value->operand(1), column, system);
+  return assignsOnlyOwnElement(value->operand(1), column, system);
 }
 
-/// Returns true if a rule changes only the fields of its first participating thread, and so affects no view without that thread. Some replicated thread must take part in the rule.
-static bool isPrivateRule(const FamilyRule &rule, const FamilySystem &system) {
+/// Returns true if a rule changes only the fields of its first participating thread, and so affects no view without
+/// that thread. Some replicated thread must take part in the rule.
+static bool changesOnlyOwnFields(const FamilyRule &rule, const FamilySystem &system) {
   return !rule.fails && all_of(rule.updates, [&](const FamilyRule::Update &update) {
-    return system.fields[update.field].family == rule.movers.front() &&
-           changesOnlyLeader(update.value, update.field, system);
+    return system.fields[update.field].family == rule.participantFamilies.front() &&
+           assignsOnlyOwnElement(update.value, update.field, system);
   });
 }
 
@@ -47,73 +56,81 @@ namespace {
 class ViewSearch {
 public:
   ViewSearch(ViewProof &proof, const Budget &budget)
-      : proof(proof), system(proof.system), members(system.families.empty() ? 0 : proof.members), meter(budget),
-        store(std::make_shared<ViewStore>(members)), steps(proof, *store, meter), outlines(proof, *store) {
+      : proof(proof), system(proof.system), threadsPerView(system.families.empty() ? 0 : proof.threadsPerView),
+        meter(budget), store(std::make_shared<ViewStore>(threadsPerView)), steps(proof, *store, meter),
+        projections(proof, *store) {
     for (const FamilyRule &rule : system.rules)
-      isPrivate.push_back(!rule.movers.empty() && isPrivateRule(rule, system));
+      isRuleThreadPrivate.push_back(!rule.participantFamilies.empty() && changesOnlyOwnFields(rule, system));
   }
 
-  ViewOutcome run() {
+  ViewSearchResult run() {
     SmallVector<FamilyId, 4> families;
     addInitialViews(families);
-    sortNewViews();
-    while (!agenda.empty() && goesOn()) {
-      Group &group = *agenda.front();
-      agenda.pop_front();
-      group.isOnAgenda = false;
-      work(group);
+    assignNewViewsToGroups();
+    while (!worklist.empty() && shouldContinue()) {
+      SharedStateGroup &group = *worklist.front();
+      worklist.pop_front();
+      group.isOnWorklist = false;
+      processGroup(group);
     }
-    outcome.isClosed = goesOn();
-    outcome.unboundedField = steps.unboundedField;
-    outcome.views = store->size();
-    outcome.steps = steps.steps;
+    outcome.reachedFixpoint = shouldContinue();
+    outcome.outOfBoundsField = steps.outOfBoundsField;
+    outcome.viewCount = store->size();
+    outcome.stepCount = steps.stepCount;
     outcome.approximatedRules = steps.approximatedRules;
     outcome.undecidedComparisons = steps.undecidedComparisons();
-    for (ViewId view = 0; outcome.isClosed && view < store->size(); ++view)
-      proof.views.push_back(store->codesOf((*store)[view]));
-    proof.store = store;
+    for (ViewId view = 0; outcome.reachedFixpoint && view < store->size(); ++view)
+      proof.views.push_back(store->valuesOf((*store)[view]));
+    proof.rowStorage = store;
     return outcome;
   }
 
 private:
-  /// The SuccessorEstimate of one rule, for all extra threads that are inserted at the same index and agree on the fields that the rule reads.
-  struct GuestForecast {
+  /// The SuccessorEstimate of one rule, for all extra threads that are inserted at the same index and agree on the
+  /// fields that the rule reads.
+  struct ThreadEstimate {
     std::tuple<int32_t, unsigned, const FamilyRule *> key;
-    Forecast forecast;
+    SuccessorEstimate estimate;
   };
 
-  struct Invitation {
-    Configuration configuration;
-    Guests guests = {};
-    /// The family from which `move` needs an extra thread. NoFamily asks for any thread, which then takes its own steps.
-    FamilyId family = NoFamily;
+  struct ExtensionRequest {
+    ViewConfiguration configuration;
+    ExtraThreads extraThreads = {};
+    /// The family from which `move` needs an extra thread. NoFamily asks for any thread, which then takes its own
+    /// steps.
+    FamilyId neededFamily = NoFamily;
     ViewMove move = {};
-    Forecast forecast = {true}; ///< Over-approximates the successors for an arbitrary extra thread.
-    std::vector<GuestForecast> byGuest = {}; ///< The more precise estimates for particular extra threads, sorted by key.
-    ViewId since = 0; ///< The extensions that are built only from views with smaller IDs have already been processed.
+    SuccessorEstimate estimateForAnyThread = {
+        true}; ///< Over-approximates the successors for an arbitrary extra thread.
+    std::vector<ThreadEstimate> estimatesByThread =
+        {}; ///< The more precise estimates for particular extra threads, sorted by key.
+    ViewId firstUnprocessedView =
+        0; ///< The extensions that are built only from views with smaller IDs have already been processed.
   };
 
-  struct Group {
+  struct SharedStateGroup {
     std::vector<ViewId> views;
-    size_t begun = 0; ///< The number of leading `views` whose own threads' steps have been taken.
-    std::deque<Invitation> invitations;
-    ShareBounds shares;
-    std::map<int32_t, unsigned> sharesOfAlike; ///< For each local state of a thread with one counter share masked out, how many values of that share have been seen.
-    bool hasNewShares = false, isOnAgenda = false;
+    size_t expandedViewCount = 0; ///< The number of leading `views` whose own threads' steps have been taken.
+    std::deque<ExtensionRequest> extensionRequests;
+    ShareBounds shareBounds;
+    std::map<int32_t, unsigned> shareCountByLocalState; ///< For each local state of a thread with one counter share
+                                                        ///< masked out, how many values of that share have been seen.
+    bool haveShareBoundsGrown = false, isOnWorklist = false;
   };
 
-  /// The rules that may be enabled in a one-thread view and have that thread as their first participant. For the view without threads, these are the rules in which no replicated thread takes part.
-  struct Options {
-    std::vector<const FamilyRule *> steps, publicSteps, failures;
+  /// The rules that may be enabled in a one-thread view and have that thread as their first participant. For the view
+  /// without threads, these are the rules in which no replicated thread takes part.
+  struct CandidateRules {
+    std::vector<const FamilyRule *> stepRules, interferingRules, failureRules;
   };
 
-  bool goesOn() const {
+  bool shouldContinue() const {
     return !meter.isStopped() && !outcome.failingRule && outcome.unboundedCounter == NoField &&
-           steps.unboundedField == NoField;
+           steps.outOfBoundsField == NoField;
   }
 
   void addInitialViews(SmallVectorImpl<FamilyId> &families) {
-    if (families.size() == members)
+    if (families.size() == threadsPerView)
       return steps.addInitialViews(families);
     for (FamilyId next = families.empty() ? 0 : families.back(); next < system.families.size(); ++next) {
       families.push_back(next);
@@ -123,96 +140,103 @@ private:
   }
 
   /// Assigns each new view to the group with the same shared values, and puts that group on the worklist.
-  void sortNewViews() {
+  void assignNewViewsToGroups() {
     if (!meter.budget.allowsStates(store->size()))
       meter.stop(Budget::Limit::Memory);
-    for (auto number = static_cast<ViewId>(options.size()); number < store->size(); ++number) {
-      Configuration view = (*store)[number];
-      Group &group = groups[view.shared()];
+    for (auto number = static_cast<ViewId>(candidateRulesOfView.size()); number < store->size(); ++number) {
+      ViewConfiguration view = (*store)[number];
+      SharedStateGroup &group = groupOfSharedRow[view.sharedRow()];
       group.views.push_back(number);
-      options.push_back(view.size() <= 1 ? std::make_unique<Options>(optionsOf(view)) : nullptr);
-      if (view.size() == 1)
-        noteShares(group, store->codesOf(view));
-      if (!std::exchange(group.isOnAgenda, true))
-        agenda.push_back(&group);
+      candidateRulesOfView.push_back(view.threadCount() <= 1 ? std::make_unique<CandidateRules>(candidateRulesOf(view))
+                                                             : nullptr);
+      if (view.threadCount() == 1)
+        updateShareBounds(group, store->valuesOf(view));
+      if (!std::exchange(group.isOnWorklist, true))
+        worklist.push_back(&group);
     }
   }
 
-  Options optionsOf(const Configuration &view) {
-    Options found;
-    if (!goesOn() || !steps.loadConfiguration(view, {}, {}))
+  CandidateRules candidateRulesOf(const ViewConfiguration &view) {
+    CandidateRules found;
+    if (!shouldContinue() || !steps.loadConfiguration(view, {}, {}))
       return found;
-    FamilyId family = view.size() == 0 ? NoFamily : store->familyOf(view.member(0));
-    auto mayBegin = [&](const FamilyRule::Start &start) {
-      return start.mover != 0 || steps.locationOf(start.location, 0) == start.at;
+    FamilyId family = view.threadCount() == 0 ? NoFamily : store->familyOf(view.threadRow(0));
+    auto mayBegin = [&](const FamilyRule::LocationChange &start) {
+      return start.participant != 0 || steps.locationOf(start.locationField, 0) == start.from;
     };
-    meter.count(WorkOfCandidate * system.rules.size());
+    meter.count(tuning::WorkPerViewCandidate * system.rules.size());
     for (auto [number, rule] : enumerate(system.rules)) {
-      if ((rule.movers.empty() ? NoFamily : rule.movers.front()) != family || !all_of(rule.locationChanges, mayBegin) ||
-          !steps.mayBeEnabled({&rule}))
+      if ((rule.participantFamilies.empty() ? NoFamily : rule.participantFamilies.front()) != family ||
+          !all_of(rule.locationChanges, mayBegin) || !steps.mayBeEnabled({&rule}))
         continue;
-      (rule.fails ? found.failures : found.steps).push_back(&rule);
-      if (!rule.fails && !isPrivate[number])
-        found.publicSteps.push_back(&rule);
+      (rule.fails ? found.failureRules : found.stepRules).push_back(&rule);
+      if (!rule.fails && !isRuleThreadPrivate[number])
+        found.interferingRules.push_back(&rule);
     }
     return found;
   }
 
-  /// Returns true if threads in otherwise equal states have too many different shares of a counter, as when one thread increments it and another decrements it. That detects an unbounded share long before it leaves the exactly tracked range.
-  bool drifts(Group &group, const ViewCodes &view, size_t share) {
-    std::vector<ViewCode> rest = view.members.front();
-    rest[share] = DeadCode;
-    return ++group.sharesOfAlike[store->memberRowOf(view.families.front(), rest)] > std::max(members, 2U);
+  /// Returns true if threads in otherwise equal states have too many different shares of a counter, as when one thread
+  /// increments it and another decrements it. That detects an unbounded share long before it leaves the exactly tracked
+  /// range.
+  bool seemsShareUnbounded(SharedStateGroup &group, const ViewValues &view, size_t share) {
+    std::vector<ClampedValue> rest = view.threadValues.front();
+    rest[share] = NotLiveValue;
+    return ++group.shareCountByLocalState[store->internThreadRow(view.threadFamilies.front(), rest)] >
+           std::max(threadsPerView, 2U);
   }
 
-  void noteShares(Group &group, const ViewCodes &view) {
+  void updateShareBounds(SharedStateGroup &group, const ViewValues &view) {
     for (auto [number, difference, code] :
-         enumerate(proof.shape.perMember[view.families.front()], view.members.front()))
-      for (const Ledger &ledger : system.ledgers) {
-        if (!is_contained(ledger.shares, difference.left.field) || difference.right.field != NoField)
+         enumerate(proof.shape.threadDifferences[view.threadFamilies.front()], view.threadValues.front()))
+      for (const CounterDecomposition &decomposition : system.counterDecompositions) {
+        if (!is_contained(decomposition.shares, difference.left.field) || difference.right.field != NoField)
           continue;
-        if (code == difference.low || code == difference.high || drifts(group, view, number))
-          outcome.unboundedCounter = ledger.counter;
-        ValueBounds &bounds = group.shares.try_emplace(difference.left.field, ValueBounds{code, code}).first->second;
-        group.hasNewShares |= code < bounds.low || code > bounds.high;
+        if (code == difference.low || code == difference.high || seemsShareUnbounded(group, view, number))
+          outcome.unboundedCounter = decomposition.counter;
+        ValueBounds &bounds =
+            group.shareBounds.try_emplace(difference.left.field, ValueBounds{code, code}).first->second;
+        group.haveShareBoundsGrown |= code < bounds.low || code > bounds.high;
         bounds = {std::min<int64_t>(bounds.low, code), std::max<int64_t>(bounds.high, code)};
       }
   }
 
-  /// Returns true if the group has bounds on the shares of every counter. Every family has at least one thread, so a group that lacks such bounds does not describe any complete state yet.
-  bool hasAllShares(const Group &group) const {
-    return all_of(system.ledgers, [&](const Ledger &ledger) {
-      return all_of(ledger.shares, [&](FieldId share) { return group.shares.contains(share); });
+  /// Returns true if the group has bounds on the shares of every counter. Every family has at least one thread, so a
+  /// group that lacks such bounds does not describe any complete state yet.
+  bool hasAllShareBounds(const SharedStateGroup &group) const {
+    return all_of(system.counterDecompositions, [&](const CounterDecomposition &decomposition) {
+      return all_of(decomposition.shares, [&](FieldId share) { return group.shareBounds.contains(share); });
     });
   }
 
-  void work(Group &group) {
-    if (!hasAllShares(group))
+  void processGroup(SharedStateGroup &group) {
+    if (!hasAllShareBounds(group))
       return;
-    if (std::exchange(group.hasNewShares, false)) { // Start over: the earlier steps assumed narrower bounds on the shares.
-      group.begun = 0;
-      group.invitations.clear();
+    if (std::exchange(group.haveShareBoundsGrown,
+                      false)) { // Start over: the earlier steps assumed narrower bounds on the shares.
+      group.expandedViewCount = 0;
+      group.extensionRequests.clear();
     }
-    while (group.begun < group.views.size() && goesOn())
-      begin(group, (*store)[group.views[group.begun++]]);
-    for (size_t i = 0; i < group.invitations.size() && goesOn(); ++i)
-      if (group.invitations[i].since <= group.views.back())
-        answer(group, group.invitations[i]);
+    while (group.expandedViewCount < group.views.size() && shouldContinue())
+      expandView(group, (*store)[group.views[group.expandedViewCount++]]);
+    for (size_t i = 0; i < group.extensionRequests.size() && shouldContinue(); ++i)
+      if (group.extensionRequests[i].firstUnprocessedView <= group.views.back())
+        processExtensionRequest(group, group.extensionRequests[i]);
   }
 
-  void begin(Group &group, const Configuration &view) {
-    if (view.size() != 0 && view.size() != members)
+  void expandView(SharedStateGroup &group, const ViewConfiguration &view) {
+    if (view.threadCount() != 0 && view.threadCount() != threadsPerView)
       return;
-    const Options &ofSingles = *options[group.views.front()];
+    const CandidateRules &ofSingles = *candidateRulesOfView[group.views.front()];
     SmallVector<ViewMove, 8> moves;
-    if (view.size() == 0)
-      addMoves(moves, ofSingles.failures, 0);
-    if (view.size() == members)
-      addMoves(moves, ofSingles.steps, 0);
-    for (unsigned member = 0; member < view.size(); ++member)
-      addMoves(moves, options[store->viewOfMember(view, member)]->steps, member);
-    if (takeMove(group, view, {}, moves) && members > 0)
-      group.invitations.push_back({view});
+    if (view.threadCount() == 0)
+      addMoves(moves, ofSingles.failureRules, 0);
+    if (view.threadCount() == threadsPerView)
+      addMoves(moves, ofSingles.stepRules, 0);
+    for (unsigned member = 0; member < view.threadCount(); ++member)
+      addMoves(moves, candidateRulesOfView[store->singleThreadViewOf(view, member)]->stepRules, member);
+    if (takeMoves(group, view, {}, moves) && threadsPerView > 0)
+      group.extensionRequests.push_back({view});
   }
 
   static void addMoves(SmallVectorImpl<ViewMove> &moves, ArrayRef<const FamilyRule *> rules, unsigned leader) {
@@ -220,93 +244,106 @@ private:
       moves.push_back({rule, leader});
   }
 
-  ArrayRef<const FamilyRule *> rulesFor(const Invitation &invitation, const ViewStore::Guest &guest) const {
-    if (invitation.family != NoFamily)
-      return {&invitation.move.rule, store->familyOf(guest.row) == invitation.family};
-    return invitation.configuration.size() == 0 ? options[guest.singleView]->failures
-                                                : options[guest.singleView]->publicSteps;
+  ArrayRef<const FamilyRule *> rulesFor(const ExtensionRequest &request,
+                                        const ViewStore::ExtraThread &extraThread) const {
+    if (request.neededFamily != NoFamily)
+      return {&request.move.rule, store->familyOf(extraThread.row) == request.neededFamily};
+    return request.configuration.threadCount() == 0
+               ? candidateRulesOfView[extraThread.singleThreadView]->failureRules
+               : candidateRulesOfView[extraThread.singleThreadView]->interferingRules;
   }
 
-  decltype(GuestForecast::key) keyOf(const Invitation &invitation, const ViewStore::Guest &guest,
-                                     const FamilyRule *rule) {
-    return {outlines.outlineOf(guest.row, *rule, invitation.family == NoFamily), guest.place, rule};
+  decltype(ThreadEstimate::key) estimateKeyOf(const ExtensionRequest &request,
+                                              const ViewStore::ExtraThread &extraThread, const FamilyRule *rule) {
+    return {projections.projectOntoReadFields(extraThread.row, *rule, request.neededFamily == NoFamily),
+            extraThread.insertIndex, rule};
   }
 
-  void answer(Group &group, Invitation &invitation) {
-    auto isWanted = [&](const ViewStore::Guest &guest) {
-      return any_of(rulesFor(invitation, guest), [&](const FamilyRule *rule) {
-        auto key = keyOf(invitation, guest, rule);
-        auto known = std::ranges::lower_bound(invitation.byGuest, key, {}, &GuestForecast::key);
-        return known == invitation.byGuest.end() || known->key != key || known->forecast.isIncomplete ||
-               !known->forecast.missingViews.empty();
+  void processExtensionRequest(SharedStateGroup &group, ExtensionRequest &request) {
+    auto isWanted = [&](const ViewStore::ExtraThread &extraThread) {
+      return any_of(rulesFor(request, extraThread), [&](const FamilyRule *rule) {
+        auto key = estimateKeyOf(request, extraThread, rule);
+        auto known = std::ranges::lower_bound(request.estimatesByThread, key, {}, &ThreadEstimate::key);
+        return known == request.estimatesByThread.end() || known->key != key || known->estimate.isIncomplete ||
+               !known->estimate.missingViews.empty();
       });
     };
-    auto isIncomplete = [&] { return goesOn() && !invitation.forecast.isCoveredBy(*store); };
-    auto visit = [&](const ViewStore::Guest &guest, const Configuration &whole) {
-      receive(group, invitation, guest, whole);
+    auto isIncomplete = [&] { return shouldContinue() && !request.estimateForAnyThread.isCoveredBy(*store); };
+    auto visit = [&](const ViewStore::ExtraThread &extraThread, const ViewConfiguration &whole) {
+      expandExtension(group, request, extraThread, whole);
       return isIncomplete();
     };
-    if (ViewId since = std::exchange(invitation.since, store->size()); isIncomplete())
-      meter.count(WorkOfCandidate * store->forEachExtension(invitation.configuration, since, isWanted, visit));
-    meter.spend(WorkOfCandidate);
+    if (ViewId since = std::exchange(request.firstUnprocessedView, store->size()); isIncomplete())
+      meter.count(tuning::WorkPerViewCandidate *
+                  store->forEachExtension(request.configuration, since, isWanted, visit));
+    meter.spend(tuning::WorkPerViewCandidate);
   }
 
-  void receive(Group &group, Invitation &invitation, const ViewStore::Guest &guest, const Configuration &whole) {
-    auto shifted = [&](unsigned member) { return member + (member >= guest.place); };
-    Guests guests(map_range(invitation.guests, shifted));
-    guests.push_back(guest.place);
+  void expandExtension(SharedStateGroup &group, ExtensionRequest &request, const ViewStore::ExtraThread &extraThread,
+                       const ViewConfiguration &whole) {
+    auto shifted = [&](unsigned member) { return member + (member >= extraThread.insertIndex); };
+    ExtraThreads extraThreads(map_range(request.extraThreads, shifted));
+    extraThreads.push_back(extraThread.insertIndex);
     SmallVector<ViewMove, 8> moves;
-    for (const FamilyRule *rule : rulesFor(invitation, guest)) {
-      ViewMove move{rule, invitation.family == NoFamily ? guest.place : shifted(invitation.move.leader)};
-      auto key = keyOf(invitation, guest, rule);
-      auto known = std::ranges::lower_bound(invitation.byGuest, key, {}, &GuestForecast::key);
-      if (known == invitation.byGuest.end() || known->key != key) {
-        bool isPossible = steps.loadConfiguration(invitation.configuration.withMember(guest.place, std::get<0>(key)),
-                                                  guests, group.shares);
-        known = invitation.byGuest.insert(known, {key, isPossible ? steps.forecast(move) : Forecast()});
+    for (const FamilyRule *rule : rulesFor(request, extraThread)) {
+      ViewMove move{rule, request.neededFamily == NoFamily ? extraThread.insertIndex
+                                                           : shifted(request.move.firstParticipant)};
+      auto key = estimateKeyOf(request, extraThread, rule);
+      auto known = std::ranges::lower_bound(request.estimatesByThread, key, {}, &ThreadEstimate::key);
+      if (known == request.estimatesByThread.end() || known->key != key) {
+        bool isPossible =
+            steps.loadConfiguration(request.configuration.withThreadInserted(extraThread.insertIndex, std::get<0>(key)),
+                                    extraThreads, group.shareBounds);
+        known = request.estimatesByThread.insert(
+            known, {key, isPossible ? steps.estimateSuccessors(move) : SuccessorEstimate()});
       }
-      if (!known->forecast.isCoveredBy(*store))
+      if (!known->estimate.isCoveredBy(*store))
         moves.push_back(move);
     }
     if (!moves.empty())
-      takeMove(group, whole, guests, moves);
+      takeMoves(group, whole, extraThreads, moves);
   }
 
-  /// Adds the successor views of these moves, and registers an ExtensionRequest for each move that needs another extra thread. Returns false if the configuration's values are contradictory.
-  bool takeMove(Group &group, const Configuration &configuration, const Guests &guests, ArrayRef<ViewMove> moves) {
-    if (!steps.loadConfiguration(configuration, guests, group.shares))
+  /// Adds the successor views of these moves, and registers an ExtensionRequest for each move that needs another extra
+  /// thread. Returns false if the configuration's values are contradictory.
+  bool takeMoves(SharedStateGroup &group, const ViewConfiguration &configuration, const ExtraThreads &extraThreads,
+                 ArrayRef<ViewMove> moves) {
+    if (!steps.loadConfiguration(configuration, extraThreads, group.shareBounds))
       return false;
     for (const ViewMove &move : moves) {
       if (steps.takeMove(move) && move.rule->fails)
         outcome.failingRule = move.rule;
-      SmallVector<FamilyId, 2> requests(steps.requests());
-      if (Forecast forecast = requests.empty() ? Forecast() : steps.forecast(move); !forecast.isCoveredBy(*store))
+      SmallVector<FamilyId, 2> requests(steps.requestedFamilies());
+      if (SuccessorEstimate estimate = requests.empty() ? SuccessorEstimate() : steps.estimateSuccessors(move);
+          !estimate.isCoveredBy(*store))
         for (FamilyId family : requests)
-          group.invitations.push_back({configuration, guests, family, move, forecast});
+          group.extensionRequests.push_back({configuration, extraThreads, family, move, estimate});
     }
-    sortNewViews();
+    assignNewViewsToGroups();
     return true;
   }
 
-  static constexpr Work WorkOfCandidate = 15;
-
   ViewProof &proof;
   const FamilySystem &system;
-  const unsigned members;
+  const unsigned threadsPerView;
   WorkMeter meter;
   std::shared_ptr<ViewStore> store;
   ViewSteps steps;
-  GuestOutlines outlines;
-  BitVector isPrivate; ///< For each rule, whether it changes only the fields of its first participating thread.
-  std::map<int32_t, Group> groups; ///< The groups of views, keyed by the ID of their row of shared values.
-  std::vector<std::unique_ptr<Options>> options; ///< For each view with at most one thread, the rules that may be enabled in it; null for larger views.
-  std::deque<Group *> agenda;
-  ViewOutcome outcome;
+  ThreadProjections projections;
+  BitVector
+      isRuleThreadPrivate; ///< For each rule, whether it changes only the fields of its first participating thread.
+  std::map<int32_t, SharedStateGroup>
+      groupOfSharedRow; ///< The groups of views, keyed by the ID of their row of shared values.
+  std::vector<std::unique_ptr<CandidateRules>>
+      candidateRulesOfView; ///< For each view with at most one thread, the rules that may be enabled in it; null for
+                            ///< larger views.
+  std::deque<SharedStateGroup *> worklist;
+  ViewSearchResult outcome;
 };
 
 } // namespace
 
-ViewOutcome searchViews(ViewProof &proof, const Budget &budget) {
+ViewSearchResult searchViews(ViewProof &proof, const Budget &budget) {
   return ViewSearch(proof, budget).run();
 }
 

@@ -7,19 +7,23 @@
 
 namespace tenon {
 
-struct ViewOutcome {
-  bool isClosed = false; ///< True if the search has reached a fixpoint without a failure, and has filled in ViewProof::views.
+struct ViewSearchResult {
+  bool reachedFixpoint =
+      false; ///< True if the search has reached a fixpoint without a failure, and has filled in ViewProof::viewCount.
   const FamilyRule *failingRule = nullptr; ///< A failure rule whose guard may hold in some state that the views cover.
-  FieldId unboundedCounter = NoField; ///< A counter to which a single thread's contribution seems unbounded.
-  FieldId unboundedField = NoField; ///< A field that a step may take out of its declared bounds, which makes the proof fail.
-  uint64_t views = 0, steps = 0;
-  /// For explaining a failed proof: the rules whose arithmetic was approximated, and the comparisons that the views did not decide.
+  FieldId unboundedCounter = NoField;      ///< A counter to which a single thread's contribution seems unbounded.
+  FieldId outOfBoundsField =
+      NoField; ///< A field that a step may take out of its declared bounds, which makes the proof fail.
+  uint64_t viewCount = 0, stepCount = 0;
+  /// For explaining a failed proof: the rules whose arithmetic was approximated, and the comparisons that the views did
+  /// not decide.
   std::vector<const FamilyRule *> approximatedRules = {};
   std::vector<Term> undecidedComparisons = {};
 };
 
-/// Computes `proof.views`; the other members of `proof` must be set. Stops early if a failure cannot be ruled out, a thread's share of a counter seems unbounded, or the budget runs out.
-ViewOutcome searchViews(ViewProof &proof, const Budget &budget);
+/// Computes `proof.views`; the other members of `proof` must be set. Stops early if a failure cannot be ruled out, a
+/// thread's share of a counter seems unbounded, or the budget runs out.
+ViewSearchResult searchViews(ViewProof &proof, const Budget &budget);
 
 } // namespace tenon
 

@@ -2,13 +2,13 @@
 
 #include "ViewSteps.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
 namespace tenon {
-
-static constexpr Work WorkOfCase = 250, WorkOfTerm = 30, WorkOfCode = 25;
 
 ViewSteps::ViewSteps(const ViewProof &proof, ViewStore &store, WorkMeter &meter)
     : proof(proof), system(proof.system), store(store), meter(meter), state(proof), evaluator(system, state),
@@ -19,123 +19,127 @@ ViewSteps::ViewSteps(const ViewProof &proof, ViewStore &store, WorkMeter &meter)
         if (field != NoField)
           isTrackedField.set(field);
   };
-  note(proof.shape.shared);
-  for_each(proof.shape.perMember, note);
-  for (const auto &rows : proof.shape.perPair)
+  note(proof.shape.sharedDifferences);
+  for_each(proof.shape.threadDifferences, note);
+  for (const auto &rows : proof.shape.pairDifferences)
     for_each(rows, note);
 }
 
 /// The initial views are the successors of an unconstrained view under a rule that stores the initial values.
 void ViewSteps::addInitialViews(ArrayRef<FamilyId> families) {
-  auto blank = [](ArrayRef<FieldDifference> differences) { return std::vector(differences.size(), DeadCode); };
-  Configuration any(store.rowOf(blank(proof.shape.shared)));
+  auto blank = [](ArrayRef<FieldDifference> differences) { return std::vector(differences.size(), NotLiveValue); };
+  ViewConfiguration any(store.internRow(blank(proof.shape.sharedDifferences)));
   for (auto [later, family] : enumerate(families)) {
-    any = any.withMember(later, store.memberRowOf(family, blank(proof.shape.perMember[family])));
+    any = any.withThreadInserted(later, store.internThreadRow(family, blank(proof.shape.threadDifferences[family])));
     for (unsigned earlier = 0; earlier < later; ++earlier)
-      any.pair(earlier, later) = store.rowOf(blank(proof.shape.perPair[families[earlier]][family]));
+      any.pairRow(earlier, later) = store.internRow(blank(proof.shape.pairDifferences[families[earlier]][family]));
   }
   FamilyRule start{.guard = system.initially};
   for (auto [number, field] : enumerate(system.fields))
     if (field.initial)
       start.updates.push_back({static_cast<FieldId>(number), field.initial});
-  state.maxGuests = 0;
+  state.maxExtraThreads = 0;
   if (loadConfiguration(any, {}, {}))
-    forEachCase({&start}, [&] {
+    forEachEnabledCase({&start}, [&] {
       applyUpdates(start);
-      if (Configuration after = viewAfter(); !cases.isDropped())
+      if (ViewConfiguration after = viewAfter(); !cases.isCaseDropped())
         addSuccessorView(after);
       return true;
     });
 }
 
-bool ViewSteps::loadConfiguration(const Configuration &configuration, const Guests &guests, const ShareBounds &shares) {
+bool ViewSteps::loadConfiguration(const ViewConfiguration &configuration, const ExtraThreads &extraThreads,
+                                  const ShareBounds &shares) {
   uint32_t members = 0;
-  viewMembers.clear();
-  for (unsigned member = 0; member < configuration.size(); ++member)
-    if (!is_contained(guests, member)) {
-      viewMembers.push_back(member);
+  viewThreads.clear();
+  for (unsigned member = 0; member < configuration.threadCount(); ++member)
+    if (!is_contained(extraThreads, member)) {
+      viewThreads.push_back(member);
       members |= uint32_t(1) << member;
     }
   view = configuration.projectedOnto(members);
-  bool isPossible = state.load(store.codesOf(configuration), guests, shares);
-  meter.count(WorkOfCase + WorkOfCode * state.codes.shared.size());
-  for (ArrayRef<ViewCode> codes : concat<ArrayRef<ViewCode>>(state.codes.members, state.codes.pairs))
-    meter.count(WorkOfCode * (codes.size() + 1));
+  bool isPossible = state.load(store.valuesOf(configuration), extraThreads, shares);
+  meter.count(tuning::WorkPerViewCase + tuning::WorkPerViewValue * state.viewValues.sharedValues.size());
+  for (ArrayRef<ClampedValue> codes :
+       concat<ArrayRef<ClampedValue>>(state.viewValues.threadValues, state.viewValues.pairValues))
+    meter.count(tuning::WorkPerViewValue * (codes.size() + 1));
   return isPossible;
 }
 
-void ViewSteps::forEachCase(const ViewMove &move, function_ref<bool()> visit) {
-  state.requests.clear();
+void ViewSteps::forEachEnabledCase(const ViewMove &move, function_ref<bool()> visit) {
+  state.requestedFamilies.clear();
   cases.hasApproximated = false;
-  cases.first();
+  cases.beginFirstCase();
   do {
     state.beginCase();
     evaluator.beginCase();
-    chooseMovers(move);
-    for (const FamilyRule::Input &input : drop_begin(move.rule->inputs, move.rule->movers.size()))
+    chooseParticipants(move);
+    for (const FamilyRule::Input &input : drop_begin(move.rule->inputs, move.rule->participantFamilies.size()))
       evaluator.inputs.push_back(cases.freshSymbol(input.low ? ValueBounds{*input.low, *input.high} : ValueBounds()));
     evaluator.assume(move.rule->guard, true);
-    if (!cases.isDropped() && !visit())
+    if (!cases.isCaseDropped() && !visit())
       break;
-  } while (meter.spend(WorkOfCase + WorkOfTerm * std::exchange(evaluator.evaluations, 0)) && cases.next());
+  } while (
+      meter.spend(tuning::WorkPerViewCase + tuning::WorkPerViewTerm * std::exchange(evaluator.evaluationCount, 0)) &&
+      cases.beginNextCase());
 }
 
-void ViewSteps::chooseMovers(const ViewMove &move) {
+void ViewSteps::chooseParticipants(const ViewMove &move) {
   SmallVector<unsigned, 2> movers;
-  for (FamilyId family : move.rule->movers) {
-    std::optional<unsigned> mover = move.leader;
+  for (FamilyId family : move.rule->participantFamilies) {
+    std::optional<unsigned> mover = move.firstParticipant;
     if (!movers.empty())
       mover = choosePartner(family, movers);
-    else if (!state.isMemberInUse(move.leader))
-      mover = state.requestGuest(family);
+    else if (!state.isInViewOrRequested(move.firstParticipant))
+      mover = state.requestExtraThread(family);
     if (!mover)
       return;
     movers.push_back(*mover);
-    evaluator.inputs.push_back(state.positionOf(*mover));
+    evaluator.inputs.push_back(state.threadIndexOf(*mover));
   }
 }
 
 std::optional<unsigned> ViewSteps::choosePartner(FamilyId family, ArrayRef<unsigned> movers) {
-  for (unsigned member : viewMembers)
-    if (state.familyOf(member) == family && !is_contained(movers, member) && cases.choose(2) == 0)
+  for (unsigned member : viewThreads)
+    if (state.familyOf(member) == family && !is_contained(movers, member) && cases.chooseBranch(2) == 0)
       return member;
-  return state.requestGuest(family);
+  return state.requestExtraThread(family);
 }
 
 bool ViewSteps::mayBeEnabled(const ViewMove &move) {
   bool isPossible = false;
-  state.maxGuests = 0;
-  forEachCase(move, [&] {
+  state.maxExtraThreads = 0;
+  forEachEnabledCase(move, [&] {
     isPossible = true;
     return false;
   });
-  return isPossible || !state.requests.empty();
+  return isPossible || !state.requestedFamilies.empty();
 }
 
-void ViewSteps::forEachResult(const ViewMove &move, function_ref<bool(const Configuration &)> visit) {
-  // Limit the extra threads, since each multiplies the work. A failure rule starts from the view without threads, so it may also request as many threads as a view has.
-  constexpr unsigned GuestsOfStep = 2;
-  state.maxGuests = GuestsOfStep + (move.rule->fails ? proof.members : 0);
-  forEachCase(move, [&] {
+void ViewSteps::forEachSuccessorView(const ViewMove &move, function_ref<bool(const ViewConfiguration &)> visit) {
+  // Limit the extra threads, since each multiplies the work. A failure rule starts from the view without threads, so it
+  // may also request as many threads as a view has.
+  state.maxExtraThreads = tuning::MaxExtraThreadsPerViewStep + (move.rule->fails ? proof.threadsPerView : 0);
+  forEachEnabledCase(move, [&] {
     applyUpdates(*move.rule);
-    if (cases.isDropped() || !state.usesAllGuests())
+    if (cases.isCaseDropped() || !state.usesAllExtraThreads())
       return true;
-    Configuration after = viewAfter();
-    return cases.isDropped() || visit(after);
+    ViewConfiguration after = viewAfter();
+    return cases.isCaseDropped() || visit(after);
   });
 }
 
-void ViewSteps::addSuccessorView(const Configuration &after) {
-  if (outOfBounds != NoField)
-    unboundedField = outOfBounds;
+void ViewSteps::addSuccessorView(const ViewConfiguration &after) {
+  if (outOfBoundsFieldInCase != NoField)
+    outOfBoundsField = outOfBoundsFieldInCase;
   store.add(after);
 }
 
 bool ViewSteps::takeMove(const ViewMove &move) {
   bool isPossible = false;
-  forEachResult(move, [&](const Configuration &after) {
+  forEachSuccessorView(move, [&](const ViewConfiguration &after) {
     isPossible = true;
-    ++steps;
+    ++stepCount;
     addSuccessorView(after);
     return !move.rule->fails;
   });
@@ -144,106 +148,113 @@ bool ViewSteps::takeMove(const ViewMove &move) {
   return isPossible;
 }
 
-Forecast ViewSteps::forecast(const ViewMove &move) {
-  // Give up if there are many new views. They then come from an unconstrained number, and real threads are unlikely to produce them all.
-  constexpr size_t MostMissing = 32;
-  SaveAndRestore rough(state.isForecast, true);
-  Forecast result;
-  forEachResult(move, [&](const Configuration &after) {
+SuccessorEstimate ViewSteps::estimateSuccessors(const ViewMove &move) {
+  // Give up if there are many new views. They then come from an unconstrained number, and real threads are unlikely to
+  // produce them all.
+  SaveAndRestore rough(state.approximatesMissingThreads, true);
+  SuccessorEstimate result;
+  forEachSuccessorView(move, [&](const ViewConfiguration &after) {
     if (!store.contains(after))
       result.missingViews.push_back(after);
-    result.isIncomplete = move.rule->fails || outOfBounds != NoField || result.missingViews.size() > MostMissing;
+    result.isIncomplete = move.rule->fails || outOfBoundsFieldInCase != NoField ||
+                          result.missingViews.size() > tuning::MaxEstimatedSuccessorViews;
     return !result.isIncomplete;
   });
-  return result.isIncomplete || !state.requests.empty() ? Forecast{true} : result;
+  return result.isIncomplete || !state.requestedFamilies.empty() ? SuccessorEstimate{true} : result;
 }
 
 void ViewSteps::applyUpdates(const FamilyRule &rule) {
-  changes.clear();
-  outOfBounds = NoField;
+  assignments.clear();
+  outOfBoundsFieldInCase = NoField;
   for (const FamilyRule::Update &update : rule.updates) {
     const Field &field = system.fields[update.field];
     if (!isTrackedField[update.field])
       continue;
-    if (!field.isColumn)
+    if (!field.isPerThread)
       applyUpdate(update, 0);
-    for (unsigned member : viewMembers)
-      if (field.isColumn && state.familyOf(member) == field.family)
+    for (unsigned member : viewThreads)
+      if (field.isPerThread && state.familyOf(member) == field.family)
         applyUpdate(update, member);
   }
 }
 
 void ViewSteps::applyUpdate(const FamilyRule::Update &update, unsigned member) {
   const Field &field = system.fields[update.field];
-  LinearValue value =
-      field.isColumn ? evaluator.valueAt(update.value, system.elementIndex, state.positionOf(member).plus(field.offset))
-                     : evaluator.valueOf(update.value);
+  LinearValue value = field.isPerThread ? evaluator.valueAt(update.value, system.elementIndex,
+                                                            state.threadIndexOf(member).plus(field.threadIndexOffset))
+                                        : evaluator.valueOf(update.value);
   size_t slot = state.slotOf(update.field, member);
-  if (state.isKnownToHave(slot, value))
+  if (state.isKnownToEqual(slot, value))
     return;
   if (field.low && !(cases.isAtMost({*field.low}, value) && cases.isAtMost(value, {*field.high})))
-    outOfBounds = update.field;
-  changes.emplace_back(slot, cases.simplify(value));
+    outOfBoundsFieldInCase = update.field;
+  assignments.emplace_back(slot, cases.toSymbolPlusConstant(value));
 }
 
-const LinearValue *ViewSteps::changeOf(FieldId field, unsigned member) const {
+const LinearValue *ViewSteps::assignedValueOf(FieldId field, unsigned member) const {
   if (field == NoField)
     return nullptr;
   size_t slot = state.slotOf(field, member);
-  for (const auto &change : changes)
+  for (const auto &change : assignments)
     if (change.first == slot)
       return &change.second;
   return nullptr;
 }
 
 LinearValue ViewSteps::valueAfter(FieldId field, unsigned member) {
-  if (const LinearValue *value = changeOf(field, member))
+  if (const LinearValue *value = assignedValueOf(field, member))
     return *value;
   return field == NoField ? LinearValue() : state.valueOf(field, member);
 }
 
 bool ViewSteps::isLiveAfter(FieldId field, unsigned member) {
-  if (field == NoField || system.fields[field].location == NoField)
+  if (field == NoField || system.fields[field].ownerLocationField == NoField)
     return true;
-  LinearValue location = valueAfter(system.fields[field].location, member);
+  LinearValue location = valueAfter(system.fields[field].ownerLocationField, member);
   assert(location.isConstant() && "a view has each location exactly");
   return system.fields[field].isLiveAt[location.constant];
 }
 
-/// Computes the clamped values of `differences` after the step, and stores them in `recomputedRow`. Returns true if they differ from `before` and the current case has not been dropped.
-bool ViewSteps::recomputeCodes(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode> before, unsigned earlier,
-                               unsigned later) {
-  row.assign(before.begin(), before.end());
-  meter.count(WorkOfCode * row.size());
-  for (size_t i = 0; i < row.size() && !cases.isDropped(); ++i) {
+/// Computes the clamped values of `differences` after the step, and stores them in `recomputedRow`. Returns true if
+/// they differ from `before` and the current case has not been dropped.
+bool ViewSteps::recomputeRow(ArrayRef<FieldDifference> differences, ArrayRef<ClampedValue> before, unsigned earlier,
+                             unsigned later) {
+  recomputedRow.assign(before.begin(), before.end());
+  meter.count(tuning::WorkPerViewValue * recomputedRow.size());
+  for (size_t i = 0; i < recomputedRow.size() && !cases.isCaseDropped(); ++i) {
     const auto &[left, right, low, high] = differences[i];
-    unsigned ofLeft = left.isOfLaterMember ? later : earlier, ofRight = right.isOfLaterMember ? later : earlier;
+    unsigned ofLeft = left.isOfLaterThread ? later : earlier, ofRight = right.isOfLaterThread ? later : earlier;
     if (!isLiveAfter(left.field, ofLeft) || !isLiveAfter(right.field, ofRight)) {
-      row[i] = DeadCode;
-    } else if (row[i] == DeadCode || changeOf(left.field, ofLeft) || changeOf(right.field, ofRight)) {
+      recomputedRow[i] = NotLiveValue;
+    } else if (recomputedRow[i] == NotLiveValue || assignedValueOf(left.field, ofLeft) ||
+               assignedValueOf(right.field, ofRight)) {
       LinearValue minuend = valueAfter(left.field, ofLeft);
-      row[i] = static_cast<ViewCode>(cases.clampedDifference(minuend, valueAfter(right.field, ofRight), low, high));
+      recomputedRow[i] =
+          static_cast<ClampedValue>(cases.clampedDifference(minuend, valueAfter(right.field, ofRight), low, high));
     }
   }
-  return !cases.isDropped() && before != ArrayRef(row);
+  return !cases.isCaseDropped() && before != ArrayRef(recomputedRow);
 }
 
-/// Returns the view after the step's assignments. The result is meaningless if the current case has been dropped as infeasible.
-Configuration ViewSteps::viewAfter() {
+/// Returns the view after the step's assignments. The result is meaningless if the current case has been dropped as
+/// infeasible.
+ViewConfiguration ViewSteps::viewAfter() {
   const ViewShape &shape = proof.shape;
-  Configuration after = view;
-  if (recomputeCodes(shape.shared, state.codes.shared, 0, 0))
-    after.shared() = store.rowOf(row);
-  for (unsigned j = 0; j < viewMembers.size(); ++j) {
-    FamilyId family = state.familyOf(viewMembers[j]);
-    if (recomputeCodes(shape.perMember[family], state.codes.members[viewMembers[j]], viewMembers[j], viewMembers[j]))
-      after.member(j) = store.memberRowOf(family, row);
+  ViewConfiguration after = view;
+  if (recomputeRow(shape.sharedDifferences, state.viewValues.sharedValues, 0, 0))
+    after.sharedRow() = store.internRow(recomputedRow);
+  for (unsigned j = 0; j < viewThreads.size(); ++j) {
+    FamilyId family = state.familyOf(viewThreads[j]);
+    if (recomputeRow(shape.threadDifferences[family], state.viewValues.threadValues[viewThreads[j]], viewThreads[j],
+                     viewThreads[j]))
+      after.threadRow(j) = store.internThreadRow(family, recomputedRow);
     for (unsigned i = 0; i < j; ++i)
-      if (recomputeCodes(shape.perPair[state.familyOf(viewMembers[i])][family],
-                         state.codes.pairs[pairNumber(viewMembers[i], viewMembers[j])], viewMembers[i], viewMembers[j]))
-        after.pair(i, j) = store.rowOf(row);
+      if (recomputeRow(shape.pairDifferences[state.familyOf(viewThreads[i])][family],
+                       state.viewValues.pairValues[pairNumber(viewThreads[i], viewThreads[j])], viewThreads[i],
+                       viewThreads[j]))
+        after.pairRow(i, j) = store.internRow(recomputedRow);
   }
-  meter.count(WorkOfCase);
+  meter.count(tuning::WorkPerViewCase);
   return after;
 }
 

@@ -7,22 +7,23 @@
 #include "tenon/Lower/Lower.h"
 #include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// Returns the model's constants that may be the number of replicated threads or processes, with their values, greatest first.
-static std::vector<Sizes> likelySizesOf(const Task &task, bool isInSchedule) {
-  constexpr int32_t ManyParts = 8;
-  constexpr size_t MostTried = 4;
+/// Returns the model's constants that may be the number of replicated threads or processes, with their values, greatest
+/// first.
+static std::vector<Sizes> likelyThreadCountConstants(const Task &task, bool isInSchedule) {
   size_t parts = task.programs ? task.programs->components.size() : task.network->components.size();
   std::vector<Sizes> likely;
   for (const auto &[name, value] : task.lowering->theModel().source.constants)
-    if (value.isNumber() && value.number() >= (isInSchedule ? ManyParts : 1) && size_t(value.number()) <= parts + 1)
+    if (value.isNumber() && value.number() >= (isInSchedule ? tuning::MinThreadsForViewsEngine : 1) &&
+        size_t(value.number()) <= parts + 1)
       likely.push_back({name.str(), value.number()});
   std::ranges::sort(likely, {}, [](const Sizes &one) { return std::pair(-one.from, StringRef(one.constant)); });
-  likely.resize(std::min(likely.size(), MostTried));
+  likely.resize(std::min(likely.size(), tuning::MaxThreadCountConstants));
   return likely;
 }
 
@@ -37,42 +38,43 @@ struct PropertyProof {
 
 static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &sizes, StringRef property,
                                              const Budget &budget) {
-  constexpr unsigned MostMembers = 3;
   // Use a separate thread, because a scheduled engine's stack is too small for analyzing a model.
-  std::variant<SizeProver, SizeObstacle> made = SizeObstacle();
+  std::variant<SizeProver, ParametricObstacle> made = ParametricObstacle();
   auto make = [&] {
     made = SizeProver::make(task.lowering->theModel(), task.lowering->theDiagnostics().sourceManager(), sizes.constant,
                             task.question->system, property, budget);
   };
   if (!threadWithLargeStack(make))
     make();
-  if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
-    return problem(obstacle->clause);
+  if (const auto *obstacle = std::get_if<ParametricObstacle>(&made))
+    return problem(obstacle->reasonText);
 
   const SizeProver &prover = std::get<SizeProver>(made);
   std::string why = "there are too many views";
-  for (unsigned members = 1; members <= MostMembers; ++members) {
-    // If a certificate is wanted, prove the property from a small N on, since certifying explores the states for the proof's two least values of N.
-    int64_t leastSize = task.certifies() ? std::min<int64_t>(sizes.from, members + 1) : sizes.from;
-    SizeAttempt attempt = prover.attempt(members, leastSize, budget);
-    if (attempt.outcome == SizeAttempt::Outcome::Stopped)
+  for (unsigned members = 1; members <= tuning::MaxThreadsPerViewInEngine; ++members) {
+    // If a certificate is wanted, prove the property from a small N on, since certifying explores the states for the
+    // proof's two least values of N.
+    int64_t leastSize = task.wantsCertification() ? std::min<int64_t>(sizes.from, members + 1) : sizes.from;
+    ViewProofAttempt attempt = prover.tryProof(members, leastSize, budget);
+    if (attempt.outcome == ViewProofAttempt::Outcome::OutOfBudget)
       break;
     if (attempt.leastSize > sizes.from)
       return problem(sizes.constant + " is too small for a proof");
-    if (attempt.outcome == SizeAttempt::Outcome::Proved)
+    if (attempt.outcome == ViewProofAttempt::Outcome::Proved)
       return PropertyProof{prover, attempt.proof};
-    why = attempt.alarmCause.clause;
+    why = attempt.failureCause.reasonText;
   }
   return problem(why);
 }
 
-/// Proves each property in SafetyAim::impliedByProperties, which together imply the task's goal. Each proof also rules out ERROR.
+/// Proves each property in SafetyAim::impliedByProperties, which together imply the task's goal. Each proof also rules
+/// out ERROR.
 static Expected<std::vector<PropertyProof>> proveAllFromSize(const Task &task, const Sizes &sizes,
                                                              const Budget &budget) {
-  if (!isOverrideNeutral(task.lowering->theModel(), sizes.constant))
+  if (!isSameValueOverrideHarmless(task.lowering->theModel(), sizes.constant))
     return problem("a parameter is also named " + sizes.constant);
   std::vector<PropertyProof> proofs;
-  const std::vector<std::string> &properties = *task.safety().impliedByProperties;
+  const std::vector<std::string> &properties = *task.safetyAim().impliedByProperties;
   for (const std::string &property : properties.empty() ? std::vector{std::string()} : properties) {
     Expected<PropertyProof> proof = proveFromSize(task, sizes, property, budget);
     if (!proof)
@@ -83,14 +85,14 @@ static Expected<std::vector<PropertyProof>> proveAllFromSize(const Task &task, c
 }
 
 static Finding findingOfProofs(const Task &task, const Sizes &sizes, std::vector<PropertyProof> proofs) {
-  Finding finding{.found = SafetySearch()};
+  Finding finding{.result = SafetySearch()};
   if (task.programs) {
-    auto &evidence = finding.found.emplace<ProgramEvidence>();
+    auto &evidence = finding.result.emplace<ProgramEvidence>();
     evidence.verdict = Verdict::Holds;
     evidence.prover = ViewsMethod;
     evidence.reason = "also for every larger " + sizes.constant;
   }
-  if (task.certifies())
+  if (task.wantsCertification())
     finding.certificate = [proofs = std::move(proofs)](const Budget &limits) -> std::optional<bool> {
       for (const PropertyProof &one : proofs)
         if (std::optional<bool> isRight = one.prover.certify(*one.proof, limits); isRight != true)
@@ -108,7 +110,7 @@ public:
       : Engine(form == Input::Network ? StringRef(ViewsMethod) : StringRef(),
                "look at a few of N equal threads at a time; this only proves safety", form) {}
 
-  StringRef title() const override { return ViewsMethod; }
+  StringRef displayName() const override { return ViewsMethod; }
   bool alsoReadsPrograms() const override { return true; }
   /// SizeProver::make() reads the model's source, and reports unsupported features by itself.
   FeatureSet features(const Task &) const override { return FeaturesOfSteps; }
@@ -119,10 +121,11 @@ public:
       return "the question is not about ERROR, an invariant or a safety property";
     if (!task.lowering->theModel().analyzeAgain)
       return "one size is to be searched";
-    if (task.question->meaning.reading != ConstraintReading::Urgent)
+    if (task.question->semantics.constraintSemantics != ConstraintReading::Urgent)
       return "constraints are interleaved";
-    return likelySizesOf(task, /*isInSchedule=*/false).empty() ? "no constant gives the number of threads or copies"
-                                                               : "";
+    return likelyThreadCountConstants(task, /*isInSchedule=*/false).empty()
+               ? "no constant gives the number of threads or copies"
+               : "";
   }
 
   std::string obstacleInSchedule(const Task &task) const override {
@@ -132,18 +135,18 @@ public:
       return why;
     if (task.network && none_of(task.network->components, [](const Component &one) { return one.lts->hasError(); }))
       return "no component has ERROR";
-    return likelySizesOf(task, /*isInSchedule=*/true).empty() ? "no constant gives a large number of threads or copies"
-                                                              : "";
+    return likelyThreadCountConstants(task, /*isInSchedule=*/true).empty()
+               ? "no constant gives a large number of threads or copies"
+               : "";
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     // Use a low work limit if other engines are running, since most proofs are found quickly.
-    constexpr Work Alone = 25'000 * WorkPerMillisecond, AmongRivals = 2000 * WorkPerMillisecond;
     Budget own;
     own.inherit(budget);
-    own.limitWork(task.runsBesideOthers() ? AmongRivals : Alone);
+    own.limitWork(task.isSecondaryEngine() ? tuning::MaxViewsEngineWorkInSchedule : tuning::MaxViewsEngineWork);
     std::vector<std::string> reasons;
-    for (const Sizes &sizes : likelySizesOf(task, task.runsBesideOthers())) {
+    for (const Sizes &sizes : likelyThreadCountConstants(task, task.isSecondaryEngine())) {
       Expected<std::vector<PropertyProof>> proofs = proveAllFromSize(task, sizes, own);
       if (proofs)
         return findingOfProofs(task, sizes, std::move(*proofs));

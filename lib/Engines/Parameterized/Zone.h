@@ -22,20 +22,20 @@ public:
 
   /// Removes all symbols except Zero.
   void clear() {
-    count = 0;
+    symbolCount = 0;
     bounds.clear();
-    add();
+    addSymbol();
   }
 
-  Symbol size() const { return count; }
+  Symbol size() const { return symbolCount; }
 
   /// Adds an unconstrained symbol.
-  Symbol add() {
-    if (count == stride)
+  Symbol addSymbol() {
+    if (symbolCount == stride)
       growStride();
-    bounds.resize(size_t(count + 1) * stride, Unbounded);
-    bounds[count * stride + count] = 0;
-    return count++;
+    bounds.resize(size_t(symbolCount + 1) * stride, Unbounded);
+    bounds[symbolCount * stride + symbolCount] = 0;
+    return symbolCount++;
   }
 
   /// Returns the upper bound of a - b.
@@ -49,12 +49,12 @@ public:
     if (upperBound(b, a) < -bound)
       return false;
     const int64_t *fromB = &bounds[b * stride];
-    for (Symbol i = 0; i < count; ++i) {
+    for (Symbol i = 0; i < symbolCount; ++i) {
       int64_t *row = &bounds[i * stride];
       int64_t toB = row[a] + bound;
       if (row[a] == Unbounded || row[b] <= toB)
         continue;
-      for (Symbol j = 0; j < count; ++j)
+      for (Symbol j = 0; j < symbolCount; ++j)
         if (fromB[j] != Unbounded)
           row[j] = std::min(row[j], toB + fromB[j]);
     }
@@ -64,14 +64,14 @@ public:
 private:
   void growStride() {
     Symbol wider = stride + 4;
-    std::vector<int64_t> rows(size_t(count) * wider, Unbounded);
-    for (Symbol i = 0; i < count; ++i)
-      std::copy_n(&bounds[i * stride], count, &rows[i * wider]);
+    std::vector<int64_t> rows(size_t(symbolCount) * wider, Unbounded);
+    for (Symbol i = 0; i < symbolCount; ++i)
+      std::copy_n(&bounds[i * stride], symbolCount, &rows[i * wider]);
     bounds = std::move(rows);
     stride = wider;
   }
 
-  Symbol count = 0, stride = 12;
+  Symbol symbolCount = 0, stride = 12;
   std::vector<int64_t> bounds;
 };
 

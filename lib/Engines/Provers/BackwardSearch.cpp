@@ -2,6 +2,8 @@
 
 #include "BackwardSearch.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <deque>
@@ -16,13 +18,11 @@ class BackwardSearch {
 public:
   BackwardSearch(const BlockGraph &blockGraph, const Budget &limits, size_t mostSets)
       : blocks(blockGraph), graph(blockGraph.steps()), terms(blockGraph.terms()), budget(limits), maxSets(mostSets),
-        smt(terms), solver(smt, SearchEffort), found(graph.size()) {}
+        smt(terms), solver(smt, tuning::BackwardSearchSolverEffort), found(graph.size()) {}
 
   EngineAnswer run();
 
 private:
-  static constexpr uint64_t SearchEffort = 2'000'000;
-
   struct Open {
     uint32_t node;
     Term states;
@@ -86,7 +86,6 @@ bool BackwardSearch::enter(uint32_t node, Term states, unsigned steps) {
 }
 
 bool BackwardSearch::enterBefore(const Open &last, const BlockGraph::Edge &edge) {
-  constexpr unsigned MaxModels = 16;
   Term states = terms.andOf({blocks.factsAt(edge.from), edge.guard, blocks.before(last.states, edge)});
   if (states == terms.boolean(false))
     return true;
@@ -94,7 +93,7 @@ bool BackwardSearch::enterBefore(const Open &last, const BlockGraph::Edge &edge)
   std::vector<VariableId> used = variablesOf(states);
   copy_if(edge.inputs, std::back_inserter(inputs), [&](Term input) { return is_contained(used, input->variable()); });
   if (!inputs.empty()) {
-    Projection projection = project(smt, inputs, states, MaxModels, budget);
+    Projection projection = project(smt, inputs, states, tuning::MaxBackwardProjectionModels, budget);
     if (!projection.complete)
       return giveUp("a quantifier could not be eliminated");
     if (!projection.part)

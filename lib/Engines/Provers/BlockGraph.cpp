@@ -2,6 +2,8 @@
 
 #include "BlockGraph.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -47,9 +49,8 @@ void BlockGraph::collectEdges() {
 /// Few steps lead through the node, none of them in a circle of one, and nothing is chosen behind it: what holds there
 /// is then said without quantifiers.
 bool BlockGraph::isSuperfluous(uint32_t node) const {
-  constexpr size_t MaxOutgoing = 8;
   size_t in = incoming[node].size(), out = outgoing[node].size();
-  if (node == 0 || graph.node(node).violation || out > MaxOutgoing || in * out > in + out)
+  if (node == 0 || graph.node(node).violation || out > tuning::MaxEdgesOfBypassedNode || in * out > in + out)
     return false;
   return all_of(outgoing[node], [&](size_t edge) { return edges[edge].to != node && edges[edge].inputs.empty(); });
 }

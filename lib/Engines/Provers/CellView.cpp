@@ -2,6 +2,8 @@
 
 #include "CellView.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -13,9 +15,9 @@ CellView::CellView(const ProgramSystem &programSystem)
       nextId(static_cast<VariableId>(programSystem.variables.size())) {
   uint64_t cellCount = 0;
   for (const ProgramVariable &variable : system.variables)
-    if (variable.sort.kind == SortKind::Array && variable.sort.length <= MaxLength)
+    if (variable.sort.kind == SortKind::Array && variable.sort.length <= tuning::MaxScalarizedArrayLength)
       cellCount += variable.sort.length;
-  cutLength = cellCount <= MaxCells ? MaxLength : 0;
+  cutLength = cellCount <= tuning::MaxScalarizedArrayElements ? tuning::MaxScalarizedArrayLength : 0;
   for (auto [number, variable] : enumerate(system.variables)) {
     auto id = static_cast<VariableId>(number);
     const Sort &sort = variable.sort;

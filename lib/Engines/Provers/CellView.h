@@ -13,8 +13,6 @@ namespace tenon {
 /// theory of arrays. Longer ones stay.
 class CellView {
 public:
-  static constexpr uint64_t MaxLength = 256, MaxCells = 1024;
-
   explicit CellView(const ProgramSystem &system);
 
   /// What engines work with: variables of the system that are not cut, and cells, in the order of the system. Their ids

@@ -2,6 +2,8 @@
 
 #include "CongruenceAnalysis.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <set>
@@ -232,10 +234,9 @@ LinearLattice CongruenceAnalysis::initialState() const {
 }
 
 bool CongruenceAnalysis::run(ArrayRef<uint32_t> order, ArrayRef<Octagon> bounds) {
-  constexpr size_t MaxEntries = 4'000'000, MaxDimensions = 64;
-  constexpr unsigned MaxVisits = 80;
   states.assign(graph.size(), LinearLattice::empty(dimensions));
-  if (dimensions > MaxDimensions || graph.size() * dimensions * dimensions > MaxEntries)
+  if (dimensions > tuning::MaxCongruenceVariables ||
+      graph.size() * dimensions * dimensions > tuning::MaxCongruenceMatrixEntries)
     return false;
   std::vector<uint32_t> rank(graph.size(), 0);
   for (auto [position, node] : enumerate(order))
@@ -257,7 +258,7 @@ bool CongruenceAnalysis::run(ArrayRef<uint32_t> order, ArrayRef<Octagon> bounds)
       if (target.includes(next))
         continue;
       target.join(next);
-      if (++visits[step.target] > MaxVisits || target.isUnwieldy())
+      if (++visits[step.target] > tuning::MaxCongruenceUpdatesPerNode || target.isUnwieldy())
         target.extendAll();
       pending.emplace(rank[step.target], step.target);
     }

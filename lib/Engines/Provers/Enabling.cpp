@@ -5,14 +5,13 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Solver/Elimination.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-Term Enabling::of(const SystemStep &step) {
-  constexpr uint64_t FewValues = 64;
-  constexpr double MaxSeconds = 5;
+Term EnablingConditions::conditionOf(const SystemStep &step) {
   if (countValues(step.inputs) == 0)
     return terms.boolean(false);
   if (step.inputs.empty() || !mentionsInputs(step.guard))
@@ -20,16 +19,16 @@ Term Enabling::of(const SystemStep &step) {
   std::vector<Term> names, parts{step.guard};
   for (const StepInput &input : step.inputs) {
     names.push_back(input.name);
-    parts.push_back(input.admits(terms, input.name));
+    parts.push_back(input.boundsCondition(terms, input.name));
   }
-  auto [entry, isNew] = known.try_emplace(terms.andOf(parts));
+  auto [entry, isNew] = eliminatedGuardCache.try_emplace(terms.andOf(parts));
   if (!isNew)
     return entry->second;
-  if (countValues(step.inputs) > FewValues) {
+  if (countValues(step.inputs) > tuning::MaxEnumeratedGuardInputs) {
     Budget budget;
-    budget.limitTo(MaxSeconds);
+    budget.limitTo(tuning::MaxGuardEliminationSeconds);
     Term plain = entry->first;
-    if (expandBinders(plain, {}, terms, budget, {.arithmetic = true}))
+    if (expandBinders(plain, {}, terms, budget, {.expandsArithmetic = true}))
       return nullptr;
     return entry->second = eliminate(smt ? *smt : smt.emplace(terms), names, plain, budget);
   }

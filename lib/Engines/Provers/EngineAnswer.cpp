@@ -20,8 +20,8 @@ struct PackedAnswer {
 
 void serializeMembers(Parcel &parcel, PackedAnswer &packed) {
   EngineAnswer &plain = packed.plain;
-  parcel.serialize(plain.verdict, plain.reason, plain.isCut, plain.limit, plain.places, plain.trace, plain.sets,
-                   plain.depth, packed.boundVariables, packed.terms);
+  parcel.serialize(plain.verdict, plain.reason, plain.wasInterrupted, plain.limit, plain.controlStates, plain.trace,
+                   plain.stateSetCount, plain.depth, packed.boundVariables, packed.terms);
 }
 
 } // namespace

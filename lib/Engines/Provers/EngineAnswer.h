@@ -12,13 +12,15 @@ namespace tenon {
 struct EngineAnswer {
   Verdict verdict = Verdict::Unknown;
   std::vector<std::vector<Lemma>> lemmas; ///< If the verdict is Holds, the invariant at each node of the StepGraph.
-  std::string reason;                        ///< If the verdict is Unknown, why, and how far the engine got.
-  bool isCut = false; ///< True if the solver was interrupted, so that it may still decide with a higher effort limit.
+  std::string reason;                     ///< If the verdict is Unknown, why, and how far the engine got.
+  bool wasInterrupted =
+      false; ///< True if the solver was interrupted, so that it may still decide with a higher effort limit.
   Budget::Limit limit = Budget::Limit::None; ///< If the verdict is Unknown, the limit that the process reached.
-  /// The control state that each entry of `lemmas` belongs to. The symbolic search sets this, since it may find control states that the parent process does not know.
-  std::vector<std::vector<Location>> places = {};
+  /// The control state that each entry of `lemmas` belongs to. The symbolic search sets this, since it may find control
+  /// states that the parent process does not know.
+  std::vector<std::vector<Location>> controlStates = {};
   std::vector<uint32_t> trace = {}; ///< If the verdict is Violated, the result of SymbolicSearch::trace().
-  uint64_t sets = 0, depth = 0;
+  uint64_t stateSetCount = 0, depth = 0;
 
   /// Serializes the answer for sending to another process (Support/Parcel.h).
   std::string pack() const;

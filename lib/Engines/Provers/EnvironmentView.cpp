@@ -126,8 +126,9 @@ void EnvironmentView::Builder::addLabels() {
     if (!mayFail)
       continue;
     OpenProgram::Label label;
-    label.name =
-        (system.labels->text(next.label) + "." + failureName(mayFail->message.get(), Delivery::Undefined)).str();
+    label.name = (system.labels->text(next.label) + "." +
+                  failedValuePlaceholder(mayFail->message.get(), Delivery::ArgumentsFailed))
+                     .str();
     program.labels.push_back(std::move(label));
     labelOf.push_back(next.label);
     undefinedness.push_back(true);
@@ -185,9 +186,9 @@ void EnvironmentView::Builder::exchange(OpenProgram::Step &step, const OpenProgr
                                         const SystemStep &origin) {
   const ProgramAction &action = actionOf(origin);
   OpenProgram::Label received;
-  append_range(
-      received.values,
-      ArrayRef(label.values).slice(action.kind == ActionKind::Write ? action.sent.size() : 0, origin.inputs.size()));
+  append_range(received.values,
+               ArrayRef(label.values)
+                   .slice(action.kind == ActionKind::Write ? action.sentValues.size() : 0, origin.inputs.size()));
   receive(step, received);
   step.isReceived = received.values.size() == origin.message.size();
   for (auto [named, value] : zip(label.values, origin.message))
@@ -205,7 +206,7 @@ OpenProgram::Step EnvironmentView::Builder::openStep(const GraphStep &step, cons
   open.updates = step.updates;
   const ProgramAction &action = actionOf(origin);
   bool isWrite = action.kind == ActionKind::Write;
-  bool isUndefined = origin.delivery == Delivery::Undefined;
+  bool isUndefined = origin.delivery == Delivery::ArgumentsFailed;
   open.label = labelFor(action, isUndefined);
   if (open.label == OpenProgram::Silent || program.labels[open.label].values.empty())
     return open;
@@ -213,7 +214,7 @@ OpenProgram::Step EnvironmentView::Builder::openStep(const GraphStep &step, cons
   if (action.message)
     exchange(open, label, origin);
   else if (isWrite)
-    send(open, label, action.sent.front());
+    send(open, label, action.sentValues.front());
   else if (action.kind == ActionKind::Event)
     open.isReceived = true;
   else
@@ -264,7 +265,7 @@ void EnvironmentView::Builder::run() {
   for (uint32_t number = 0; number < graph.size(); ++number) {
     const GraphNode &node = graph.node(number);
     OpenProgram::Place &place = program.places.emplace_back();
-    place.name = shownPlace(system, node.place);
+    place.name = describeLocationsForUser(system, node.place);
     place.isError = node.violation != nullptr;
     place.isRelevant = node.isRelevant;
   }
@@ -279,7 +280,7 @@ std::string EnvironmentView::Builder::text(Term term) const {
       return value->second;
     if (id >= system.variables.size())
       return "?" + std::to_string(id);
-    return system.components.size() == 1 ? shownColumn(system.variables[id]) : shownColumn(system, id);
+    return system.components.size() == 1 ? displayNameOfColumn(system.variables[id]) : displayNameOfColumn(system, id);
   });
 }
 

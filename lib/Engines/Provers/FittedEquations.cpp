@@ -8,6 +8,7 @@
 #include "FittedEquations.h"
 
 #include "tenon/Core/Program/LinearForm.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -16,20 +17,20 @@ namespace tenon {
 namespace {
 
 constexpr int64_t FittingPrime = 2147483647;
-constexpr size_t MostProducts = 80;
 
 struct Monomial {
   SmallVector<size_t, 4> factors; ///< The indices of its factors, in ascending order.
   Term term;
-  std::vector<int64_t> values;
+  std::vector<int64_t> valueInSample;
 };
 
 class ColumnBasis {
 public:
-  /// Adds the column of values of monomial `number`. If it is linearly dependent on the earlier columns, returns the coefficients of a linear combination of the monomials that is 0 in all states.
+  /// Adds the column of values of monomial `number`. If it is linearly dependent on the earlier columns, returns the
+  /// coefficients of a linear combination of the monomials that is 0 in all states.
   std::optional<std::vector<int64_t>> add(std::vector<int64_t> column, size_t number) {
     size_t height = column.size();
-    column.resize(height + MostProducts);
+    column.resize(height + tuning::MaxFittedMonomials);
     column[height + number] = 1;
     for (const auto &[pivot, earlier] : columns)
       if (int64_t factor = column[pivot])
@@ -63,13 +64,13 @@ private:
 
 /// Builds an equation from coefficients modulo the prime, scaled by the least factor that makes all of them small.
 /// Returns null if there is no such factor.
-static Term smallEquation(ArrayRef<int64_t> coefficients, ArrayRef<Monomial> products, TermContext &terms) {
-  constexpr int64_t LargestMultiple = 60, LargestCoefficient = 1 << 16;
-  for (int64_t multiple = 1; multiple <= LargestMultiple; ++multiple) {
+static Term equationWithSmallCoefficients(ArrayRef<int64_t> coefficients, ArrayRef<Monomial> products,
+                                          TermContext &terms) {
+  for (int64_t multiple = 1; multiple <= tuning::MaxFittedEquationScale; ++multiple) {
     auto scaled = [&](int64_t value) {
       return (value * multiple + FittingPrime / 2) % FittingPrime - FittingPrime / 2;
     };
-    if (any_of(coefficients, [&](int64_t value) { return std::abs(scaled(value)) > LargestCoefficient; }))
+    if (any_of(coefficients, [&](int64_t value) { return std::abs(scaled(value)) > tuning::MaxFittedCoefficient; }))
       continue;
     Term sides[] = {terms.integer(0), terms.integer(0)};
     for (auto [coefficient, product] : zip(coefficients, products)) {
@@ -82,7 +83,6 @@ static Term smallEquation(ArrayRef<int64_t> coefficients, ArrayRef<Monomial> pro
 }
 
 std::vector<Term> fitEquations(const StepGraph &graph, ArrayRef<Term> factors, ArrayRef<SampledState> states) {
-  constexpr size_t SpareStates = 4, HighestDegree = 6;
   TermContext &terms = graph.terms();
   std::vector<std::vector<int64_t>> values(factors.size());
   for (auto [factor, column] : zip(factors, values))
@@ -94,23 +94,24 @@ std::vector<Term> fitEquations(const StepGraph &graph, ArrayRef<Term> factors, A
   std::vector<Monomial> taken, solved;
   std::deque<Monomial> pending{{{}, terms.integer(1), std::vector<int64_t>(states.size(), 1)}};
   ColumnBasis basis;
-  for (; !pending.empty() && taken.size() < MostProducts && basis.rank() + SpareStates < states.size();
+  for (; !pending.empty() && taken.size() < tuning::MaxFittedMonomials &&
+         basis.rank() + tuning::MinSurplusSamplesForFit < states.size();
        pending.pop_front()) {
     const Monomial &product = pending.front();
     if (any_of(solved, [&](const Monomial &part) { return std::ranges::includes(product.factors, part.factors); }))
       continue;
     taken.push_back(product);
-    if (std::optional<std::vector<int64_t>> coefficients = basis.add(product.values, taken.size() - 1)) {
-      equations.push_back(smallEquation(*coefficients, taken, terms));
+    if (std::optional<std::vector<int64_t>> coefficients = basis.add(product.valueInSample, taken.size() - 1)) {
+      equations.push_back(equationWithSmallCoefficients(*coefficients, taken, terms));
       solved.push_back(product);
       continue;
     }
     size_t first = product.factors.empty() ? 0 : product.factors.back();
-    for (size_t next = first; next < factors.size() && product.factors.size() < HighestDegree; ++next) {
+    for (size_t next = first; next < factors.size() && product.factors.size() < tuning::MaxFittedDegree; ++next) {
       Monomial &longer = pending.emplace_back(product);
       longer.factors.push_back(next);
       longer.term = terms.multiply(longer.term, factors[next]);
-      for (auto [value, factor] : zip(longer.values, values[next]))
+      for (auto [value, factor] : zip(longer.valueInSample, values[next]))
         value = value * factor % FittingPrime;
     }
   }

@@ -7,7 +7,8 @@
 
 namespace tenon {
 
-/// Returns polynomial equations over `factors` that seem to hold in all `states`, with small coefficients and low degrees. No equation is a multiple of an earlier one. They are computed modulo a prime, so they are only guesses.
+/// Returns polynomial equations over `factors` that seem to hold in all `states`, with small coefficients and low
+/// degrees. No equation is a multiple of an earlier one. They are computed modulo a prime, so they are only guesses.
 std::vector<Term> fitEquations(const StepGraph &graph, llvm::ArrayRef<Term> factors,
                                llvm::ArrayRef<SampledState> states);
 

@@ -1,12 +1,15 @@
 //===- GuessCheck.cpp - Finds the inductive subset of the guesses ---------===//
 //
-// The solver sees no quantifiers. A candidate invariant about all indices of an array is proved for one arbitrary index. As a premise, it is instantiated at that index and at the indices where the step reads an array.
+// The solver sees no quantifiers. A candidate invariant about all indices of an array is proved for one arbitrary
+// index. As a premise, it is instantiated at that index and at the indices where the step reads an array.
 //
 //===----------------------------------------------------------------------===//
 
 #include "GuessCheck.h"
 
 #include "Guesses.h"
+
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SetVector.h"
 
@@ -21,17 +24,16 @@ namespace {
 class GuessChecker {
 public:
   GuessChecker(const StepGraph &graph, NodeLemmas facts, const Budget &budget)
-      : graph(graph), terms(graph.terms()), budget(budget), smt(terms), solver(smt, Effort), known(std::move(facts)) {}
+      : graph(graph), terms(graph.terms()), budget(budget), smt(terms),
+        solver(smt, tuning::GuessedInvariantSolverEffort), provenLemmas(std::move(facts)) {}
 
   EngineAnswer run();
 
 private:
-  static constexpr uint64_t Effort = 100'000;
-
-  Term after(const GraphStep &step, Term term) const;
+  Term valueAfterStep(const GraphStep &step, Term term) const;
   std::vector<Term> premises(ArrayRef<Lemma> lemmas, const GraphStep &step) const;
-  void dropBroken(const GraphStep &step, Term premise);
-  void keepInvariants(NodeLemmas group);
+  void dropRefutedGuesses(const GraphStep &step, Term premise);
+  void addInductiveSubset(NodeLemmas group);
   bool excludesViolations();
   NodeLemmas neededLemmas();
 
@@ -40,12 +42,12 @@ private:
   const Budget &budget;
   SmtContext smt;
   SmtSolver solver;
-  NodeLemmas known, guesses;
+  NodeLemmas provenLemmas, guesses;
 };
 
 } // namespace
 
-Term GuessChecker::after(const GraphStep &step, Term term) const {
+Term GuessChecker::valueAfterStep(const GraphStep &step, Term term) const {
   return terms.substitute(term, [&](VariableId id) {
     const auto *update = find_if(step.updates, [&](const auto &one) { return one.first == id; });
     return update == step.updates.end() ? nullptr : update->second;
@@ -77,12 +79,13 @@ std::vector<Term> GuessChecker::premises(ArrayRef<Lemma> lemmas, const GraphStep
   return all;
 }
 
-/// Drops each candidate invariant of the step's target node that may be false after the step. One solver model refutes many candidates at once. If the solver gives up, each candidate is checked separately.
-void GuessChecker::dropBroken(const GraphStep &step, Term premise) {
+/// Drops each candidate invariant of the step's target node that may be false after the step. One solver model refutes
+/// many candidates at once. If the solver gives up, each candidate is checked separately.
+void GuessChecker::dropRefutedGuesses(const GraphStep &step, Term premise) {
   std::vector<Lemma> &open = guesses[step.target];
   DenseMap<Term, Term> claims;
   for (const Lemma &guess : open)
-    claims[guess.condition] = after(step, guess.condition);
+    claims[guess.condition] = valueAfterStep(step, guess.condition);
   auto claimOf = [&](const Lemma &guess) { return claims.lookup(guess.condition); };
   solver.push();
   solver.add(terms.andOf({premise, step.guard}));
@@ -107,11 +110,11 @@ void GuessChecker::dropBroken(const GraphStep &step, Term premise) {
   solver.pop();
 }
 
-void GuessChecker::keepInvariants(NodeLemmas group) {
+void GuessChecker::addInductiveSubset(NodeLemmas group) {
   guesses = std::move(group);
   std::set<uint32_t> pending;
   for (uint32_t node = 0; node < graph.size(); ++node) {
-    auto isKnown = [&](Term condition) { return is_contained(known[node], Lemma{{}, condition}); };
+    auto isKnown = [&](Term condition) { return is_contained(provenLemmas[node], Lemma{{}, condition}); };
     erase_if(guesses[node], [&](const Lemma &guess) {
       Term whole = guess.condition;
       return isKnown(terms.boolean(false)) || isKnown(whole) ||
@@ -119,18 +122,19 @@ void GuessChecker::keepInvariants(NodeLemmas group) {
     });
     pending.insert(node);
   }
-  dropBroken(graph.initialStep(), terms.boolean(true));
+  dropRefutedGuesses(graph.initialStep(), terms.boolean(true));
   while (!pending.empty()) {
     uint32_t node = pending.extract(pending.begin()).value();
     for (const GraphStep &step : graph.node(node).steps) {
       size_t before = guesses[step.target].size();
       if (before != 0)
-        dropBroken(step, terms.andOf(premises(to_vector(concat<Lemma>(known[node], guesses[node])), step)));
+        dropRefutedGuesses(step,
+                           terms.andOf(premises(to_vector(concat<Lemma>(provenLemmas[node], guesses[node])), step)));
       if (guesses[step.target].size() != before)
         pending.insert(step.target);
     }
   }
-  for (auto [lemmas, kept] : zip(known, guesses))
+  for (auto [lemmas, kept] : zip(provenLemmas, guesses))
     append_range(lemmas, kept);
 }
 
@@ -139,9 +143,9 @@ bool GuessChecker::excludesViolations() {
     for (const GraphStep &step : graph.node(node).steps) {
       if (!graph.node(step.target).violation)
         continue;
-      ArrayRef<Term> ways = step.guard->op() == TermOp::Or ? step.guard->operands() : ArrayRef(step.guard);
-      for (Term way : ways)
-        if (solver.checkWith(premises(known[node], step), way, budget) != SmtAnswer::Unsatisfiable)
+      ArrayRef<Term> disjuncts = step.guard->op() == TermOp::Or ? step.guard->operands() : ArrayRef(step.guard);
+      for (Term disjunct : disjuncts)
+        if (solver.checkWith(premises(provenLemmas[node], step), disjunct, budget) != SmtAnswer::Unsatisfiable)
           return false;
     }
   return !graph.node(0).violation;
@@ -160,9 +164,10 @@ NodeLemmas GuessChecker::neededLemmas() {
   auto support = [&](uint32_t node, const GraphStep &step) {
     Term claim = terms.andOf(to_vector(map_range(needed[step.target], std::mem_fn(&Lemma::condition))));
     solver.push();
-    solver.add(terms.andOf({terms.andOf(premises(needed[node], step)), step.guard, terms.notOf(after(step, claim))}));
-    bool hasCore = solver.check(premises(known[node], step), budget) == SmtAnswer::Unsatisfiable;
-    for (auto [i, lemma] : enumerate(known[node]))
+    solver.add(
+        terms.andOf({terms.andOf(premises(needed[node], step)), step.guard, terms.notOf(valueAfterStep(step, claim))}));
+    bool hasCore = solver.check(premises(provenLemmas[node], step), budget) == SmtAnswer::Unsatisfiable;
+    for (auto [i, lemma] : enumerate(provenLemmas[node]))
       if ((!hasCore || is_contained(solver.core(), i)) && !is_contained(needed[node], lemma)) {
         needed[node].push_back(lemma);
         pending.insert(node);
@@ -173,7 +178,7 @@ NodeLemmas GuessChecker::neededLemmas() {
     uint32_t target = pending.extract(std::prev(pending.end())).value();
     for (uint32_t node = 0; node < graph.size(); ++node)
       for (const GraphStep &step : graph.node(node).steps)
-        if (step.target == target && needed[node].size() < known[node].size())
+        if (step.target == target && needed[node].size() < provenLemmas[node].size())
           support(node, step);
   }
   return needed;
@@ -183,7 +188,7 @@ EngineAnswer GuessChecker::run() {
   for (NodeLemmas &group : guessLemmas(graph, budget)) {
     if (all_of(group, [](const std::vector<Lemma> &lemmas) { return lemmas.empty(); }))
       continue;
-    keepInvariants(std::move(group));
+    addInductiveSubset(std::move(group));
     if (excludesViolations())
       return {Verdict::Holds, neededLemmas(), ""};
   }

@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// Guesses invariants by guessLemmas(), keeps the inductive ones, and adds them to the known `facts`. The verdict is Holds if together they exclude all violations. The graph must be fully expanded.
+/// Guesses invariants by guessLemmas(), keeps the inductive ones, and adds them to the known `facts`. The verdict is
+/// Holds if together they exclude all violations. The graph must be fully expanded.
 EngineAnswer checkGuesses(const StepGraph &graph, NodeLemmas facts, const Budget &budget);
 
 } // namespace tenon

@@ -4,11 +4,11 @@
 
 #include "SolverProofs.h"
 #include "tenon/Support/Host/Worker.h"
+#include "tenon/Support/Tuning.h"
 
 namespace tenon {
 
 ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const Budget &budget) {
-  constexpr size_t MostPlaces = 500;
   Task task{.aim = SafetyAim{/*wantError=*/true, /*wantDeadlock=*/false}, .programs = &system};
   if (hasWorkers())
     task.scheduling.startWorker = Worker::start;
@@ -17,7 +17,7 @@ ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const
   if (!proofs.isGraphComplete())
     return {};
   ProgramAnswer answer = proofs.analyzeIntervals();
-  if (answer.verdict == Verdict::Holds || proofs.placeCount() > MostPlaces)
+  if (answer.verdict == Verdict::Holds || proofs.controlStateCount() > tuning::MaxControlStatesForGuessing)
     return answer;
   answer = proofs.guessAndCheck();
   answer.engine.reset();

@@ -4,6 +4,7 @@
 
 #include "FittedEquations.h"
 #include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SetVector.h"
 
@@ -31,63 +32,63 @@ static bool isHugeNumber(Term term) {
 
 namespace {
 
-class Guesser {
+class InvariantGuesser {
 public:
-  Guesser(const StepGraph &graph, const Budget &budget)
+  InvariantGuesser(const StepGraph &graph, const Budget &budget)
       : graph(graph), terms(graph.terms()), samples(sampleStates(graph, budget)) {}
 
   std::vector<NodeLemmas> run();
 
 private:
-  static constexpr size_t MostNumbers = 10, MostConstants = 6, MostCases = 40;
-
-  void collect(const GraphStep &step);
+  void collectTermsOfStep(const GraphStep &step);
   void collectComparison(Term comparison);
-  void collectProperty(Term property, Term index);
+  void collectElementProperty(Term property, Term index);
   bool isLiveAt(uint32_t node, Term term) const;
-  std::vector<Term> numbersAt(uint32_t node) const;
-  std::vector<Term> surviving(uint32_t node, std::vector<Term> guesses) const;
+  std::vector<Term> liveIntegersAt(uint32_t node) const;
+  std::vector<Term> filterBySamples(uint32_t node, std::vector<Term> guesses) const;
   std::vector<Term> simpleGuesses(uint32_t node) const;
-  std::vector<Term> alternatives(uint32_t node) const;
+  std::vector<Term> disjunctiveGuesses(uint32_t node) const;
   std::vector<Lemma> guessesOnArrays(uint32_t node) const;
 
   const StepGraph &graph;
   TermContext &terms;
   std::vector<std::vector<SampledState>> samples;
-  Term position = terms.variable(graph.firstFree(), Sort::integer());
+  Term quantifiedIndex = terms.variable(graph.firstFree(), Sort::integer());
   SetVector<Term> constants, remainders;
-  SetVector<Term> cases;      ///< The comparisons in the system, and their negations.
-  SetVector<Term> conditions; ///< The comparisons as `<=` in both directions, also relaxed by 1, and the equations that were fitted to the samples.
-  SetVector<Term> properties; ///< Conditions on the array element at `quantifiedIndex`, taken from the system's stores to and tests of array elements.
+  SetVector<Term> comparisons;       ///< The comparisons in the system, and their negations.
+  SetVector<Term> derivedConditions; ///< The comparisons as `<=` in both directions, also relaxed by 1, and the
+                                     ///< equations that were fitted to the samples.
+  SetVector<Term> elementProperties; ///< Conditions on the array element at `quantifiedIndex`, taken from the system's
+                                     ///< stores to and tests of array elements.
 };
 
 } // namespace
 
-void Guesser::collectProperty(Term property, Term index) {
+void InvariantGuesser::collectElementProperty(Term property, Term index) {
   for (Term counter : variableTermsOf(index))
-    if (counter->sort() == position->sort())
-      properties.insert(
-          terms.substitute(property, [&](VariableId id) { return id == counter->variable() ? position : nullptr; }));
+    if (counter->sort() == quantifiedIndex->sort())
+      elementProperties.insert(terms.substitute(
+          property, [&](VariableId id) { return id == counter->variable() ? quantifiedIndex : nullptr; }));
 }
 
-void Guesser::collectComparison(Term comparison) {
+void InvariantGuesser::collectComparison(Term comparison) {
   if (readsArray(comparison)) {
     for (Term part : subtermsOf(comparison))
       if (part->op() == TermOp::Select)
         for (Term property : {comparison, terms.notOf(comparison)})
-          collectProperty(property, part->operand(1));
+          collectElementProperty(property, part->operand(1));
     return;
   }
-  cases.insert(comparison);
-  cases.insert(terms.notOf(comparison));
+  comparisons.insert(comparison);
+  comparisons.insert(terms.notOf(comparison));
   // Also relax each comparison by 1, because a loop ends just past the values that satisfy its condition.
   for (unsigned side : {0U, 1U})
     for (int64_t slack : {0, 1})
-      conditions.insert(
+      derivedConditions.insert(
           terms.lessEqual(comparison->operand(side), terms.add(comparison->operand(1 - side), terms.integer(slack))));
 }
 
-void Guesser::collect(const GraphStep &step) {
+void InvariantGuesser::collectTermsOfStep(const GraphStep &step) {
   SmallVector<Term> roots{step.guard};
   append_range(roots, make_second_range(step.updates));
   for (Term root : roots)
@@ -98,39 +99,39 @@ void Guesser::collect(const GraphStep &step) {
       if (compares && term->operand(0)->sort() == Sort::integer())
         collectComparison(term);
       else if (term->op() == TermOp::Store)
-        collectProperty(terms.equal(terms.select(term->operand(0), term->operand(1)), term->operand(2)),
-                        term->operand(1));
+        collectElementProperty(terms.equal(terms.select(term->operand(0), term->operand(1)), term->operand(2)),
+                               term->operand(1));
       else if (term->sort() != Sort::integer())
         continue;
-      else if (isConstant(term) && abs(term->constant().numerator) > 1 && constants.size() < MostConstants)
+      else if (isConstant(term) && abs(term->constant().numerator) > 1 &&
+               constants.size() < tuning::MaxConstantsInGuesses)
         constants.insert(term);
       else if (term->op() == TermOp::Remainder && isConstant(term->operand(1)) && !readsArray(term))
         remainders.insert(term);
     }
 }
 
-bool Guesser::isLiveAt(uint32_t node, Term term) const {
+bool InvariantGuesser::isLiveAt(uint32_t node, Term term) const {
   return all_of(variablesOf(term), [&](VariableId id) {
-    return id == position->variable() ||
+    return id == quantifiedIndex->variable() ||
            (id < graph.view().firstFree() && graph.node(node).live.test(static_cast<unsigned>(graph.positionOf(id))));
   });
 }
 
-std::vector<Term> Guesser::numbersAt(uint32_t node) const {
+std::vector<Term> InvariantGuesser::liveIntegersAt(uint32_t node) const {
   std::vector<Term> numbers;
   for (unsigned live : graph.node(node).live.set_bits()) {
     const CellView::Variable &variable = graph.view().variables()[live];
-    if (variable.term->sort() == Sort::integer() && !variable.element && numbers.size() < MostNumbers)
+    if (variable.term->sort() == Sort::integer() && !variable.element && numbers.size() < tuning::MaxVariablesInGuesses)
       numbers.push_back(variable.term);
   }
   return numbers;
 }
 
 /// Returns the guesses whose variables are live at a node, and that its sampled states do not refute.
-std::vector<Term> Guesser::surviving(uint32_t node, std::vector<Term> guesses) const {
-  constexpr size_t FewSamples = 48;
+std::vector<Term> InvariantGuesser::filterBySamples(uint32_t node, std::vector<Term> guesses) const {
   erase_if(guesses, [&](Term guess) { return guess == terms.boolean(true) || !isLiveAt(node, guess); });
-  for (size_t i = 0; i < samples[node].size(); i += 1 + samples[node].size() / FewSamples) {
+  for (size_t i = 0; i < samples[node].size(); i += 1 + samples[node].size() / tuning::MaxSamplesToFilterGuesses) {
     auto valueOf = [&](VariableId id) {
       Term value = samples[node][i][graph.positionOf(id)];
       return DataValue{value->sort(), {value->constant()}};
@@ -141,10 +142,10 @@ std::vector<Term> Guesser::surviving(uint32_t node, std::vector<Term> guesses) c
   return guesses;
 }
 
-std::vector<Term> Guesser::simpleGuesses(uint32_t node) const {
-  SetVector<Term> guesses = conditions;
-  guesses.set_union(cases);
-  std::vector<Term> numbers = numbersAt(node);
+std::vector<Term> InvariantGuesser::simpleGuesses(uint32_t node) const {
+  SetVector<Term> guesses = derivedConditions;
+  guesses.set_union(comparisons);
+  std::vector<Term> numbers = liveIntegersAt(node);
   Term one = terms.integer(1);
   for (Term x : numbers) {
     guesses.insert(terms.lessEqual(terms.integer(0), x));
@@ -161,56 +162,57 @@ std::vector<Term> Guesser::simpleGuesses(uint32_t node) const {
       }
     }
   }
-  return surviving(node, {guesses.begin(), guesses.end()});
+  return filterBySamples(node, {guesses.begin(), guesses.end()});
 }
 
 /// Returns disjunctions of two conditions, as needed for a loop that has phases, or that may not have iterated yet.
-std::vector<Term> Guesser::alternatives(uint32_t node) const {
-  SetVector<Term> all = cases;
-  for (Term number : numbersAt(node))
+std::vector<Term> InvariantGuesser::disjunctiveGuesses(uint32_t node) const {
+  SetVector<Term> all = comparisons;
+  for (Term number : liveIntegersAt(node))
     all.insert(terms.equal(number, terms.integer(0)));
-  all.set_union(conditions);
+  all.set_union(derivedConditions);
   all.remove_if([&](Term one) { return !isLiveAt(node, one) || multipliesVariables(one); });
-  ArrayRef<Term> chosen = all.getArrayRef().take_front(MostCases);
+  ArrayRef<Term> chosen = all.getArrayRef().take_front(tuning::MaxConditionsInGuesses);
   std::vector<Term> pairs;
   for (auto [i, first] : enumerate(chosen))
     for (Term second : chosen.take_front(i))
       if (variablesOf(first) != variablesOf(second))
         pairs.push_back(terms.orOf({second, first}));
-  return surviving(node, std::move(pairs));
+  return filterBySamples(node, std::move(pairs));
 }
 
-std::vector<Lemma> Guesser::guessesOnArrays(uint32_t node) const {
-  std::vector<Term> numbers = numbersAt(node), spans;
+std::vector<Lemma> InvariantGuesser::guessesOnArrays(uint32_t node) const {
+  std::vector<Term> numbers = liveIntegersAt(node), spans;
   for (Term end : concat<const Term>(numbers, constants)) {
     for (int64_t begin : {0, 1})
-      spans.push_back(terms.andOf({terms.lessEqual(terms.integer(begin), position), terms.less(position, end)}));
+      spans.push_back(
+          terms.andOf({terms.lessEqual(terms.integer(begin), quantifiedIndex), terms.less(quantifiedIndex, end)}));
     for (Term begin : numbers)
       if (begin != end)
-        for (Term isBehind : {terms.lessEqual(begin, position), terms.less(begin, position)})
-          spans.push_back(terms.andOf({isBehind, terms.less(position, end)}));
+        for (Term isBehind : {terms.lessEqual(begin, quantifiedIndex), terms.less(begin, quantifiedIndex)})
+          spans.push_back(terms.andOf({isBehind, terms.less(quantifiedIndex, end)}));
   }
   std::vector<Lemma> guesses;
-  for (Term property : properties.getArrayRef().take_front(MostCases))
+  for (Term property : elementProperties.getArrayRef().take_front(tuning::MaxConditionsInGuesses))
     if (isLiveAt(node, property))
       for (Term span : spans)
-        guesses.push_back({{position}, terms.implies(span, property)});
+        guesses.push_back({{quantifiedIndex}, terms.implies(span, property)});
   return guesses;
 }
 
-std::vector<NodeLemmas> Guesser::run() {
+std::vector<NodeLemmas> InvariantGuesser::run() {
   std::vector<uint32_t> nodes;
   for (uint32_t node = 0; node < graph.size(); ++node)
     if (graph.node(node).isRelevant && !graph.node(node).violation)
       nodes.push_back(node);
   for (uint32_t node : nodes)
     for (const GraphStep &step : graph.node(node).steps)
-      collect(step);
+      collectTermsOfStep(step);
   // Try the equations that were fitted at one node at all nodes, since the random runs may never get past a long loop.
   for (uint32_t node : nodes) {
-    std::vector<Term> factors = numbersAt(node);
+    std::vector<Term> factors = liveIntegersAt(node);
     copy_if(remainders, std::back_inserter(factors), [&](Term rest) { return isLiveAt(node, rest); });
-    conditions.set_union(fitEquations(graph, factors, samples[node]));
+    derivedConditions.set_union(fitEquations(graph, factors, samples[node]));
   }
   NodeLemmas linear(graph.size()), onArrays(graph.size()), paired(graph.size()), nonlinear(graph.size());
   for (uint32_t node : nodes) {
@@ -218,14 +220,14 @@ std::vector<NodeLemmas> Guesser::run() {
       (multipliesVariables(guess) ? nonlinear : linear)[node].push_back({{}, guess});
     onArrays[node] = guessesOnArrays(node);
     paired[node] = linear[node];
-    for (Term guess : alternatives(node))
+    for (Term guess : disjunctiveGuesses(node))
       paired[node].push_back({{}, guess});
   }
   return {linear, onArrays, paired, nonlinear};
 }
 
 std::vector<NodeLemmas> guessLemmas(const StepGraph &graph, const Budget &budget) {
-  return Guesser(graph, budget).run();
+  return InvariantGuesser(graph, budget).run();
 }
 
 } // namespace tenon

@@ -7,7 +7,9 @@
 
 namespace tenon {
 
-/// Returns groups of candidate invariants for each node of a fully expanded graph. Each group is harder for the solver than the earlier ones, and its proof may need them. All quantified candidates bind the variable StepGraph::firstFree().
+/// Returns groups of candidate invariants for each node of a fully expanded graph. Each group is harder for the solver
+/// than the earlier ones, and its proof may need them. All quantified candidates bind the variable
+/// StepGraph::firstFree().
 std::vector<NodeLemmas> guessLemmas(const StepGraph &graph, const Budget &budget);
 
 } // namespace tenon

@@ -100,7 +100,7 @@ EngineAnswer solveBySpacer(const BlockGraph &blocks, bool quantifiers, uint64_t 
     break;
   case SmtAnswer::Unknown:
     answer.reason = found.reason;
-    answer.isCut = found.isCut;
+    answer.wasInterrupted = found.isCut;
     break;
   }
   return answer;

@@ -2,6 +2,8 @@
 
 #include "IntervalAnalysis.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallPtrSet.h"
@@ -11,9 +13,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-static constexpr size_t MaxRelational = 24;
-static constexpr size_t MaxEntries = 40'000'000;
 
 static bool isScalar(Term variable) {
   return variable->sort().kind != SortKind::Array;
@@ -46,9 +45,11 @@ static std::vector<Term> dimensionsOf(const StepGraph &graph) {
 
 IntervalAnalysis::IntervalAnalysis(const StepGraph &stepGraph, const Budget &budget)
     : graph(stepGraph), mayGoOn([&budget, width = Work(stepGraph.view().variables().size())] {
-        return budget.spend(20'000 + 200 * width * std::min<Work>(width, MaxRelational)) == Budget::Limit::None;
+        return budget.spend(20'000 + 200 * width * std::min<Work>(width, tuning::MaxOctagonVariables)) ==
+               Budget::Limit::None;
       }),
-      meaning(stepGraph.terms(), dimensionsOf(stepGraph), dimensionsOf(stepGraph).size() <= MaxRelational, mayGoOn) {}
+      meaning(stepGraph.terms(), dimensionsOf(stepGraph), dimensionsOf(stepGraph).size() <= tuning::MaxOctagonVariables,
+              mayGoOn) {}
 
 //===----------------------------------------------------------------------===//
 // Preparation
@@ -203,7 +204,6 @@ Octagon IntervalAnalysis::after(const Octagon &state, const GraphStep &step) con
 //===----------------------------------------------------------------------===//
 
 bool IntervalAnalysis::ascend() {
-  constexpr unsigned PreciseVisits = 3;
   std::vector<unsigned> visits(graph.size(), 0);
   std::set<std::pair<uint32_t, uint32_t>> pending; // (rank, node)
   states[0] = initialState();
@@ -222,7 +222,7 @@ bool IntervalAnalysis::ascend() {
       Octagon &target = states[step.target];
       if (target.includes(next))
         continue;
-      if (isHead.test(step.target) && ++visits[step.target] > PreciseVisits) {
+      if (isHead.test(step.target) && ++visits[step.target] > tuning::OctagonJoinsBeforeWidening) {
         Octagon joined = target;
         joined.join(next);
         target.widen(joined, thresholds);
@@ -267,7 +267,7 @@ bool IntervalAnalysis::descend() {
 bool IntervalAnalysis::run() {
   if (!graph.isComplete())
     return false;
-  if (graph.size() * Octagon::entryCount(meaning.shape()) > MaxEntries)
+  if (graph.size() * Octagon::entryCount(meaning.shape()) > tuning::MaxOctagonMatrixEntries)
     return false;
   order();
   collectThresholds();

@@ -5,6 +5,7 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Solver/Smt.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -41,14 +42,14 @@ private:
   std::optional<std::string> example(Term condition, const Constraints &constraints, const ProgramLocation &location);
   SmtAnswer tryValues(Term condition, ArrayRef<Term> variables, std::optional<std::vector<DataValue>> &values) const;
   Diagnostic &report(SMRange range, const Twine &message) {
-    isRight &= monitor.partial;
-    return monitor.partial ? diagnostics.warning(Warning::UncoveredValues, range, message)
-                           : diagnostics.error(range, message);
+    isRight &= monitor.isObserver;
+    return monitor.isObserver ? diagnostics.warning(Warning::UncoveredValues, range, message)
+                              : diagnostics.error(range, message);
   }
   /// An observer may wait, but a gap in the constraints of a property would stop the runs that reach it.
   void reportUndecided(SMRange range, const Twine &message) {
-    isRight &= monitor.partial || diagnostics.allows(Warning::UncoveredValues, range);
-    if (monitor.partial)
+    isRight &= monitor.isObserver || diagnostics.allows(Warning::UncoveredValues, range);
+    if (monitor.isObserver)
       diagnostics.warning(Warning::UncoveredValues, range, message);
     else
       diagnostics.refuse(Warning::UncoveredValues, range, message).note("`[else]` stands for all other cases");
@@ -70,7 +71,6 @@ private:
 /// Takes the place of the solver where the variables have few values.
 SmtAnswer ConstraintChecker::tryValues(Term condition, ArrayRef<Term> variables,
                                        std::optional<std::vector<DataValue>> &values) const {
-  constexpr uint64_t FewValues = 1 << 16;
   std::vector<StepInput> inputs;
   for (Term variable : variables)
     inputs.emplace_back().name = variable;
@@ -79,7 +79,7 @@ SmtAnswer ConstraintChecker::tryValues(Term condition, ArrayRef<Term> variables,
       inputs.emplace_back().name = variable;
   for (StepInput &input : inputs)
     input.narrowTo(system.variables[input.name->variable()]);
-  if (countValues(inputs) > FewValues)
+  if (countValues(inputs) > tuning::MaxEnumeratedMonitorValues)
     return SmtAnswer::Unknown;
   forEachValue(inputs, [&](ArrayRef<DataValue> row) {
     auto valueOf = [&](VariableId id) {
@@ -110,7 +110,7 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
   }
   // If it cannot be written out, the solver gets it as it is, and says that it is too hard.
   Term whole = terms.andOf(parts), plain = whole;
-  bool isPlain = !expandBinders(plain, system.variables, terms, budget, {.arithmetic = true});
+  bool isPlain = !expandBinders(plain, system.variables, terms, budget, {.expandsArithmetic = true});
   solver.push();
   solver.add(isPlain ? plain : whole);
   SmtAnswer answer = solver.check(budget);
@@ -129,7 +129,8 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
   std::vector<std::string> texts;
   for (auto [number, id] : enumerate(ids))
     if (values)
-      texts.push_back(system.variables[id].name + " = " + printValue((*values)[number], system.variables[id].item));
+      texts.push_back(system.variables[id].name + " = " +
+                      printValue((*values)[number], system.variables[id].elementType));
   return texts.empty() ? "any values" : join(texts, ", ");
 }
 
@@ -144,8 +145,8 @@ void ConstraintChecker::checkGap(const ProgramLocation &location, const Constrai
   report(location.range, Twine(isSingle ? "the constraint" : "the constraints") + ofState(location) + " " +
                              (isSingle ? "does" : "do") + " not cover all cases")
       .note((isSingle ? "it does not hold with " : "none holds with ") + *values)
-      .note(monitor.partial ? "the observer waits there until one holds; `[else]` stands for all other cases"
-                            : "`[else]` stands for all other cases");
+      .note(monitor.isObserver ? "the observer waits there until one holds; `[else]` stands for all other cases"
+                               : "`[else]` stands for all other cases");
 }
 
 void ConstraintChecker::checkOverlaps(const ProgramLocation &location, const Constraints &constraints) {
@@ -168,7 +169,7 @@ void ConstraintChecker::checkOverlaps(const ProgramLocation &location, const Con
 /// there.
 bool ConstraintChecker::findCircle(Location start, Constraints &path) {
   const Program &program = monitor.program;
-  for (const ProgramTransition &transition : program.from(path.empty() ? start : path.back()->to)) {
+  for (const ProgramTransition &transition : program.transitionsFrom(path.empty() ? start : path.back()->to)) {
     Location to = transition.to;
     bool isSeen = to != start && any_of(path, [to](const ProgramTransition *t) { return t->from == to; });
     if (transition.action.kind != ActionKind::Constraint || to == ErrorLocation || to == program.initial ||
@@ -197,13 +198,13 @@ bool ConstraintChecker::run() {
   const Program &program = monitor.program;
   for (Location number = 0; number < program.locations.size(); ++number) {
     Constraints constraints;
-    for (const ProgramTransition &transition : program.from(number))
+    for (const ProgramTransition &transition : program.transitionsFrom(number))
       if (transition.action.kind == ActionKind::Constraint)
         constraints.push_back(&transition);
     if (constraints.empty())
       continue;
     checkGap(program.locations[number], constraints);
-    if (!monitor.partial)
+    if (!monitor.isObserver)
       checkOverlaps(program.locations[number], constraints);
     Constraints path;
     if (system.reading == ConstraintReading::Urgent && number != program.initial)

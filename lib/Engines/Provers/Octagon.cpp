@@ -3,6 +3,7 @@
 #include "Octagon.h"
 
 #include "tenon/Core/Program/LinearForm.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -147,8 +148,7 @@ Bound Octagon::highestOf(MutableArrayRef<std::pair<unsigned, Bound::Wide>> parts
   Bound::Wide magnitude = isNegated ? -coefficient : coefficient;
   auto rest = parts.drop_front();
   Bound best = single(dimension, isNegated) * magnitude + highestOf(rest);
-  constexpr size_t MaxPaired = 4;
-  if (!shape->isRelational || parts.size() > MaxPaired)
+  if (!shape->isRelational || parts.size() > tuning::MaxOctagonPairedSummands)
     return best;
   for (auto &[other, otherCoefficient] : rest) {
     bool isOtherNegated = otherCoefficient < 0;

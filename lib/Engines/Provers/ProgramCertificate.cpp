@@ -7,6 +7,7 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Engines/Provers/Enabling.h"
 #include "tenon/Lower/Components/ShownNames.h"
+#include "tenon/Support/Tuning.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
@@ -18,14 +19,12 @@ namespace tenon {
 
 namespace {
 
-constexpr uint64_t CertificateEffort = 20'000'000;
-
 class InvariantChecker {
 public:
   InvariantChecker(const ProgramSystem &programSystem, ReachabilityGoal asked, const ProgramInvariant &given,
                    const Budget &limits)
       : system(programSystem), goal(asked), invariant(given), budget(limits), terms(*programSystem.terms), smt(terms),
-        solver(smt, CertificateEffort) {
+        solver(smt, tuning::InvariantCertifierEffort) {
     for (const ProgramInvariant::Entry &entry : invariant.entries) {
       numbers[key(entry.place)] = entries.size();
       entries.push_back(&entry);
@@ -62,7 +61,7 @@ private:
   TermContext &terms;
   SmtContext smt;
   SmtSolver solver;
-  Enabling enabling{terms};
+  EnablingConditions enabling{terms};
   StringMap<size_t> numbers;
   std::vector<const ProgramInvariant::Entry *> entries;
   VariableId nextName = 0;
@@ -129,7 +128,7 @@ bool InvariantChecker::checkStep(const SystemStep &step) {
   std::vector<Term> chosen;
   for (const StepInput &input : step.inputs) {
     chosen.push_back(terms.variable(nextName + static_cast<VariableId>(chosen.size()), input.name->sort()));
-    solver.add(input.admits(terms, chosen.back()));
+    solver.add(input.boundsCondition(terms, chosen.back()));
   }
   solver.add(withInputs(terms, step.guard, chosen));
   for (const SystemStep::Update &update : step.updates)
@@ -146,7 +145,7 @@ bool InvariantChecker::checkSafety(const Place &place, ArrayRef<SystemStep> step
     return true;
   std::vector<Term> enabled;
   for (const SystemStep &step : steps)
-    if (Term condition = enabling.of(step))
+    if (Term condition = enabling.conditionOf(step))
       enabled.push_back(condition);
   solver.push();
   solver.add(terms.notOf(terms.orOf(enabled)));
@@ -240,13 +239,15 @@ std::vector<std::string> showInvariant(const ProgramSystem &system, const Progra
     std::vector<std::string> conditions;
     for (Lemma lemma : entry.lemmas) {
       if (printedSize(lemma.condition, MaxLemmaSize) < MaxLemmaSize)
-        lemma.condition = withoutAuxiliaries(lemma.condition, system);
+        lemma.condition = withoutAuxiliaryVariables(lemma.condition, system);
       if (lemma.condition != system.terms->boolean(true))
-        conditions.push_back(describeLemma(lemma, system, [&](VariableId id) { return shownColumn(system, id); }));
+        conditions.push_back(
+            describeLemma(lemma, system, [&](VariableId id) { return displayNameOfColumn(system, id); }));
     }
     if (conditions.empty())
       continue;
-    if (std::string line = shownPlace(system, entry.place) + ": " + join(conditions, ", "); known.insert(line).second)
+    if (std::string line = describeLocationsForUser(system, entry.place) + ": " + join(conditions, ", ");
+        known.insert(line).second)
       lines.push_back(std::move(line));
   }
   return lines;

@@ -2,10 +2,11 @@
 
 #include "tenon/Engines/Provers/ProgramChecker.h"
 
-#include "ProverRows.h"
+#include "ProverEngines.h"
 #include "tenon/Core/Program/TermTransfer.h"
 #include "tenon/Core/Solver/Elimination.h"
 #include "tenon/Engines/Provers/Enabling.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -18,7 +19,6 @@ StringRef programEngineName(ProgramEngine engine) {
 
 std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, ReachabilityGoal goal, ArrayRef<uint32_t> positions,
                                        const Budget &budget) {
-  constexpr uint64_t RunEffort = 50'000'000;
   TraceFormula formula(system);
   InternedVector<SystemStep> steps;
   Place place = initialPlace(system);
@@ -27,18 +27,19 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
     place = steps.back().target;
   }
   std::vector<Term> enabled;
-  if (Enabling enabling(*system.terms); goal == ReachabilityGoal::Deadlock)
+  if (EnablingConditions enabling(*system.terms); goal == ReachabilityGoal::Deadlock)
     for (const SystemStep &step : stepsFrom(system, place))
-      if (!enabled.emplace_back(enabling.of(step)))
+      if (!enabled.emplace_back(enabling.conditionOf(step)))
         return std::nullopt;
   // Without nondeterministic values, the run needs neither a formula of its steps nor a solver.
-  if (formula.choices().empty() && all_of(steps.distinct(), [](const SystemStep &step) { return step.inputs.empty(); }))
+  if (formula.choices().empty() &&
+      all_of(steps.distinctValues(), [](const SystemStep &step) { return step.inputs.empty(); }))
     if (ProgramRun run = runOf(system, steps, formula, {}); !run.replay.problem)
       return run;
   for (const SystemStep &step : steps)
     formula.push(step);
   SmtContext smt(*system.terms);
-  SmtSolver solver(smt, RunEffort);
+  SmtSolver solver(smt, tuning::CounterexampleValuesEffort);
   solver.add(formula.formula());
   for (Term condition : enabled)
     solver.add(system.terms->notOf(formula.at(condition, formula.length())));
@@ -53,7 +54,7 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
 
 static void forEachTerm(ProgramAnswer &answer, function_ref<void(Term &)> visit) {
   if (answer.run)
-    for (SystemStep &step : answer.run->steps.distinct()) {
+    for (SystemStep &step : answer.run->steps.distinctValues()) {
       visit(step.guard);
       for_each(step.message, visit);
       for (StepInput &input : step.inputs)
@@ -69,8 +70,9 @@ static void forEachTerm(ProgramAnswer &answer, function_ref<void(Term &)> visit)
       }
 }
 
-/// Copies the terms of an answer into `terms`. This is needed because each engine in the schedule has its own TermContext.
-static void moveTerms(ProgramAnswer &answer, TermContext &terms) {
+/// Copies the terms of an answer into `terms`. This is needed because each engine in the schedule has its own
+/// TermContext.
+static void copyTermsInto(ProgramAnswer &answer, TermContext &terms) {
   std::string bytes;
   raw_string_ostream os(bytes);
   TermWriter writer(os);
@@ -84,9 +86,9 @@ static Finding findingWithAnswer(const ProgramAnswer &answer, const Task &, cons
   ProgramEvidence claim;
   claim.verdict = answer.verdict;
   claim.reason = answer.reason;
-  claim.unconfirmed = answer.unconfirmed;
-  claim.notes = answer.notes;
-  return {.found = std::move(claim), .handover = answer};
+  claim.unconfirmed = answer.unconfirmedVerdict;
+  claim.notes = answer.engineProgressNotes;
+  return {.result = std::move(claim), .resultForDependents = answer};
 }
 
 ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOptions &options, const Budget &budget) {
@@ -102,16 +104,16 @@ ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOption
             .programs = &system,
             .jobs = budget.onWork ? 1 : options.jobs,
             .maxStates = options.maxStates,
-            .maxSets = options.maxSets};
+            .maxSymbolicStates = options.maxStateSets};
   Finding finding = decide(task, table, budget);
   ProgramAnswer answer;
-  if (auto *found = std::any_cast<ProgramAnswer>(&finding.handover))
+  if (auto *found = std::any_cast<ProgramAnswer>(&finding.resultForDependents))
     answer = std::move(*found);
-  if (finding.input.programs)
-    moveTerms(answer, *system.terms);
+  if (finding.searchedSystem.programs)
+    copyTermsInto(answer, *system.terms);
   answer.reason = finding.claim()->reason;
-  answer.unconfirmed = finding.claim()->unconfirmed;
-  answer.notes = finding.claim()->notes;
+  answer.unconfirmedVerdict = finding.claim()->unconfirmed;
+  answer.engineProgressNotes = finding.claim()->notes;
   return answer;
 }
 

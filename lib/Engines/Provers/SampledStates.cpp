@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Solver/ReadableTerm.h"
 #include "tenon/Support/Numbers.h"
+#include "tenon/Support/Tuning.h"
 
 #include <random>
 
@@ -22,18 +23,19 @@ public:
   explicit StateSampler(const StepGraph &graph) : graph(graph), terms(graph.terms()), samples(graph.size()) {}
 
   std::vector<std::vector<SampledState>> run(const Budget &budget) {
-    constexpr unsigned MostRuns = 200, MostAttempts = 6000;
-    for (unsigned runs = 0; runs < MostRuns && attempts < MostAttempts; ++runs)
+    for (unsigned runs = 0; runs < tuning::MaxGuessSamplingRuns && attemptedStepCount < tuning::MaxGuessSamplingSteps;
+         ++runs)
       if (budget.exceeded() == Budget::Limit::None)
-        walk();
+        sampleRandomRun();
     return std::move(samples);
   }
 
 private:
-  /// Returns a random input value, usually a small one. If earlier attempts have failed, picks a value near a constant of the guard, since the guard may reject all small values.
-  Term draw(const Sort &sort, Term guard, bool hasFailed) {
+  /// Returns a random input value, usually a small one. If earlier attempts have failed, picks a value near a constant
+  /// of the guard, since the guard may reject all small values.
+  Term randomInputValue(const Sort &sort, Term guard, bool hasFailed) {
     if (sort.kind == SortKind::Array)
-      return terms.fill(draw(sort.elementSort(), guard, hasFailed), sort.length);
+      return terms.fill(randomInputValue(sort.elementSort(), guard, hasFailed), sort.length);
     if (sort.kind == SortKind::Bool)
       return terms.boolean(random() % 2 != 0);
     if (std::vector<Rational> near = hasFailed ? numbersIn(guard) : std::vector<Rational>(); !near.empty()) {
@@ -44,48 +46,49 @@ private:
   }
 
   bool tryStep(const GraphStep &step, bool hasFailed) {
-    ++attempts;
+    ++attemptedStepCount;
     DenseMap<VariableId, Term> inputs;
     for (Term input : step.inputs)
-      inputs[input->variable()] = draw(input->sort(), step.guard, hasFailed);
-    auto valueOf = [&](VariableId id) { return inputs.contains(id) ? inputs[id] : state[graph.positionOf(id)]; };
+      inputs[input->variable()] = randomInputValue(input->sort(), step.guard, hasFailed);
+    auto valueOf = [&](VariableId id) { return inputs.contains(id) ? inputs[id] : currentState[graph.positionOf(id)]; };
     if (terms.substitute(step.guard, valueOf) != terms.boolean(true))
       return false;
-    SampledState next = state;
+    SampledState next = currentState;
     for (const auto &[variable, value] : step.updates)
       next[graph.positionOf(variable)] = terms.substitute(value, valueOf);
-    state = std::move(next);
-    node = step.target;
+    currentState = std::move(next);
+    currentNode = step.target;
     return true;
   }
 
-  bool advance() {
-    constexpr unsigned Tries = 12;
-    ArrayRef<GraphStep> steps = graph.node(node).steps;
-    for (unsigned tries = 0; tries < Tries && !steps.empty(); ++tries)
+  bool takeRandomStep() {
+    ArrayRef<GraphStep> steps = graph.node(currentNode).steps;
+    for (unsigned tries = 0; tries < tuning::GuessSamplingTriesPerStep && !steps.empty(); ++tries)
       for (size_t i = 0, first = random() % steps.size(); i < steps.size(); ++i) {
         const GraphStep &step = steps[(first + i) % steps.size()];
         bool goesOn = graph.node(step.target).isRelevant && !graph.node(step.target).violation;
-        if (goesOn && (tries == 0 || !step.inputs.empty()) && tryStep(step, 2 * tries >= Tries))
+        if (goesOn && (tries == 0 || !step.inputs.empty()) &&
+            tryStep(step, 2 * tries >= tuning::GuessSamplingTriesPerStep))
           return true;
       }
     return false;
   }
 
-  void walk() {
-    constexpr size_t LongestRun = 80, MostStates = 160, MostStatesOfRun = 12, MostDigits = 128;
+  void sampleRandomRun() {
     auto isHuge = [](Term value) {
       return value->sort().kind != SortKind::Array &&
-             (!isConstant(value) || digitCountOf(value->constant().numerator) > MostDigits);
+             (!isConstant(value) || digitCountOf(value->constant().numerator) > tuning::MaxGuessSampleBits);
     };
-    state.assign(graph.view().variables().size(), nullptr);
+    currentState.assign(graph.view().variables().size(), nullptr);
     DenseMap<uint32_t, size_t> added;
     bool isGoing = tryStep(graph.initialStep(), /*hasFailed=*/false);
-    for (size_t length = 0; isGoing && length < LongestRun && none_of(state, isHuge); ++length) {
-      std::vector<SampledState> &known = samples[node];
-      if (known.size() < MostStates && !is_contained(known, state) && ++added[node] <= MostStatesOfRun)
-        known.push_back(state);
-      isGoing = advance();
+    for (size_t length = 0; isGoing && length < tuning::MaxGuessSamplingRunLength && none_of(currentState, isHuge);
+         ++length) {
+      std::vector<SampledState> &known = samples[currentNode];
+      if (known.size() < tuning::MaxGuessSamplesPerNode && !is_contained(known, currentState) &&
+          ++added[currentNode] <= tuning::MaxGuessSamplesPerRun)
+        known.push_back(currentState);
+      isGoing = takeRandomStep();
     }
   }
 
@@ -93,9 +96,9 @@ private:
   TermContext &terms;
   std::vector<std::vector<SampledState>> samples;
   std::mt19937 random;
-  unsigned attempts = 0;
-  uint32_t node = 0;
-  SampledState state;
+  unsigned attemptedStepCount = 0;
+  uint32_t currentNode = 0;
+  SampledState currentState;
 };
 
 } // namespace

@@ -9,6 +9,7 @@
 #include "SymbolicSearch.h"
 #include "tenon/Check/Goals/RunInWorker.h"
 #include "tenon/Core/Program/ChosenMoves.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -18,24 +19,22 @@ namespace tenon {
 
 SolverProofs::SolverProofs(const Task &task, const ProgramCheckOptions &options, const Budget &budget)
     : task(task), system(*task.programs), options(options), budget(budget), smt(*system.terms) {
-  constexpr Work QuickExpansion = 100 * WorkPerMillisecond, QuickGraph = 200 * WorkPerMillisecond;
-  constexpr size_t MaxPlaces = 100'000;
   Budget limits;
   limits.inherit(budget);
-  if (options.maxSets != 0)
-    limits.limitWork(QuickExpansion);
-  if (needsExpansion(system, {.arithmetic = true}))
-    failure = expandForSolver(expandedSystem.emplace(system), limits);
-  if (failure)
+  if (options.maxStateSets != 0)
+    limits.limitWork(tuning::MaxQuickCheckExpansionWork);
+  if (needsExpansion(system, {.expandsArithmetic = true}))
+    failedExpansion = expandForSolver(expandedSystem.emplace(system), limits);
+  if (failedExpansion)
     return;
   Budget places;
   places.inherit(budget);
-  places.limitWork(QuickGraph);
+  places.limitWork(tuning::MaxQuickCheckGraphWork);
   graph.emplace(expandedSystem ? *expandedSystem : system, options.goal)
-      .complete(MaxPlaces, options.maxSets != 0 ? places : budget);
-  facts.resize(graph->size());
-  if (const auto *bytes = std::any_cast<std::string>(&task.scheduling.handover))
-    takeFacts(EngineAnswer::unpack(*system.terms, *bytes).value_or(EngineAnswer()).lemmas);
+      .complete(tuning::MaxSolverControlStates, options.maxStateSets != 0 ? places : budget);
+  knownInvariants.resize(graph->size());
+  if (const auto *bytes = std::any_cast<std::string>(&task.scheduling.predecessorResult))
+    setKnownInvariants(EngineAnswer::unpack(*system.terms, *bytes).value_or(EngineAnswer()).lemmas);
 }
 
 //===----------------------------------------------------------------------===//
@@ -50,23 +49,22 @@ static NodeLemmas lemmasOfFacts(const NodeFacts &facts) {
   return lemmas;
 }
 
-void SolverProofs::takeFacts(const NodeLemmas &lemmas) {
-  for (auto [conditions, known] : zip(facts, lemmas)) {
+void SolverProofs::setKnownInvariants(const NodeLemmas &lemmas) {
+  for (auto [conditions, known] : zip(knownInvariants, lemmas)) {
     conditions.clear();
     for (const Lemma &lemma : known)
       conditions.push_back(lemma.condition);
   }
 }
 
-std::any SolverProofs::handover() const {
-  return EngineAnswer{Verdict::Unknown, lemmasOfFacts(facts), ""}.pack();
+std::any SolverProofs::serializeInvariants() const {
+  return EngineAnswer{Verdict::Unknown, lemmasOfFacts(knownInvariants), ""}.pack();
 }
 
-EngineAnswer SolverProofs::runSeparately(function_ref<EngineAnswer(const Budget &, bool)> work) {
-  constexpr Work WorkOfStart = 10 * WorkPerMillisecond;
+EngineAnswer SolverProofs::runEngineInWorker(function_ref<EngineAnswer(const Budget &, bool)> work) {
   std::string bytes = runInWorker(task, budget, [&](const Budget &limits, bool isInWorker) {
     EngineAnswer found;
-    if (limits.spend(WorkOfStart) == Budget::Limit::None)
+    if (limits.spend(tuning::WorkPerSolverEngineStart) == Budget::Limit::None)
       found = work(limits, isInWorker);
     if (found.limit == Budget::Limit::None)
       found.limit = limits.exceeded();
@@ -80,8 +78,8 @@ ProgramInvariant SolverProofs::invariantOf(const EngineAnswer &found) const {
   ProgramInvariant invariant;
   TermContext &terms = graph->terms();
   for (uint32_t node = 0; node < found.lemmas.size(); ++node) {
-    ProgramInvariant::Entry entry{found.places.empty() ? graph->node(node).place : Place(ArrayRef(found.places[node])),
-                                  {}};
+    ProgramInvariant::Entry entry{
+        found.controlStates.empty() ? graph->node(node).place : Place(ArrayRef(found.controlStates[node])), {}};
     bool isReached = true;
     for (const Lemma &lemma : found.lemmas[node]) {
       Lemma original{lemma.forAll, graph->view().original(lemma.condition)};
@@ -95,7 +93,7 @@ ProgramInvariant SolverProofs::invariantOf(const EngineAnswer &found) const {
   return invariant;
 }
 
-void SolverProofs::addRun(ProgramAnswer &answer, ArrayRef<uint32_t> trace) const {
+void SolverProofs::addCounterexample(ProgramAnswer &answer, ArrayRef<uint32_t> trace) const {
   if (std::optional<ProgramRun> run = canonicalRun(graph->theSystem(), options.goal, trace, budget)) {
     answer.run = translateRun(system, graph->theSystem(), std::move(*run));
     answer.verdict = Verdict::Violated;
@@ -112,11 +110,11 @@ void SolverProofs::addRun(ProgramAnswer &answer, ArrayRef<uint32_t> trace) const
 
 ProgramAnswer SolverProofs::answerOf(ProgramEngine engine, const EngineAnswer &found) const {
   ProgramAnswer answer;
-  answer.states = found.sets;
+  answer.stateCount = found.stateSetCount;
   answer.depth = found.depth;
-  if (found.verdict == Verdict::Violated && engine == ProgramEngine::Search) {
+  if (found.verdict == Verdict::Violated && engine == ProgramEngine::SymbolicForwardSearch) {
     answer.engine = engine;
-    addRun(answer, found.trace);
+    addCounterexample(answer, found.trace);
     return answer;
   }
   std::string ending = found.reason;
@@ -151,13 +149,13 @@ ProgramAnswer SolverProofs::answerOf(ProgramEngine engine, const EngineAnswer &f
 // The engines
 //===----------------------------------------------------------------------===//
 
-ProgramAnswer SolverProofs::searchSets() {
+ProgramAnswer SolverProofs::searchForwards() {
   auto work = [this](const Budget &limits, bool) {
     using Status = SymbolicSearch::Status;
     SymbolicSearch search(*graph, smt, limits);
-    Status status = search.run(maxSets());
+    Status status = search.run(stateSetLimit());
     EngineAnswer found;
-    found.sets = search.stateCount();
+    found.stateSetCount = search.stateCount();
     found.depth = search.depth();
     if (status == Status::Violated) {
       found.verdict = Verdict::Violated;
@@ -165,26 +163,26 @@ ProgramAnswer SolverProofs::searchSets() {
     } else if (status == Status::Exhausted) {
       found.verdict = Verdict::Holds;
       for (Term set : search.invariants().value_or(std::vector<Term>())) {
-        const Place &place = graph->node(found.places.size()).place;
-        found.places.emplace_back(place.begin(), place.end());
+        const Place &place = graph->node(found.controlStates.size()).place;
+        found.controlStates.emplace_back(place.begin(), place.end());
         found.lemmas.push_back({Lemma{{}, set}});
       }
     } else if (status == Status::Undecided) {
-      found.reason = std::to_string(found.sets) + " sets of states; some runs were too hard to decide";
+      found.reason = std::to_string(found.stateSetCount) + " sets of states; some runs were too hard to decide";
     } else if (status == Status::Limit) {
       found.limit = limits.causeOfFailure();
     }
     return found;
   };
-  return answerOf(ProgramEngine::Search, runSeparately(work));
+  return answerOf(ProgramEngine::SymbolicForwardSearch, runEngineInWorker(work));
 }
 
-/// Returns true if the known invariants (octagons and congruences together) rule out the node's violation, or every step into the node.
-bool SolverProofs::factsExclude(uint32_t node, const Budget &limits) {
-  constexpr uint64_t ProofEffort = 1'000'000;
-  SmtSolver solver(smt, ProofEffort);
+/// Returns true if the known invariants (octagons and congruences together) rule out the node's violation, or every
+/// step into the node.
+bool SolverProofs::invariantsExcludeViolation(uint32_t node, const Budget &limits) {
+  SmtSolver solver(smt, tuning::IntervalProofSolverEffort);
   auto isPossible = [&](uint32_t at, Term condition) {
-    return solver.checkWith(facts[at], condition, limits) != SmtAnswer::Unsatisfiable;
+    return solver.checkWith(knownInvariants[at], condition, limits) != SmtAnswer::Unsatisfiable;
   };
   if (!isPossible(node, graph->node(node).violation))
     return true;
@@ -194,35 +192,35 @@ bool SolverProofs::factsExclude(uint32_t node, const Budget &limits) {
     for (const GraphStep &step : graph->node(from).steps)
       if (step.target == node && isPossible(from, step.guard))
         return false;
-  facts[node] = {graph->terms().boolean(false)};
+  knownInvariants[node] = {graph->terms().boolean(false)};
   return true;
 }
 
 ProgramAnswer SolverProofs::analyzeIntervals() {
-  EngineAnswer found = runSeparately([this](const Budget &limits, bool) -> EngineAnswer {
+  EngineAnswer found = runEngineInWorker([this](const Budget &limits, bool) -> EngineAnswer {
     IntervalAnalysis analysis(*graph, limits);
     if (!analysis.run())
       return {Verdict::Unknown, {}, "there are too many places and variables"};
-    facts = analysis.facts();
-    if (all_of(analysis.openViolations(), [&](uint32_t node) { return factsExclude(node, limits); }))
-      return {Verdict::Holds, lemmasOfFacts(facts), ""};
-    return {Verdict::Unknown, lemmasOfFacts(facts), "the bounds that it finds are too wide for a proof"};
+    knownInvariants = analysis.facts();
+    if (all_of(analysis.openViolations(), [&](uint32_t node) { return invariantsExcludeViolation(node, limits); }))
+      return {Verdict::Holds, lemmasOfFacts(knownInvariants), ""};
+    return {Verdict::Unknown, lemmasOfFacts(knownInvariants), "the bounds that it finds are too wide for a proof"};
   });
-  takeFacts(found.lemmas);
+  setKnownInvariants(found.lemmas);
   return answerOf(ProgramEngine::Intervals, found);
 }
 
 /// Runs Spacer in this process, where it can neither be paused nor report its work. So it is restarted with doubling
 /// effort, which is charged in advance. Z3 does not count all its work, so a time limit ends an attempt that takes far
 /// too long.
-static EngineAnswer solveInAttempts(const BlockGraph &blocks, bool quantifiers, const Budget &budget) {
-  constexpr double WorkOfSecond = 1000 * WorkPerMillisecond, Tolerance = 10;
+static EngineAnswer runSpacerWithRestarts(const BlockGraph &blocks, bool quantifiers, const Budget &budget) {
+  constexpr double WorkPerSecond = 1000 * WorkPerMillisecond;
   for (Work share = 20 * WorkPerMillisecond; budget.spend(share) == Budget::Limit::None;
        share = SaturatingAdd(share, share)) {
     Budget limits;
     limits.inherit(budget);
-    limits.limitTo(0.5 + Tolerance * double(share) / WorkOfSecond);
-    if (EngineAnswer found = solveBySpacer(blocks, quantifiers, share / WorkOfSmtEffort, limits); !found.isCut)
+    limits.limitTo(0.5 + tuning::SpacerTimeToleranceFactor * double(share) / WorkPerSecond);
+    if (EngineAnswer found = solveBySpacer(blocks, quantifiers, share / WorkOfSmtEffort, limits); !found.wasInterrupted)
       return found;
   }
   return {};
@@ -230,22 +228,25 @@ static EngineAnswer solveInAttempts(const BlockGraph &blocks, bool quantifiers, 
 
 ProgramAnswer SolverProofs::askSpacer(bool quantifiers) {
   auto work = [&](const Budget &limits, bool isInWorker) {
-    BlockGraph blocks(*graph, facts);
-    return isInWorker ? solveBySpacer(blocks, quantifiers, 0, limits) : solveInAttempts(blocks, quantifiers, limits);
+    BlockGraph blocks(*graph, knownInvariants);
+    return isInWorker ? solveBySpacer(blocks, quantifiers, 0, limits)
+                      : runSpacerWithRestarts(blocks, quantifiers, limits);
   };
-  return answerOf(ProgramEngine::Spacer, runSeparately(work));
+  return answerOf(ProgramEngine::Spacer, runEngineInWorker(work));
 }
 
 ProgramAnswer SolverProofs::guessAndCheck() {
-  auto work = [this](const Budget &limits, bool) { return checkGuesses(*graph, lemmasOfFacts(facts), limits); };
-  return answerOf(ProgramEngine::Induction, runSeparately(work));
+  auto work = [this](const Budget &limits, bool) {
+    return checkGuesses(*graph, lemmasOfFacts(knownInvariants), limits);
+  };
+  return answerOf(ProgramEngine::SymbolicBackwardSearch, runEngineInWorker(work));
 }
 
 ProgramAnswer SolverProofs::searchBackwards() {
   auto work = [this](const Budget &limits, bool) {
-    return solveBackwards(BlockGraph(*graph, facts), limits, maxSets());
+    return solveBackwards(BlockGraph(*graph, knownInvariants), limits, stateSetLimit());
   };
-  return answerOf(ProgramEngine::Induction, runSeparately(work));
+  return answerOf(ProgramEngine::SymbolicBackwardSearch, runEngineInWorker(work));
 }
 
 } // namespace tenon

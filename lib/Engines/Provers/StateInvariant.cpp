@@ -16,29 +16,30 @@ namespace tenon {
 namespace {
 
 /// Converts a set of state vectors (rows) to a condition, by splitting on one scalar at a time.
-class RowCondition {
+class RowConditionBuilder {
 public:
-  RowCondition(const ProgramSystem &system, ArrayRef<VariableId> variables) : terms(*system.terms) {
+  RowConditionBuilder(const ProgramSystem &system, ArrayRef<VariableId> variables) : terms(*system.terms) {
     for (VariableId id : variables) {
       Term variable = terms.variable(id, system.variables[id].sort);
       if (variable->sort().kind != SortKind::Array)
-        numbers.push_back(variable);
+        termOfColumn.push_back(variable);
       else
         for (uint64_t i = 0; i < variable->sort().length; ++i)
-          numbers.push_back(terms.select(variable, terms.integer(static_cast<int64_t>(i))));
+          termOfColumn.push_back(terms.select(variable, terms.integer(static_cast<int64_t>(i))));
     }
   }
 
-  /// Returns a condition that holds exactly for the values that `rows` have from `column` on. The rows must be sorted, and agree before that column.
-  Term of(ArrayRef<std::vector<int64_t>> rows, size_t column = 0) {
-    if (column == numbers.size())
+  /// Returns a condition that holds exactly for the values that `rows` have from `column` on. The rows must be sorted,
+  /// and agree before that column.
+  Term conditionOf(ArrayRef<std::vector<int64_t>> rows, size_t column = 0) {
+    if (column == termOfColumn.size())
       return terms.boolean(true);
     // Handle the columns on which all rows agree without recursion, because there can be thousands.
     std::vector<Term> common;
-    for (; column < numbers.size() && rows.front()[column] == rows.back()[column]; ++column)
-      common.push_back(within(numbers[column], {rows.front()[column], rows.front()[column]}));
+    for (; column < termOfColumn.size() && rows.front()[column] == rows.back()[column]; ++column)
+      common.push_back(isInRange(termOfColumn[column], {rows.front()[column], rows.front()[column]}));
     if (!common.empty())
-      return terms.andOf({terms.andOf(common), of(rows, column)});
+      return terms.andOf({terms.andOf(common), conditionOf(rows, column)});
     std::vector<Term> cases;
     std::optional<std::pair<int64_t, int64_t>> range;
     Term rest = nullptr;
@@ -46,22 +47,22 @@ public:
       int64_t value = rows[begin][column];
       while (end < rows.size() && rows[end][column] == value)
         ++end;
-      Term condition = of(rows.slice(begin, end - begin), column + 1);
+      Term condition = conditionOf(rows.slice(begin, end - begin), column + 1);
       if (range && condition == rest && range->second + 1 == value) {
         range->second = value;
         continue;
       }
       if (range)
-        cases.push_back(terms.andOf({within(numbers[column], *range), rest}));
+        cases.push_back(terms.andOf({isInRange(termOfColumn[column], *range), rest}));
       range = {value, value};
       rest = condition;
     }
-    cases.push_back(terms.andOf({within(numbers[column], *range), rest}));
+    cases.push_back(terms.andOf({isInRange(termOfColumn[column], *range), rest}));
     return terms.orOf(cases);
   }
 
 private:
-  Term within(Term number, std::pair<int64_t, int64_t> range) {
+  Term isInRange(Term number, std::pair<int64_t, int64_t> range) {
     auto [low, high] = range;
     const Sort &sort = number->sort();
     if (sort.kind == SortKind::Bool)
@@ -73,19 +74,19 @@ private:
   }
 
   TermContext &terms;
-  std::vector<Term> numbers;
+  std::vector<Term> termOfColumn;
 };
 
 } // namespace
 
 std::optional<ProgramInvariant> invariantOfStates(const ProgramSystem &system, const Budget &budget) {
   FiniteStates states(system);
-  states.initialStates([](uint32_t) { return true; });
+  states.forEachInitialState([](uint32_t) { return true; });
   for (uint32_t state = 0; state < states.size(); ++state) {
     if (state % 1024 == 1023 && budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
     uint64_t unlimited = UINT64_MAX;
-    states.successors(state, unlimited, [](const FiniteStates::Successor &) {});
+    states.forEachSuccessor(state, unlimited, [](const FiniteStates::Successor &) {});
   }
   RowLayout layout(system.variables);
   MapVector<Place, std::vector<uint32_t>, std::map<Place, unsigned>> atPlace;
@@ -105,7 +106,7 @@ std::optional<ProgramInvariant> invariantOfStates(const ProgramSystem &system, c
         append_range(row, ValueRow(all).slice(layout.offset(id), layout.size(id)));
     }
     llvm::sort(rows);
-    Term condition = RowCondition(system, variables).of(rows);
+    Term condition = RowConditionBuilder(system, variables).conditionOf(rows);
     ProgramInvariant::Entry &entry = invariant.entries.emplace_back();
     entry.place = place;
     if (condition != system.terms->boolean(true))

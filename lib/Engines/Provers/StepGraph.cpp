@@ -3,6 +3,7 @@
 #include "StepGraph.h"
 
 #include "tenon/Core/Program/TraceFormula.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -63,7 +64,7 @@ void StepGraph::addValue(GraphStep &step, VariableId variable, Term value) {
 Term StepGraph::addArbitrary(GraphStep &step, const StepInput &input) {
   auto choose = [&](const Sort &sort) {
     Term chosen = freshInput(step, sort);
-    step.guard = terms().andOf({step.guard, input.admits(terms(), chosen)});
+    step.guard = terms().andOf({step.guard, input.boundsCondition(terms(), chosen)});
     return chosen;
   };
   const Sort &sort = input.name->sort();
@@ -140,7 +141,6 @@ Term StepGraph::violationAt(const Place &place, ArrayRef<Term> enabled) const {
 /// A choice from a long list has a step for each place, and each of these changes all places. So one node can take
 /// seconds, and pays as it goes.
 bool StepGraph::expand(uint32_t number, WorkMeter &meter) {
-  constexpr Work WorkOfStep = 6000, WorkOfUpdate = 500, WorkOfTerm = 1000;
   GraphNode &node = nodes[number];
   bool isEnd = any_of(ArrayRef<Location>(node.place).take_front(system.components.size()),
                       [](Location location) { return location == ErrorLocation; });
@@ -150,7 +150,7 @@ bool StepGraph::expand(uint32_t number, WorkMeter &meter) {
   size_t termsPaid = terms().size();
   auto goesOn = [&] {
     size_t before = std::exchange(termsPaid, terms().size());
-    return meter.spend(WorkOfTerm * (termsPaid - before));
+    return meter.spend(tuning::WorkPerStepGraphTerm * (termsPaid - before));
   };
   std::vector<GraphStep> steps;
   std::vector<Term> enabled;
@@ -161,11 +161,11 @@ bool StepGraph::expand(uint32_t number, WorkMeter &meter) {
     if (!made)
       continue;
     // Leaving out a step adds deadlocks, so proofs stay right, and canonicalRun() does not confirm such a run.
-    if (Term condition = goal == ReachabilityGoal::Deadlock ? enabling.of(step) : nullptr)
+    if (Term condition = goal == ReachabilityGoal::Deadlock ? enabling.conditionOf(step) : nullptr)
       enabled.push_back(cells.view(condition));
     made->position = static_cast<uint32_t>(position);
     made->target = numberOf(step.target);
-    meter.count(WorkOfStep + WorkOfUpdate * made->updates.size());
+    meter.count(tuning::WorkPerStepGraphStep + tuning::WorkPerStepGraphUpdate * made->updates.size());
     steps.push_back(std::move(*made));
   }
   node.steps = std::move(steps);

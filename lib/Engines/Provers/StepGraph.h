@@ -85,7 +85,7 @@ private:
   PlacesOfRest rest{system};
   ReachabilityGoal goal;
   CellView cells;
-  Enabling enabling{terms()};
+  EnablingConditions enabling{terms()};
   llvm::DenseMap<VariableId, size_t> positions;
   std::deque<GraphNode> nodes;
   llvm::StringMap<uint32_t> numbers; ///< By the bytes of the place.

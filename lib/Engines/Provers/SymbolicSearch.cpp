@@ -3,6 +3,7 @@
 #include "SymbolicSearch.h"
 
 #include "tenon/Core/Program/TraceFormula.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/Hashing.h"
@@ -16,10 +17,8 @@ static bool isTrue(Term term) {
   return isConstant(term) && term->constant().numerator != 0;
 }
 
-static constexpr uint64_t SearchEffort = 1'000'000, VerdictEffort = 50'000'000;
-
 SymbolicSearch::SymbolicSearch(StepGraph &stepGraph, SmtContext &smt, const Budget &limits)
-    : graph(stepGraph), terms(stepGraph.terms()), budget(limits), solver(smt, SearchEffort),
+    : graph(stepGraph), terms(stepGraph.terms()), budget(limits), solver(smt, tuning::SymbolicSearchSolverEffort),
       normalizer(stepGraph, smt, limits) {}
 
 //===----------------------------------------------------------------------===//
@@ -43,7 +42,6 @@ bool SymbolicSearch::mayOverlap(const SymbolicState &a, const SymbolicState &b) 
 
 /// With the sets that are not concrete, and with some of those that are.
 bool SymbolicSearch::isSubsumedBySymbolic(uint32_t node, const SymbolicState &set) {
-  constexpr size_t MaxConcrete = 64;
   const Seen &known = seen[node];
   std::vector<Term> candidates;
   auto at = [&](Term term, ArrayRef<Term> values) {
@@ -60,7 +58,7 @@ bool SymbolicSearch::isSubsumedBySymbolic(uint32_t node, const SymbolicState &se
   for (const auto &[other, formula] : known.sets)
     if (formula && mayOverlap(set, other) && add(formula))
       return true;
-  if (!set.isConcrete() && known.concrete.size() <= MaxConcrete)
+  if (!set.isConcrete() && known.concrete.size() <= tuning::MaxConcreteSubsumingStates)
     for (const auto &[hash, store] : known.concrete) {
       SymbolicState other;
       other.store = store;
@@ -279,11 +277,11 @@ bool SymbolicSearch::isReallyPossible(uint32_t state, Term violation) {
     place = step.target;
   }
   solver.push();
-  solver.setEffort(VerdictEffort);
+  solver.setEffort(tuning::SymbolicVerdictSolverEffort);
   solver.add(formula.formula());
   solver.add(formula.at(graph.view().original(violation), formula.length()));
   SmtAnswer answer = solver.check(budget);
-  solver.setEffort(SearchEffort);
+  solver.setEffort(tuning::SymbolicSearchSolverEffort);
   solver.pop();
   return answer == SmtAnswer::Satisfiable;
 }
@@ -313,7 +311,6 @@ void SymbolicSearch::expand(const Frontier &from) {
 }
 
 SymbolicSearch::Status SymbolicSearch::run(size_t maxSets) {
-  constexpr Work WorkOfStep = 5000, WorkOfVariable = 500;
   WorkMeter meter(budget);
   begin();
   while (!violating && !frontier.empty()) {
@@ -321,8 +318,9 @@ SymbolicSearch::Status SymbolicSearch::run(size_t maxSets) {
       return Status::Running;
     budget.progress(
         {.text = std::to_string(parents.size()) + " sets of states, to depth " + std::to_string(currentDepth)});
-    Work work = graph.node(frontier.front().node).steps.size() *
-                (WorkOfStep + WorkOfVariable * frontier.front().set.store.size());
+    Work work =
+        graph.node(frontier.front().node).steps.size() *
+        (tuning::WorkPerSymbolicSearchStep + tuning::WorkPerSymbolicStepVariable * frontier.front().set.store.size());
     if (!meter.spend(work) || !budget.allowsStates(parents.size()))
       return Status::Limit;
     Frontier from = std::move(frontier.front());

@@ -3,6 +3,7 @@
 #include "SymbolicState.h"
 
 #include "tenon/Core/Program/LinearForm.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/EquivalenceClasses.h"
 #include "llvm/ADT/STLExtras.h"
@@ -254,7 +255,6 @@ void StateNormalizer::Task::dropUnrelated() {
 /// Pairs lower and upper bounds of a symbol that nothing else is said of (Fourier and Motzkin). Of integers, that is
 /// exact where it has no factor.
 bool StateNormalizer::Task::eliminate(Term symbol) {
-  constexpr size_t MaxPairs = 16;
   VariableId id = symbol->variable();
   SortKind kind = symbol->sort().kind;
   auto uses = [id](Term term) { return is_contained(variablesOf(term), id); };
@@ -282,7 +282,7 @@ bool StateNormalizer::Task::eliminate(Term symbol) {
       return false;
     (isLower ? lower : upper).push_back(*bound);
   }
-  if (lower.size() * upper.size() > MaxPairs)
+  if (lower.size() * upper.size() > tuning::MaxFourierMotzkinPairs)
     return false;
   for (const LinearConstraint &low : lower)
     for (const LinearConstraint &high : upper) {
@@ -310,8 +310,6 @@ void StateNormalizer::Task::eliminateOpen() {
 
 /// Puts a condition on the variables in the place of open symbols.
 void StateNormalizer::Task::projectOpen() {
-  constexpr unsigned MaxModels = 16;
-  constexpr size_t MaxOpen = 16;
   std::vector<Term> open;
   auto collect = [&](Term term) {
     for (Term symbol : openSymbols(term))
@@ -322,7 +320,7 @@ void StateNormalizer::Task::projectOpen() {
     if (value)
       collect(value);
   for_each(conditions, collect);
-  if (open.empty() || open.size() > MaxOpen)
+  if (open.empty() || open.size() > tuning::MaxForwardProjectedSymbols)
     return;
   std::vector<Term> parts, kept;
   for (Term condition : conditions)
@@ -335,7 +333,8 @@ void StateNormalizer::Task::projectOpen() {
       parts.push_back(terms.equal(normalizer.primed(position), value));
       freed.push_back(position);
     }
-  Projection projection = project(normalizer.smt, open, terms.andOf(parts), MaxModels, normalizer.budget);
+  Projection projection =
+      project(normalizer.smt, open, terms.andOf(parts), tuning::MaxForwardProjectionModels, normalizer.budget);
   if (!projection.complete || !projection.part)
     return;
   conditions = std::move(kept);

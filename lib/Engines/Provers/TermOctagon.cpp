@@ -3,6 +3,7 @@
 #include "TermOctagon.h"
 
 #include "tenon/Core/Program/LinearForm.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -28,8 +29,7 @@ TermOctagon::TermOctagon(TermContext &termContext, ArrayRef<Term> variableTerms,
 }
 
 bool TermOctagon::mayVisit() const {
-  constexpr uint64_t VisitsOfPoll = 512;
-  isStopped = isStopped || (++visits % VisitsOfPoll == 0 && mayGoOn && !mayGoOn());
+  isStopped = isStopped || (++visits % tuning::OctagonTermVisitsPerPoll == 0 && mayGoOn && !mayGoOn());
   return !isStopped;
 }
 

@@ -24,7 +24,7 @@ ActionClauses::ActionClauses(SystemLeaf &leaf, Program &program, ArrayRef<const 
   for (const Goal *contract : make_filter_range(contracts, mentionsActions))
     addClauses(*contract);
   if (!clauses.empty())
-    addVariables();
+    addStateVariables();
 }
 
 void ActionClauses::addClauses(const Goal &contract) {
@@ -41,25 +41,27 @@ void ActionClauses::addClauses(const Goal &contract) {
                                ", which '" + leaf.definition + "' does not have");
   for (bool isAssumption : {true, false})
     for (auto [number, automaton] : enumerate(isAssumption ? written->assumptions : written->guarantees))
-      clauses.push_back({isAssumption, number < written->followed, &contract, automaton});
+      clauses.push_back({isAssumption, number < written->protocolCount, &contract, automaton});
 }
 
-/// Adds a state variable for each clause, after the program's own variables and before the shared ones. The leaf's ComponentModel gets the same variables, since conditions resolve their names there.
-void ActionClauses::addVariables() {
-  auto kept = std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(*leaf.component, leaf.store);
+/// Adds a state variable for each clause, after the program's own variables and before the shared ones. The leaf's
+/// ComponentModel gets the same variables, since conditions resolve their names there.
+void ActionClauses::addStateVariables() {
+  auto kept =
+      std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(*leaf.component, leaf.operationStorage);
   leaf.component = &kept->first;
-  leaf.store = kept;
+  leaf.operationStorage = kept;
   std::vector<VariableModel> &columns = kept->first.variables;
   for (ProgramTransition &transition : program.transitions)
     transition.action.renumber(terms, [&](VariableId id) { return id < columns.size() ? id : id + clauses.size(); });
   for (ActionClause &clause : clauses) {
-    clause.variable = columns.size();
-    DataType type = DataType::positions(clause.broken() + 1);
-    columns.push_back({clause.automaton.name + "#" + std::to_string(clause.variable), type, type, {}});
-    ProgramVariable variable = variableOf(columns.back().name, type);
+    clause.stateVariable = columns.size();
+    DataType type = DataType::zeroBasedRange(clause.violatedState() + 1);
+    columns.push_back({clause.automaton.name + "#" + std::to_string(clause.stateVariable), type, type, {}});
+    ProgramVariable variable = programVariableOfType(columns.back().name, type);
     variable.initial = terms.integer(Lts::initial());
     variable.isScratch = true;
-    program.variables.insert(program.variables.begin() + clause.variable, variable);
+    program.variables.insert(program.variables.begin() + clause.stateVariable, variable);
   }
 }
 
@@ -67,8 +69,8 @@ void ActionClauses::addVariables() {
 static std::vector<Term> scalarsPassedBy(const ProgramAction &action, TermContext &terms) {
   std::vector<Term> message, scalars;
   append_range(message, map_range(action.inputs, std::mem_fn(&StepInput::name)));
-  message.insert(action.kind == ActionKind::Write ? message.begin() : message.end(), action.sent.begin(),
-                 action.sent.end());
+  message.insert(action.kind == ActionKind::Write ? message.begin() : message.end(), action.sentValues.begin(),
+                 action.sentValues.end());
   if (!action.communicates())
     message = action.arguments;
   for (Term value : message)
@@ -79,9 +81,9 @@ static std::vector<Term> scalarsPassedBy(const ProgramAction &action, TermContex
 
 Term ActionClauses::stateAfter(const ActionClause &clause, const ProgramAction &action) {
   const Lts &lts = *clause.automaton.lts;
-  Term state = terms.variable(clause.variable, Sort::integer());
+  Term state = terms.variable(clause.stateVariable, Sort::integer());
   auto after = [&](Action letter) {
-    Term next = terms.integer(clause.broken());
+    Term next = terms.integer(clause.violatedState());
     for (StateId s = 0; s < lts.stateCount(); ++s)
       for (const Transition &transition : lts.successors(s, letter))
         if (transition.target != ErrorState)
@@ -91,8 +93,9 @@ Term ActionClauses::stateAfter(const ActionClause &clause, const ProgramAction &
   std::optional<Action> whole = lts.alphabet().find(action.label);
   Term result = whole ? after(*whole) : state;
   for (Action letter : lts.alphabet().actions()) {
-    std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(lts.alphabet().label(letter));
-    if ((!action.communicates() && !action.signature) || !suffix || suffix->name != action.label || !suffix->isWhole())
+    std::optional<ChannelNames::SplitLabel> suffix = channels.splitAtChannel(lts.alphabet().label(letter));
+    if ((!action.communicates() && !action.signature) || !suffix || suffix->channelName != action.label ||
+        !suffix->isDeliveredMessage())
       continue;
     std::vector<Term> matches;
     for (auto [scalar, value] : zip(scalarsPassedBy(action, terms), suffix->message->values)) {
@@ -104,21 +107,22 @@ Term ActionClauses::stateAfter(const ActionClause &clause, const ProgramAction &
   return result;
 }
 
-ActionClauses::Breaks ActionClauses::addStores(ProgramAction &action) {
-  Breaks breaks{terms.boolean(false), terms.boolean(false)};
+ActionClauses::ViolationConditions ActionClauses::addStateUpdates(ProgramAction &action) {
+  ViolationConditions breaks{terms.boolean(false), terms.boolean(false)};
   for (const ActionClause &clause : clauses) {
     Term next = stateAfter(clause, action);
     if (next->op() == TermOp::Variable)
       continue;
-    action.stores.push_back({clause.variable, nullptr, next});
-    Term &broken = clause.isAssumption ? breaks.assumption : breaks.guarantee;
-    broken = terms.orOf({broken, terms.equal(next, terms.integer(clause.broken()))});
+    action.stores.push_back({clause.stateVariable, nullptr, next});
+    Term &broken = clause.isAssumption ? breaks.assumptionViolated : breaks.guaranteeViolated;
+    broken = terms.orOf({broken, terms.equal(next, terms.integer(clause.violatedState()))});
   }
   return breaks;
 }
 
-/// Blocks an action wherever `condition`, which may read the action's message, holds. The blocked action cannot reach ERROR after its communication either.
-static void leaveOut(ProgramAction &action, Term condition, TermContext &terms) {
+/// Blocks an action wherever `condition`, which may read the action's message, holds. The blocked action cannot reach
+/// ERROR after its communication either.
+static void blockActionWhere(ProgramAction &action, Term condition, TermContext &terms) {
   if (condition == terms.boolean(false))
     return;
   Term &guard = action.communicates() ? action.guardAfter : action.guard;
@@ -129,18 +133,19 @@ static void leaveOut(ProgramAction &action, Term condition, TermContext &terms) 
 }
 
 std::vector<DataType> ActionClauses::typesSentBy(const ProgramAction &action) const {
-  if (action.sent.empty())
+  if (action.sentValues.empty())
     return {};
   if (!action.message)
     return {channels.find(action.label)->type};
-  ArrayRef<DataType> all = action.message->scalars;
-  return action.kind == ActionKind::Write ? all.take_front(action.sent.size()) : all.take_back(action.sent.size());
+  ArrayRef<DataType> all = action.message->scalarTypes;
+  return action.kind == ActionKind::Write ? all.take_front(action.sentValues.size())
+                                          : all.take_back(action.sentValues.size());
 }
 
-DataType ActionClauses::withRange(DataType type) const {
+DataType ActionClauses::withEncodedIntRange(DataType type) const {
   if (type.isArray())
-    return DataType::array(withRange(type.element()), type.size());
-  DynamicAPInt size = powerOfTwo(context.cells.intBits);
+    return DataType::array(withEncodedIntRange(type.element()), type.size());
+  DynamicAPInt size = powerOfTwo(context.encoding.intBits);
   return type.is(DataType::Kind::Int) ? DataType::range(-size, size - 1) : type;
 }
 
@@ -149,19 +154,20 @@ void ActionClauses::instrumentProgram() {
     ProgramAction &action = transition.action;
     if (action.label == LabelTable::Tau)
       continue;
-    Breaks breaks = addStores(action);
-    // Remove a step that violates an assumption only if the component's abstraction has that step too, so that the enclosing premise detects the violation.
-    std::vector<Term> excuse{breaks.assumption, terms.notOf(breaks.guarantee)};
-    for (auto [type, value] : zip(typesSentBy(action), action.sent))
-      excuse.push_back(withinRange(terms, variableOf({}, withRange(type)), value));
-    leaveOut(action, terms.andOf(excuse), terms);
+    ViolationConditions breaks = addStateUpdates(action);
+    // Remove a step that violates an assumption only if the component's abstraction has that step too, so that the
+    // enclosing premise detects the violation.
+    std::vector<Term> excuse{breaks.assumptionViolated, terms.notOf(breaks.guaranteeViolated)};
+    for (auto [type, value] : zip(typesSentBy(action), action.sentValues))
+      excuse.push_back(withinRange(terms, programVariableOfType({}, withEncodedIntRange(type)), value));
+    blockActionWhere(action, terms.andOf(excuse), terms);
   }
 }
 
-std::vector<Term> ActionClauses::chooseValues(ArrayRef<DataType> types, ProgramAction &action) {
+std::vector<Term> ActionClauses::addNondeterministicValues(ArrayRef<DataType> types, ProgramAction &action) {
   std::vector<Term> values;
   for (DataType type : types) {
-    DataType scalar = withRange(type).innermost();
+    DataType scalar = withEncodedIntRange(type).innermostElement();
     if (!scalar.isFinite()) {
       context.decline("the values of '" + context.model.labels->text(action.label) + "' have no range");
       return {};
@@ -181,7 +187,7 @@ std::vector<Term> ActionClauses::chooseValues(ArrayRef<DataType> types, ProgramA
   return values;
 }
 
-ProgramAction ActionClauses::anyActionLike(const ProgramAction &action) {
+ProgramAction ActionClauses::abstractionOfAction(const ProgramAction &action) {
   ProgramAction any;
   any.kind = action.kind;
   any.label = action.label;
@@ -190,11 +196,12 @@ ProgramAction ActionClauses::anyActionLike(const ProgramAction &action) {
   any.blocksOutOfRange = action.blocksOutOfRange;
   any.receiverBounds = action.receiverBounds;
   any.isCompound = true;
-  any.sent = chooseValues(typesSentBy(action), any);
+  any.sentValues = addNondeterministicValues(typesSentBy(action), any);
   auto isSpelled = [&](const ChannelModel &step) { return step.label == action.label && step.message; };
   if (action.signature && any_of(leaf.component->steps, isSpelled)) {
     any.signature = action.signature;
-    any.arguments = action.communicates() ? any.sent : chooseValues(action.signature->scalars, any);
+    any.arguments =
+        action.communicates() ? any.sentValues : addNondeterministicValues(action.signature->scalarTypes, any);
   }
   return any;
 }
@@ -203,16 +210,17 @@ void ActionClauses::addAbstractLocation() {
   std::vector<ProgramAction> actions;
   for (const ProgramTransition &transition : program.transitions)
     if (transition.action.label != LabelTable::Tau)
-      if (ProgramAction any = anyActionLike(transition.action); !is_contained(actions, any))
+      if (ProgramAction any = abstractionOfAction(transition.action); !is_contained(actions, any))
         actions.push_back(std::move(any));
   auto anywhere = static_cast<Location>(program.locations.size());
   program.locations.emplace_back().name = "Contract";
   for (ProgramAction &action : actions) {
-    leaveOut(action, addStores(action).guarantee, terms);
-    // Checked in isolation, the component receives only values that it can store, so any other value must block or fail here.
+    blockActionWhere(action, addStateUpdates(action).guaranteeViolated, terms);
+    // Checked in isolation, the component receives only values that it can store, so any other value must block or fail
+    // here.
     for (const StepInput &input : action.inputs) {
       Term &condition = action.blocksOutOfRange ? action.guardAfter : action.definedAfter;
-      condition = terms.andOf({condition ? condition : terms.boolean(true), input.admits(terms, input.name)});
+      condition = terms.andOf({condition ? condition : terms.boolean(true), input.boundsCondition(terms, input.name)});
     }
     program.transitions.push_back({anywhere, action, anywhere, {}, {}});
   }

@@ -19,9 +19,10 @@
 
 namespace tenon::rely {
 
-/// The position of a bit in the variable order. Levels need not be dense, so a new bit can go between any two. The lowest bit of a level is its TimeFrame, which tells the value before a step from the value after it.
+/// The position of a bit in the variable order. Levels need not be dense, so a new bit can go between any two. The
+/// lowest bit of a level is its TimeFrame, which tells the value before a step from the value after it.
 using Level = uint64_t;
-enum Row : uint8_t { Before, After };
+enum TimeFrame : uint8_t { Before, After };
 
 class BddTable;
 
@@ -39,29 +40,30 @@ public:
   }
   ~Bdd();
 
-  static Bdd of(bool value) { return {nullptr, value}; }
+  static Bdd constant(bool value) { return {nullptr, value}; }
   bool isFalse() const { return node == 0; }
   bool isTrue() const { return node == 1; }
   bool intersects(const Bdd &other) const;
 
   /// If-then-else: returns `then` where this function holds, and `otherwise` elsewhere.
   Bdd ifThenElse(const Bdd &then, const Bdd &otherwise) const;
-  Bdd implies(const Bdd &other) const { return ifThenElse(other, of(true)); }
+  Bdd implies(const Bdd &other) const { return ifThenElse(other, constant(true)); }
   Bdd iff(const Bdd &other) const { return ifThenElse(other, ~other); }
-  Bdd without(const Bdd &other) const { return other.ifThenElse(of(false), *this); }
+  Bdd without(const Bdd &other) const { return other.ifThenElse(constant(false), *this); }
   /// Returns the conjunction of this and `other`, with the bits of the cube `bits` existentially quantified.
-  Bdd andExists(const Bdd &bits, const Bdd &other = of(true)) const;
+  Bdd andExists(const Bdd &bits, const Bdd &other = constant(true)) const;
   /// Returns a function that equals this one where `care` holds, and is usually smaller. This is the operator
   /// "restrict" of Coudert and Madre ("A unified framework for the formal verification of sequential circuits", 1990).
   Bdd restrictTo(const Bdd &care) const;
-  /// Returns this function with all its bits renamed to their copies before or after a step. The function must not depend on both copies of a bit.
-  Bdd movedToRow(Row row) const;
+  /// Returns this function with all its bits renamed to their copies before or after a step. The function must not
+  /// depend on both copies of a bit.
+  Bdd movedToFrame(TimeFrame frame) const;
   /// Returns the number of satisfying assignments over `bits` bits, which must include all that it depends on.
-  llvm::APInt count(unsigned bits) const;
+  llvm::APInt countSatisfying(unsigned bits) const;
 
-  Bdd operator~() const { return ifThenElse(of(false), of(true)); }
-  Bdd operator&(const Bdd &other) const { return ifThenElse(other, of(false)); }
-  Bdd operator|(const Bdd &other) const { return ifThenElse(of(true), other); }
+  Bdd operator~() const { return ifThenElse(constant(false), constant(true)); }
+  Bdd operator&(const Bdd &other) const { return ifThenElse(other, constant(false)); }
+  Bdd operator|(const Bdd &other) const { return ifThenElse(constant(true), other); }
   Bdd operator^(const Bdd &other) const { return ifThenElse(~other, other); }
   Bdd &operator&=(const Bdd &other) { return *this = *this & other; }
   Bdd &operator|=(const Bdd &other) { return *this = *this | other; }
@@ -69,7 +71,7 @@ public:
 
 private:
   friend class BddTable;
-  friend Bdd allOf(std::vector<Bdd> parts);
+  friend Bdd conjunctionOf(std::vector<Bdd> parts);
   Bdd(BddTable *owner, uint32_t node);
 
   BddTable *table = nullptr;
@@ -78,7 +80,7 @@ private:
 
 /// Returns the conjunction of the parts. It is built from the last level up, which takes linear time if the parts do
 /// not overlap.
-Bdd allOf(std::vector<Bdd> parts);
+Bdd conjunctionOf(std::vector<Bdd> parts);
 
 /// Owns the BDD nodes, and frees unreferenced ones between operations. Once the budget has run out, all operations
 /// return at once with meaningless results.
@@ -88,63 +90,66 @@ public:
   BddTable(const BddTable &) = delete;
   BddTable &operator=(const BddTable &) = delete;
 
-  Bdd bit(Level level) { return {this, make(level, 0, 1)}; }
-  Budget::Limit limit() const { return exceededLimit; }
+  Bdd variableAt(Level level) { return {this, makeNode(level, 0, 1)}; }
+  Budget::Limit stopReason() const { return exceededLimit; }
   bool isOutOfBudget() const { return exceededLimit != Budget::Limit::None; }
   void stop(Budget::Limit why) { exceededLimit = isOutOfBudget() ? exceededLimit : why; }
   /// Charges work to the budget, and returns false if it has run out.
   bool spend(Work work);
-  Work spent() const { return reportedWork + unreportedWork; }
+  Work workSpent() const { return reportedWork + unreportedWork; }
 
 private:
   friend class Bdd;
-  friend Bdd allOf(std::vector<Bdd> parts);
-  using Id = uint32_t;
+  friend Bdd conjunctionOf(std::vector<Bdd> parts);
+  using NodeId = uint32_t;
   struct Node {
     Level level;
-    Id low, high;
+    NodeId low, high;
     bool operator==(const Node &) const = default;
   };
-  enum class Operation : uint32_t { None, Choose, Meets, AndExists, Simplify, Shift };
-  struct Call {
+  enum class Operation : uint32_t { None, IfThenElse, Intersects, AndExists, Restrict, MoveToFrame };
+  struct CacheKey {
     Operation operation = Operation::None;
-    Id a = 0, b = 0, c = 0;
-    bool operator==(const Call &) const = default;
+    NodeId a = 0, b = 0, c = 0;
+    bool operator==(const CacheKey &) const = default;
   };
-  struct Result {
-    Call call;
-    Id node = 0;
+  struct CacheEntry {
+    CacheKey key;
+    NodeId result = 0;
   };
 
-  Id make(Level level, Id low, Id high);
+  NodeId makeNode(Level level, NodeId low, NodeId high);
   /// Returns the slot of the unique table that holds the node, or else the free slot for it.
-  uint32_t &slotOf(const Node &node, uint32_t hash);
-  void fillSlots(size_t count);
+  uint32_t &uniqueTableSlotOf(const Node &node, uint32_t hash);
+  void rebuildUniqueTable(size_t count);
   void grow();
   size_t nodesInUse() const { return nodes.size() - freeNodes.size(); }
-  /// Wraps the result of a top-level operation in a handle. No raw NodeId is in use at that point, so garbage may be collected here.
-  Bdd finish(Id result);
+  /// Wraps the result of a top-level operation in a handle. No raw NodeId is in use at that point, so garbage may be
+  /// collected here.
+  Bdd wrapResult(NodeId result);
   void collectGarbage();
-  Result &resultOf(const Call &call);
-  Id remember(const Call &call, Id node);
-  Id branch(Id node, Level level, bool value) const;
+  CacheEntry &cacheEntryFor(const CacheKey &call);
+  NodeId cacheResult(const CacheKey &call, NodeId node);
+  NodeId cofactor(NodeId node, Level level, bool value) const;
 
-  Id ifThenElse(Id condition, Id then, Id otherwise);
-  bool intersects(Id a, Id b);
-  Id andExists(Id bits, Id a, Id b);
-  Id simplify(Id node, Id care);
-  Id shift(Id node, Row row);
+  NodeId ifThenElse(NodeId condition, NodeId then, NodeId otherwise);
+  bool intersects(NodeId a, NodeId b);
+  NodeId andExists(NodeId bits, NodeId a, NodeId b);
+  NodeId restrictTo(NodeId node, NodeId care);
+  NodeId moveToFrame(NodeId node, TimeFrame frame);
 
   const Budget &budget;
   Budget::Limit exceededLimit = Budget::Limit::None;
   Work reportedWork = 0, unreportedWork = 0;
   std::vector<Node> nodes;
   std::vector<uint32_t> handleCounts; ///< The number of Bdd objects that refer to each node.
-  std::vector<Id> freeNodes;          ///< The free nodes. Both their branches are 0.
-  size_t nextCollection;              ///< The number of nodes in use that triggers the next collection.
-  /// Each slot of the unique table has a NodeId and, above it, some bits of the node's hash, so that a lookup need not load other nodes.
-  std::vector<uint32_t> slots;
-  std::vector<Result> operationCache; ///< A direct-mapped cache of operation results: a collision overwrites the older entry.
+  std::vector<NodeId> freeNodes;      ///< The free nodes. Both their branches are 0.
+  size_t collectionThreshold;         ///< The number of nodes in use that triggers the next collection.
+  /// Each slot of the unique table has a NodeId and, above it, some bits of the node's hash, so that a lookup need not
+  /// load other nodes.
+  std::vector<uint32_t> uniqueTable;
+  std::vector<CacheEntry>
+      operationCache; ///< A direct-mapped cache of operation results: a collision overwrites the older entry.
 };
 
 } // namespace tenon::rely

@@ -8,6 +8,7 @@
 #include "VariableOrder.h"
 
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -25,34 +26,37 @@ public:
 private:
   /// A group of equal instances of a definition that gets a contract.
   struct DraftedPart {
-    size_t number, contract; ///< The group's index in PremisePlan::parts, and its contract's index in `contracts`.
-    std::map<uint32_t, Condition> atoms; ///< The BDD of each atom. Only `allowedSteps` and `readVariables` are set.
+    size_t partIndex,
+        contractIndex; ///< The group's index in PremisePlan::parts, and its contract's index in `contracts`.
+    std::map<uint32_t, Condition>
+        conditionOfAtom; ///< The BDD of each atom. Only `allowedSteps` and `readVariables` are set.
   };
   struct Candidate {
     DraftClause clause;
-    size_t contract;
+    size_t contractIndex;
     bool isGuarantee;
-    size_t length;
+    size_t textLength;
     bool isDropped = false;
   };
-  /// The conjunction of the candidate clauses up to `lastCandidate`, which a proof assumes without checking. It is stored as one assumption and one guarantee for each DraftedPart.
-  struct Trust {
-    size_t last;
-    std::vector<std::array<Condition, 2>> conditions;
+  /// The conjunction of the candidate clauses up to `lastCandidate`, which a proof assumes without checking. It is
+  /// stored as one assumption and one guarantee for each DraftedPart.
+  struct AssumedPrefix {
+    size_t lastCandidate;
+    std::vector<std::array<Condition, 2>> conditionsOfPart;
   };
 
   std::shared_ptr<PremisePlan> planOf(Subject subject) const;
-  std::optional<size_t> contractOf(const PremisePlan &part) const;
-  void addParts();
+  std::optional<size_t> contractIndexOf(const PremisePlan &part) const;
+  void encodeAtomsOfParts();
   void addCandidates();
   Condition conditionOf(const DraftClause &clause, const DraftedPart &part) const;
-  bool strengthen(Trust &trust, size_t candidate) const;
-  void extendTrusts(size_t count);
-  bool isProved(ArrayRef<size_t> checked, const Trust &trust);
-  std::optional<size_t> leastTrust();
-  bool choose();
-  void dropNeedless();
-  bool replaceSeveral();
+  bool conjoinCandidate(AssumedPrefix &prefix, size_t candidate) const;
+  void extendAssumedPrefixes(size_t count);
+  bool isProved(ArrayRef<size_t> checked, const AssumedPrefix &prefix);
+  std::optional<size_t> shortestSufficientPrefix();
+  bool chooseClauses();
+  void dropRedundantClauses();
+  bool replaceByStrongerClause();
 
   MutableArrayRef<DraftedContract> contracts;
   const SystemWithViews &system;
@@ -60,15 +64,16 @@ private:
   std::vector<std::shared_ptr<PremisePlan>> plans; ///< The plan of each question.
   std::vector<DraftedPart> parts;
   std::vector<Candidate> candidates; ///< The candidate clauses, shortest first.
-  /// The conjunctions of ever longer prefixes of the candidates. The first entry, for the empty prefix, has only the built-in rules about mutexes and local variables.
-  std::vector<Trust> trusts;
+  /// The conjunctions of ever longer prefixes of the candidates. The first entry, for the empty prefix, has only the
+  /// built-in rules about mutexes and local variables.
+  std::vector<AssumedPrefix> assumedPrefixes;
   size_t nextCandidate = 0; ///< The first candidate that `assumedPrefixes` does not include yet.
-  std::vector<size_t> chosen;
+  std::vector<size_t> chosenCandidates;
 };
 
 } // namespace
 
-std::optional<size_t> ClauseSearch::contractOf(const PremisePlan &part) const {
+std::optional<size_t> ClauseSearch::contractIndexOf(const PremisePlan &part) const {
   for (auto [number, contract] : enumerate(contracts))
     if (contract.definition == part.subject.contracts.front()->subject.text)
       return number;
@@ -79,138 +84,139 @@ std::optional<size_t> ClauseSearch::contractOf(const PremisePlan &part) const {
 std::shared_ptr<PremisePlan> ClauseSearch::planOf(Subject subject) const {
   auto plan = std::make_shared<PremisePlan>(std::move(subject), context);
   for (const std::shared_ptr<PremisePlan> &part : plan->parts) {
-    PremisePrograms &lowered = part->lowered;
+    PremisePrograms &lowered = part->loweredSubject;
     auto isUnreadable = [&](VariableId inRow) {
-      VariableId id = inRow % lowered.roles.size();
+      VariableId id = inRow % lowered.variableRoles.size();
       const ProgramVariable &variable = lowered.programs.variables[id];
-      return lowered.roles[id] == VariableRole::Fixed || (!variable.initial && lacksRange(variable));
+      return lowered.variableRoles[id] == VariableRole::Fixed || (!variable.initial && isUnboundedInt(variable));
     };
-    if (contractOf(*part))
+    if (contractIndexOf(*part))
       erase_if(lowered.clauses,
                [&](const LoweredClause &atom) { return any_of(variablesOf(atom.term), isUnreadable); });
   }
   return plan;
 }
 
-void ClauseSearch::addParts() {
-  Trust &none = trusts.emplace_back();
+void ClauseSearch::encodeAtomsOfParts() {
+  AssumedPrefix &none = assumedPrefixes.emplace_back();
   for (auto [number, plan] : enumerate(plans.front()->parts)) {
-    std::optional<size_t> contract = contractOf(*plan);
+    std::optional<size_t> contract = contractIndexOf(*plan);
     if (!contract)
       continue;
-    SymbolicSystem symbolic(plan->lowered, context);
+    SymbolicSystem symbolic(plan->loweredSubject, context);
     DraftedPart &part = parts.emplace_back(DraftedPart{number, *contract, {}});
-    for (const LoweredClause &clause : plan->lowered.clauses) {
-      Condition &atom = part.atoms[atomOf(clause)];
-      atom.steps = symbolic.stepsOf(clause.term);
+    for (const LoweredClause &clause : plan->loweredSubject.clauses) {
+      Condition &atom = part.conditionOfAtom[atomIndexOf(clause)];
+      atom.allowedSteps = symbolic.stepsSatisfying(clause.term);
       for (VariableId inRow : variablesOf(clause.term))
-        atom.reads.push_back(inRow % plan->lowered.roles.size());
+        atom.readVariables.push_back(inRow % plan->loweredSubject.variableRoles.size());
     }
-    Bdd ofOthers = allUnchanged(cellsWithout(symbolic.all, symbolic.shared)) & symbolic.mutexes.keepsSubjectLocks();
-    Bdd ofItself =
-        symbolic.mutexes.tracksHeldMutexes(Holder::Subject) & symbolic.mutexes.unlocksOnlyOwn(Holder::Subject);
-    none.conditions.push_back({Condition{.name = "", .steps = ofOthers, .isTrusted = true},
-                               Condition{.name = "", .steps = ofItself, .isTrusted = true}});
+    Bdd ofOthers = allUnchanged(scalarsWithout(symbolic.allScalars, symbolic.sharedScalars)) &
+                   symbolic.mutexes.keepsSubjectLocks();
+    Bdd ofItself = symbolic.mutexes.updatesHeldFlags(MutexHolder::Subject) &
+                   symbolic.mutexes.unlocksOnlyHeld(MutexHolder::Subject);
+    none.conditionsOfPart.push_back({Condition{.name = "", .allowedSteps = ofOthers, .isAssumedUnchecked = true},
+                                     Condition{.name = "", .allowedSteps = ofItself, .isAssumedUnchecked = true}});
   }
 }
 
 void ClauseSearch::addCandidates() {
-  constexpr size_t LengthOfConnective = 10, LengthOfOld = 5;
   for (auto [number, contract] : enumerate(contracts))
     for (bool isGuarantee : {false, true})
       for (DraftClause &clause : candidateClauses(contract.definition, isGuarantee, *plans.front(), system, context)) {
         size_t length = 0;
         for (Literal literal : clause)
-          length += contract.atoms[literal.atom].text.size() + LengthOfConnective +
-                    (literal.time == Literal::Time::Old ? LengthOfOld : 0);
+          length += contract.atoms[literal.atom].text.size() + tuning::InferredClauseLiteralCost +
+                    (literal.time == Literal::Time::Old ? tuning::InferredClauseOldCost : 0);
         candidates.push_back({std::move(clause), number, isGuarantee, length});
       }
   std::ranges::stable_sort(candidates, {},
-                           [](const Candidate &one) { return std::pair(one.clause.size(), one.length); });
+                           [](const Candidate &one) { return std::pair(one.clause.size(), one.textLength); });
 }
 
-/// Encodes a candidate clause as BDDs, as for a written clause. For a clause without `old`, only Condition::allowedStates is set: the premise adds the requirement that steps preserve it.
+/// Encodes a candidate clause as BDDs, as for a written clause. For a clause without `old`, only
+/// Condition::allowedStates is set: the premise adds the requirement that steps preserve it.
 Condition ClauseSearch::conditionOf(const DraftClause &clause, const DraftedPart &part) const {
   Condition condition;
   Bdd truth;
   for (Literal literal : clause) {
-    auto atom = part.atoms.find(literal.atom);
-    if (atom == part.atoms.end())
+    auto atom = part.conditionOfAtom.find(literal.atom);
+    if (atom == part.conditionOfAtom.end())
       continue;
-    Bdd value = literal.time == Literal::Time::Old ? atom->second.steps.movedToRow(Before) : atom->second.steps;
+    Bdd value =
+        literal.time == Literal::Time::Old ? atom->second.allowedSteps.movedToFrame(Before) : atom->second.allowedSteps;
     truth |= literal.isPositive ? value : ~value;
-    append_range(condition.reads, atom->second.reads);
+    append_range(condition.readVariables, atom->second.readVariables);
   }
-  if (isAboutStates(clause))
-    condition.states = truth.movedToRow(Before);
+  if (isStatePredicate(clause))
+    condition.allowedStates = truth.movedToFrame(Before);
   else
-    condition.steps = truth;
+    condition.allowedSteps = truth;
   return condition;
 }
 
 /// Conjoins a candidate clause to the assumed clauses. Returns false if they implied it already.
-bool ClauseSearch::strengthen(Trust &trust, size_t candidate) const {
+bool ClauseSearch::conjoinCandidate(AssumedPrefix &prefix, size_t candidate) const {
   const Candidate &added = candidates[candidate];
   bool isStronger = false;
-  for (auto [part, conditions] : zip(parts, trust.conditions)) {
-    if (part.contract != added.contract)
+  for (auto [part, conditions] : zip(parts, prefix.conditionsOfPart)) {
+    if (part.contractIndex != added.contractIndex)
       continue;
     Condition clause = conditionOf(added.clause, part), &all = conditions[added.isGuarantee];
-    Bdd steps = clause.steps & clause.states.implies(clause.states.movedToRow(After));
-    if (!all.steps.intersects(~steps))
+    Bdd steps = clause.allowedSteps & clause.allowedStates.implies(clause.allowedStates.movedToFrame(After));
+    if (!all.allowedSteps.intersects(~steps))
       continue;
     isStronger = true;
-    trust.last = candidate;
-    all.steps &= steps;
-    for (VariableId id : clause.reads)
-      if (!is_contained(all.reads, id))
-        all.reads.push_back(id);
+    prefix.lastCandidate = candidate;
+    all.allowedSteps &= steps;
+    for (VariableId id : clause.readVariables)
+      if (!is_contained(all.readVariables, id))
+        all.readVariables.push_back(id);
   }
   return isStronger;
 }
 
-void ClauseSearch::extendTrusts(size_t count) {
-  Trust trust = trusts.back();
-  for (; trusts.size() < count && nextCandidate < candidates.size() && !context.hasStopped(); ++nextCandidate)
-    if (!candidates[nextCandidate].isDropped && strengthen(trust, nextCandidate))
-      trusts.push_back(trust);
+void ClauseSearch::extendAssumedPrefixes(size_t count) {
+  AssumedPrefix prefix = assumedPrefixes.back();
+  for (; assumedPrefixes.size() < count && nextCandidate < candidates.size() && !context.hasStopped(); ++nextCandidate)
+    if (!candidates[nextCandidate].isDropped && conjoinCandidate(prefix, nextCandidate))
+      assumedPrefixes.push_back(prefix);
 }
 
-bool ClauseSearch::isProved(ArrayRef<size_t> checked, const Trust &trust) {
-  constexpr Work WorkOfPart = WorkPerMillisecond / 2;
+bool ClauseSearch::isProved(ArrayRef<size_t> checked, const AssumedPrefix &prefix) {
   for (const std::shared_ptr<PremisePlan> &plan : plans) {
-    if (!context.table.spend(WorkOfPart * (parts.size() + 1)))
+    if (!context.bddTable.spend(tuning::WorkPerInferencePremise * (parts.size() + 1)))
       return false;
-    for (auto [part, trusted] : zip(parts, trust.conditions)) {
+    for (auto [part, trusted] : zip(parts, prefix.conditionsOfPart)) {
       CandidateConditions candidateConditions{{trusted[0]}, {trusted[1]}};
       for (size_t number : checked)
-        if (const Candidate &one = candidates[number]; one.contract == part.contract)
+        if (const Candidate &one = candidates[number]; one.contractIndex == part.contractIndex)
           (one.isGuarantee ? candidateConditions.guarantees : candidateConditions.assumptions)
               .push_back(conditionOf(one.clause, part));
-      plan->parts[part.number]->candidateConditions = std::move(candidateConditions);
+      plan->parts[part.partIndex]->candidateConditions = std::move(candidateConditions);
     }
     Premise premise(plan, context);
-    premise.check(premise.declaredStart());
+    premise.check(premise.declaredInitialStates());
     if (context.hasStopped() || premise.verdict != Verdict::Holds ||
-        (context.cells.hasInts && !overflowIn(premise).empty()))
+        (context.encoding.hasUnboundedInts && !nameOfOverflowingValue(premise).empty()))
       return false;
   }
   return true;
 }
 
-/// Returns the index of the shortest entry of `assumedPrefixes` under which the chosen clauses and the goals are proved.
-std::optional<size_t> ClauseSearch::leastTrust() {
-  constexpr size_t Growth = 4;
+/// Returns the index of the shortest entry of `assumedPrefixes` under which the chosen clauses and the goals are
+/// proved.
+std::optional<size_t> ClauseSearch::shortestSufficientPrefix() {
   size_t low = 0, high = 0;
-  while (!isProved(chosen, trusts[high])) {
+  while (!isProved(chosenCandidates, assumedPrefixes[high])) {
     low = high + 1;
-    extendTrusts(Growth * low);
-    if (low == trusts.size() || context.hasStopped())
+    extendAssumedPrefixes(tuning::AssumedClausePrefixGrowth * low);
+    if (low == assumedPrefixes.size() || context.hasStopped())
       return std::nullopt;
-    high = std::min(Growth * low, trusts.size()) - 1;
+    high = std::min(tuning::AssumedClausePrefixGrowth * low, assumedPrefixes.size()) - 1;
   }
   while (low < high) {
-    if (size_t middle = (low + high) / 2; isProved(chosen, trusts[middle]))
+    if (size_t middle = (low + high) / 2; isProved(chosenCandidates, assumedPrefixes[middle]))
       high = middle;
     else
       low = middle + 1;
@@ -218,38 +224,38 @@ std::optional<size_t> ClauseSearch::leastTrust() {
   return high;
 }
 
-bool ClauseSearch::choose() {
+bool ClauseSearch::chooseClauses() {
   while (!context.hasStopped()) {
-    std::optional<size_t> least = leastTrust();
+    std::optional<size_t> least = shortestSufficientPrefix();
     if (least == 0)
       return true;
-    if (least && !is_contained(chosen, trusts[*least].last)) {
-      chosen.push_back(trusts[*least].last);
+    if (least && !is_contained(chosenCandidates, assumedPrefixes[*least].lastCandidate)) {
+      chosenCandidates.push_back(assumedPrefixes[*least].lastCandidate);
       continue;
     }
-    if (chosen.empty())
+    if (chosenCandidates.empty())
       return false;
-    size_t dropped = chosen.back();
-    chosen.pop_back();
+    size_t dropped = chosenCandidates.back();
+    chosenCandidates.pop_back();
     candidates[dropped].isDropped = true;
     nextCandidate = std::min(nextCandidate, dropped);
-    while (trusts.size() > 1 && trusts.back().last >= dropped)
-      trusts.pop_back();
+    while (assumedPrefixes.size() > 1 && assumedPrefixes.back().lastCandidate >= dropped)
+      assumedPrefixes.pop_back();
   }
   return false;
 }
 
 /// Drops the chosen clauses that the proof does not need. Also tries pairs, since an assumption and a guarantee may be
 /// needed only by each other.
-void ClauseSearch::dropNeedless() {
-  llvm::sort(chosen, std::greater<>());
+void ClauseSearch::dropRedundantClauses() {
+  llvm::sort(chosenCandidates, std::greater<>());
   auto tryWithout = [&](size_t one, size_t other) {
-    std::vector<size_t> fewer = chosen;
+    std::vector<size_t> fewer = chosenCandidates;
     erase_if(fewer, [&](size_t number) { return number == one || number == other; });
-    if (fewer.size() + (one == other ? 1 : 2) == chosen.size() && isProved(fewer, trusts.front()))
-      chosen = std::move(fewer);
+    if (fewer.size() + (one == other ? 1 : 2) == chosenCandidates.size() && isProved(fewer, assumedPrefixes.front()))
+      chosenCandidates = std::move(fewer);
   };
-  const std::vector<size_t> all = chosen;
+  const std::vector<size_t> all = chosenCandidates;
   for (size_t one : all)
     tryWithout(one, one);
   for (size_t one : all)
@@ -259,26 +265,27 @@ void ClauseSearch::dropNeedless() {
 }
 
 /// Replaces several chosen clauses by one shorter candidate that implies them all. Returns false if there is none.
-bool ClauseSearch::replaceSeveral() {
+bool ClauseSearch::replaceByStrongerClause() {
   for (size_t number = 0; number < candidates.size() && !context.hasStopped(); ++number) {
     const Candidate &general = candidates[number];
     auto isBeside = [&](size_t other) {
-      return candidates[other].contract == general.contract && candidates[other].isGuarantee == general.isGuarantee;
+      return candidates[other].contractIndex == general.contractIndex &&
+             candidates[other].isGuarantee == general.isGuarantee;
     };
-    if (general.isDropped || count_if(chosen, isBeside) < 2)
+    if (general.isDropped || count_if(chosenCandidates, isBeside) < 2)
       continue;
-    Trust alone = trusts.front();
-    strengthen(alone, number);
+    AssumedPrefix alone = assumedPrefixes.front();
+    conjoinCandidate(alone, number);
     std::vector<size_t> shorter{number};
     size_t saved = 0;
-    for (size_t other : chosen) {
-      if (Trust both = alone; isBeside(other) && !strengthen(both, other))
-        saved += candidates[other].length;
+    for (size_t other : chosenCandidates) {
+      if (AssumedPrefix both = alone; isBeside(other) && !conjoinCandidate(both, other))
+        saved += candidates[other].textLength;
       else
         shorter.push_back(other);
     }
-    if (saved > general.length && isProved(shorter, trusts.front())) {
-      chosen = std::move(shorter);
+    if (saved > general.textLength && isProved(shorter, assumedPrefixes.front())) {
+      chosenCandidates = std::move(shorter);
       return true;
     }
   }
@@ -298,27 +305,29 @@ bool ClauseSearch::run(ArrayRef<Question> questions, bool tracks) {
       return false;
     orderVariables(*plans.emplace_back(std::move(plan)), context);
   }
-  addParts();
+  encodeAtomsOfParts();
   addCandidates();
-  if (!choose())
+  if (!chooseClauses())
     return false;
-  dropNeedless();
-  while (replaceSeveral())
-    dropNeedless();
+  dropRedundantClauses();
+  while (replaceByStrongerClause())
+    dropRedundantClauses();
 
-  llvm::sort(chosen);
-  for (size_t number : chosen) {
+  llvm::sort(chosenCandidates);
+  for (size_t number : chosenCandidates) {
     const Candidate &one = candidates[number];
-    (one.isGuarantee ? contracts[one.contract].guarantees : contracts[one.contract].assumptions).push_back(one.clause);
+    (one.isGuarantee ? contracts[one.contractIndex].guarantees : contracts[one.contractIndex].assumptions)
+        .push_back(one.clause);
   }
   return true;
 }
 
-/// Returns the number of bits for encoding an `int`, which must reach well beyond the values seen in the thread-modular abstraction.
-static unsigned digitsFor(const SystemWithViews &system) {
-  unsigned digits = Context::InitialIntBits;
+/// Returns the number of bits for encoding an `int`, which must reach well beyond the values seen in the thread-modular
+/// abstraction.
+static unsigned intBitsFor(const SystemWithViews &system) {
+  unsigned digits = tuning::InitialContractIntBits;
   for (VariableId id = 0; id < system.programs.variables.size(); ++id)
-    if (lacksRange(system.programs.variables[id]))
+    if (isUnboundedInt(system.programs.variables[id]))
       for (int64_t number : system.valuesOf(id))
         digits = std::max<unsigned>(digits, Word(DynamicAPInt(number)).width() + 1);
   return digits;
@@ -326,10 +335,10 @@ static unsigned digitsFor(const SystemWithViews &system) {
 
 Expected<bool> findClauses(MutableArrayRef<DraftedContract> contracts, ArrayRef<Question> questions, bool tracks,
                            const SystemWithViews &system, Lowering &lowering, const Budget &budget) {
-  Context context(lowering, budget, digitsFor(system));
+  Context context(lowering, budget, intBitsFor(system));
   bool isFound = ClauseSearch(contracts, system, context).run(questions, tracks);
-  if (!isFound && !context.obstacle.empty())
-    return problem(context.obstacle);
+  if (!isFound && !context.declineReason.empty())
+    return problem(context.declineReason);
   return isFound;
 }
 

@@ -43,7 +43,7 @@ static std::string textOfLiteral(Literal literal, ArrayRef<Atom> atoms) {
 
 std::string textOfClauses(ArrayRef<DraftClause> clauses, ArrayRef<Atom> atoms) {
   struct Implication {
-    std::string premise, conclusion;
+    std::string antecedent, consequent;
     bool hasOld;
   };
   std::vector<std::string> texts;
@@ -60,17 +60,17 @@ std::string textOfClauses(ArrayRef<DraftClause> clauses, ArrayRef<Atom> atoms) {
       return textOfLiteral({literal.atom, literal.time, !literal.isPositive}, atoms);
     };
     Implication own{join(map_range(drop_end(clause), negated), " && "), textOfLiteral(clause.back(), atoms),
-                    !isAboutStates(clause)};
+                    !isStatePredicate(clause)};
     auto same = find_if(implications, [&](const Implication &other) {
-      return other.premise == own.premise && other.hasOld == own.hasOld;
+      return other.antecedent == own.antecedent && other.hasOld == own.hasOld;
     });
     if (same == implications.end())
       implications.push_back(std::move(own));
     else
-      same->conclusion += " && " + own.conclusion;
+      same->consequent += " && " + own.consequent;
   }
   for (const Implication &one : implications)
-    texts.push_back("[" + one.premise + (one.premise.empty() ? "" : " ==> ") + one.conclusion + "]");
+    texts.push_back("[" + one.antecedent + (one.antecedent.empty() ? "" : " ==> ") + one.consequent + "]");
   return join(texts, ", ");
 }
 

@@ -10,11 +10,11 @@ namespace tenon::rely {
 struct Literal {
   enum class Time : uint8_t {
     Old, ///< The atom is read before the step.
-    Now,
-    Step, ///< The atom itself contains `old`.
+    Current,
+    BothStates, ///< The atom itself contains `old`.
   };
   uint32_t atom = 0;
-  Time time = Time::Now;
+  Time time = Time::Current;
   bool isPositive = true;
 };
 
@@ -22,8 +22,8 @@ struct Literal {
 using DraftClause = llvm::SmallVector<Literal, 3>;
 
 /// Returns true if the clause has no `old`.
-inline bool isAboutStates(const DraftClause &clause) {
-  return llvm::all_of(clause, [](Literal literal) { return literal.time == Literal::Time::Now; });
+inline bool isStatePredicate(const DraftClause &clause) {
+  return llvm::all_of(clause, [](Literal literal) { return literal.time == Literal::Time::Current; });
 }
 
 /// Prints the list that follows `assumes` or `guarantees`. Clauses are printed as implications, and those with the same

@@ -6,21 +6,22 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-Bdd statesOfAll(ArrayRef<Condition> conditions) {
-  Bdd all = Bdd::of(true);
+Bdd statesSatisfyingAll(ArrayRef<Condition> conditions) {
+  Bdd all = Bdd::constant(true);
   for (const Condition &condition : conditions)
-    all &= condition.states;
+    all &= condition.allowedStates;
   return all;
 }
 
-/// Records the variables that a condition reads. The proof is declined if one of them has VariableRole::Fixed, or has VariableRole::Absent and `mayReadAbsent` is false.
-static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const SymbolicSystem &symbolic,
-                      Context &context) {
+/// Records the variables that a condition reads. The proof is declined if one of them has VariableRole::Fixed, or has
+/// VariableRole::Absent and `mayReadAbsent` is false.
+static void collectReadVariables(Condition &condition, Term term, bool mayReadAbsent, const SymbolicSystem &symbolic,
+                                 Context &context) {
   for (VariableId inRow : variablesOf(term)) {
     VariableId id = inRow % symbolic.programs.variables.size();
-    if (!is_contained(condition.reads, id))
-      condition.reads.push_back(id);
-    VariableRole role = symbolic.lowered.roles[id];
+    if (!is_contained(condition.readVariables, id))
+      condition.readVariables.push_back(id);
+    VariableRole role = symbolic.loweredSubject.variableRoles[id];
     if (role == VariableRole::Fixed || (role == VariableRole::Absent && !mayReadAbsent))
       context.decline("'" + condition.name + "' reads '" + symbolic.programs.variables[id].name +
                       "', and no contract says how a step changes that");
@@ -28,12 +29,13 @@ static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const
 }
 
 static Condition conditionOf(const LoweredClause &clause, const SymbolicSystem &symbolic, Context &context) {
-  Condition condition{clause.written->name.text.str(), clause.contract, clause.written->name.range, clause.withBinders};
-  noteReads(condition, clause.term, /*mayReadAbsent=*/false, symbolic, context);
-  if (clause.written->isAboutSteps)
-    condition.steps = symbolic.stepsOf(clause.term);
+  Condition condition{clause.sourceCondition->name.text.str(), clause.contract, clause.sourceCondition->name.range,
+                      clause.unexpandedTerm};
+  collectReadVariables(condition, clause.term, /*mayReadAbsent=*/false, symbolic, context);
+  if (clause.sourceCondition->isAboutSteps)
+    condition.allowedSteps = symbolic.stepsSatisfying(clause.term);
   else
-    condition.states = symbolic.statesOf(clause.term);
+    condition.allowedStates = symbolic.statesSatisfying(clause.term);
   return condition;
 }
 
@@ -45,35 +47,39 @@ static bool mayWriteAny(ArrayRef<VariableId> variables, const PremisePrograms &l
   return !lowered.copies.empty();
 }
 
-/// Requires steps to preserve each clause without `old`: `c` becomes `old(c) ==> c`. If neither the thread nor its environment can falsify `c`, it is only tested after the step, because a BDD over both states may be quadratically larger.
-static void demandPreservation(Conditions &clauses, const PremisePrograms &lowered) {
+/// Requires steps to preserve each clause without `old`: `c` becomes `old(c) ==> c`. If neither the thread nor its
+/// environment can falsify `c`, it is only tested after the step, because a BDD over both states may be quadratically
+/// larger.
+static void requireStepsPreserveClauses(PremiseConditions &clauses, const PremisePrograms &lowered) {
   std::vector<Bdd> lasting;
   for (const Condition &assumption : clauses.assumptions)
-    if (!mayWriteAny(assumption.reads, lowered) ||
-        any_of(clauses.guarantees, [&](const Condition &guarantee) { return guarantee.states == assumption.states; }))
-      lasting.push_back(assumption.states);
+    if (!mayWriteAny(assumption.readVariables, lowered) || any_of(clauses.guarantees, [&](const Condition &guarantee) {
+          return guarantee.allowedStates == assumption.allowedStates;
+        }))
+      lasting.push_back(assumption.allowedStates);
   for (Condition &clause : concat<Condition>(clauses.assumptions, clauses.guarantees)) {
-    Bdd after = clause.states.movedToRow(After);
-    clause.isInvariant = clause.steps.isTrue() && is_contained(lasting, clause.states);
-    clause.steps &= clause.isInvariant ? after : clause.states.implies(after);
+    Bdd after = clause.allowedStates.movedToFrame(After);
+    clause.isInvariant = clause.allowedSteps.isTrue() && is_contained(lasting, clause.allowedStates);
+    clause.allowedSteps &= clause.isInvariant ? after : clause.allowedStates.implies(after);
   }
 }
 
-static Condition goalOf(const ProgramTransition &test, const SymbolicSystem &symbolic, Context &context) {
-  Condition goal{symbolic.lowered.invariant->program.name, nullptr, test.range};
-  Term broken = test.breach ? test.breach : test.action.guard;
+static Condition goalConditionOf(const ProgramTransition &test, const SymbolicSystem &symbolic, Context &context) {
+  Condition goal{symbolic.loweredSubject.invariantMonitor->program.name, nullptr, test.range};
+  Term broken = test.stepViolation ? test.stepViolation : test.action.guard;
   if (test.action.defined)
     broken = symbolic.programs.terms->implies(test.action.defined, broken);
-  noteReads(goal, broken, /*mayReadAbsent=*/!test.breach, symbolic, context);
-  if (test.breach)
-    goal.steps = ~symbolic.stepsOf(broken);
+  collectReadVariables(goal, broken, /*mayReadAbsent=*/!test.stepViolation, symbolic, context);
+  if (test.stepViolation)
+    goal.allowedSteps = ~symbolic.stepsSatisfying(broken);
   else
-    goal.states = ~symbolic.statesOf(broken);
+    goal.allowedStates = ~symbolic.statesSatisfying(broken);
   return goal;
 }
 
-Conditions::Conditions(const SymbolicSystem &symbolic, Context &context, const CandidateConditions *tried) {
-  const PremisePrograms &lowered = symbolic.lowered;
+PremiseConditions::PremiseConditions(const SymbolicSystem &symbolic, Context &context,
+                                     const CandidateConditions *tried) {
+  const PremisePrograms &lowered = symbolic.loweredSubject;
   if (context.hasStopped())
     return;
   if (tried) {
@@ -81,24 +87,27 @@ Conditions::Conditions(const SymbolicSystem &symbolic, Context &context, const C
     guarantees = tried->guarantees;
   } else {
     for (const LoweredClause &clause : lowered.clauses)
-      (clause.written->isGuarantee ? guarantees : assumptions).push_back(conditionOf(clause, symbolic, context));
+      (clause.sourceCondition->isGuarantee ? guarantees : assumptions)
+          .push_back(conditionOf(clause, symbolic, context));
   }
   for (const Condition &condition : concat<Condition>(assumptions, guarantees))
-    readOwnVariables |=
-        any_of(condition.reads, [&](VariableId id) { return lowered.roles[id] != VariableRole::Shared; });
-  demandPreservation(*this, lowered);
-  for (auto [clauses, first, copy] : zip(lowered.actionClauses, lowered.firstVariables, lowered.copyOfLeaf))
+    clausesReadLocalVariables |= any_of(
+        condition.readVariables, [&](VariableId id) { return lowered.variableRoles[id] != VariableRole::Shared; });
+  requireStepsPreserveClauses(*this, lowered);
+  for (auto [clauses, first, copy] : zip(lowered.actionClauses, lowered.firstVariableOfLeaf, lowered.copyOfLeaf))
     for (const ActionClause &clause : clauses) {
       Condition kept{clause.automaton.name, clause.contract};
-      kept.steps = ~symbolic.wordsOf(first + clause.variable, After).front().equals(Word(clause.broken()));
+      kept.allowedSteps = ~symbolic.symbolicValueOfVariable(first + clause.stateVariable, After)
+                               .front()
+                               .equals(Word(clause.violatedState()));
       if (copy && clause.isAssumption)
         actionAssumptions.emplace_back(*copy, std::move(kept));
       else if (!copy && !clause.isAssumption)
         guarantees.push_back(std::move(kept));
     }
-  if (lowered.invariant)
-    for (const ProgramTransition &test : lowered.invariant->program.transitions)
-      goals.push_back(goalOf(test, symbolic, context));
+  if (lowered.invariantMonitor)
+    for (const ProgramTransition &test : lowered.invariantMonitor->program.transitions)
+      goals.push_back(goalConditionOf(test, symbolic, context));
 }
 
 } // namespace tenon::rely

@@ -11,13 +11,17 @@ namespace tenon::rely {
 struct Condition {
   std::string name;
   const Goal *contract = nullptr; ///< The clause's contract, or null for the goal.
-  llvm::SMRange range = {}; ///< The source range. It is invalid for a clause about actions.
-  Term term = nullptr; ///< The condition with its quantifiers unexpanded. Set only for a condition written in a contract.
-  std::vector<VariableId> reads = {};
-  Bdd states = Bdd::of(true); ///< The states that satisfy a goal, or a clause without `old`. Such a clause must hold initially, and a goal always.
-  Bdd steps = Bdd::of(true);  ///< The allowed steps. A step must preserve a clause without `old`.
-  bool isInvariant = false; ///< True if the condition is known to hold before each step, so `allowedSteps` only requires it after the step.
-  bool isTrusted = false; ///< True if the proof assumes the condition without checking it. Only contract inference sets this.
+  llvm::SMRange range = {};       ///< The source range. It is invalid for a clause about actions.
+  Term term =
+      nullptr; ///< The condition with its quantifiers unexpanded. Set only for a condition written in a contract.
+  std::vector<VariableId> readVariables = {};
+  Bdd allowedStates = Bdd::constant(true); ///< The states that satisfy a goal, or a clause without `old`. Such a clause
+                                           ///< must hold initially, and a goal always.
+  Bdd allowedSteps = Bdd::constant(true);  ///< The allowed steps. A step must preserve a clause without `old`.
+  bool isInvariant = false; ///< True if the condition is known to hold before each step, so `allowedSteps` only
+                            ///< requires it after the step.
+  bool isAssumedUnchecked =
+      false; ///< True if the proof assumes the condition without checking it. Only contract inference sets this.
 };
 
 /// Clauses that contract inference tries in place of the written ones.
@@ -25,16 +29,16 @@ struct CandidateConditions {
   std::vector<Condition> assumptions, guarantees;
 };
 
-struct Conditions {
-  Conditions(const SymbolicSystem &symbolic, Context &context, const CandidateConditions *tried = nullptr);
+struct PremiseConditions {
+  PremiseConditions(const SymbolicSystem &symbolic, Context &context, const CandidateConditions *tried = nullptr);
 
   std::vector<Condition> assumptions, guarantees, goals;
   /// The assumptions about actions that the contracts of parts make, each with the index of the assuming ContractCopy.
   std::vector<std::pair<uint32_t, Condition>> actionAssumptions;
-  bool readOwnVariables = false; ///< True if a clause reads a variable that is not shared.
+  bool clausesReadLocalVariables = false; ///< True if a clause reads a variable that is not shared.
 };
 
-Bdd statesOfAll(llvm::ArrayRef<Condition> conditions);
+Bdd statesSatisfyingAll(llvm::ArrayRef<Condition> conditions);
 
 } // namespace tenon::rely
 

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-Bdd CopySteps::stepsAmong(const Bdd &steps) const {
+Bdd CopySteps::allowedSubsetOf(const Bdd &steps) const {
   if (any_of(invariants, [&](const Bdd &invariant) { return !invariant.intersects(steps); }))
     return {};
   Bdd among = relation & steps;
@@ -15,25 +15,27 @@ Bdd CopySteps::stepsAmong(const Bdd &steps) const {
   return among;
 }
 
-/// Prepares a set of steps for a union with `other`. Removes the steps that need a mutex held by an instance in `other`, records the steps that violate the assumptions of `other`, and conjoins to the relation the invariants that `other` lacks.
-static void fitBeside(CopySteps &crowd, const CopySteps &other) {
-  crowd.relation &= other.mutexesAvailable;
-  crowd.mutualViolations &= other.mutexesAvailable;
+/// Prepares a set of steps for a union with `other`. Removes the steps that need a mutex held by an instance in
+/// `other`, records the steps that violate the assumptions of `other`, and conjoins to the relation the invariants that
+/// `other` lacks.
+static void prepareForUnion(CopySteps &copySteps, const CopySteps &other) {
+  copySteps.relation &= other.noMutexConflict;
+  copySteps.mutualViolations &= other.noMutexConflict;
   for (const Bdd &against : make_second_range(other.assumptionViolations))
-    crowd.mutualViolations |= crowd.stepsAmong(against);
-  for (const Bdd &invariant : std::exchange(crowd.invariants, {}))
+    copySteps.mutualViolations |= copySteps.allowedSubsetOf(against);
+  for (const Bdd &invariant : std::exchange(copySteps.invariants, {}))
     if (is_contained(other.invariants, invariant))
-      crowd.invariants.push_back(invariant);
+      copySteps.invariants.push_back(invariant);
     else
-      crowd.relation &= invariant;
+      copySteps.relation &= invariant;
 }
 
 CopySteps unionOf(CopySteps a, CopySteps b) {
-  fitBeside(a, b);
-  fitBeside(b, a);
+  prepareForUnion(a, b);
+  prepareForUnion(b, a);
   a.relation |= b.relation;
   a.mutualViolations |= b.mutualViolations;
-  a.mutexesAvailable &= b.mutexesAvailable;
+  a.noMutexConflict &= b.noMutexConflict;
   for (const auto &[clause, against] : b.assumptionViolations)
     a.assumptionViolations[clause] |= against;
   return a;

@@ -10,12 +10,13 @@ namespace tenon::rely {
 /// The cause of a premise's failure, found in the last step of its counterexample.
 struct Diagnosis {
   enum class Kind {
-    Error,      ///< A program reaches ERROR.
-    Unlock,     ///< A program frees a mutex that it does not hold.
-    Guarantee, ///< The checked definition violates its guarantee `name`.
-    Assumption, ///< The assumption `name` of the instance `assumingPart` is violated.
+    Error,               ///< A program reaches ERROR.
+    UnlockOfUnheldMutex, ///< A program frees a mutex that it does not hold.
+    Guarantee,           ///< The checked definition violates its guarantee `name`.
+    Assumption,          ///< The assumption `name` of the instance `assumingPart` is violated.
     Goal,
-    UntrackedVariable, ///< The goal reads the local variable `name` of a thread whose contract constrains it too little.
+    UntrackedVariable, ///< The goal reads the local variable `name` of a thread whose contract constrains it too
+                       ///< little.
   };
   Kind kind = Kind::Error;
   std::string name, assumingPart;

@@ -10,9 +10,10 @@
 
 namespace tenon::rely {
 
-/// A system with its thread-modular abstraction (the views, each a state of a few threads), from which contracts are inferred.
+/// A system with its thread-modular abstraction (the views, each a state of a few threads), from which contracts are
+/// inferred.
 struct SystemWithViews {
-  const SystemModel &source;
+  const SystemModel &systemModel;
   const ProgramSystem &programs;
   ViewGraph graph;
 
@@ -27,10 +28,12 @@ struct Atom {
 };
 
 /// Returns true if the contract of a component can mention this variable of the component.
-bool isNameable(const VariableModel &own);
+bool canContractMention(const VariableModel &own);
 
-/// Returns the candidate atoms for the contract of a definition: the tests, assignments and invariants of the model, and comparisons of each variable with its old value, its bounds and the thread's parameters. Some atoms may not compile in that contract.
-std::vector<Atom> atomsFor(llvm::StringRef definition, const SystemWithViews &system, Lowering &lowering);
+/// Returns the candidate atoms for the contract of a definition: the tests, assignments and invariants of the model,
+/// and comparisons of each variable with its old value, its bounds and the thread's parameters. Some atoms may not
+/// compile in that contract.
+std::vector<Atom> candidateAtomsFor(llvm::StringRef definition, const SystemWithViews &system, Lowering &lowering);
 
 } // namespace tenon::rely
 

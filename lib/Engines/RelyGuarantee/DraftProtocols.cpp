@@ -3,6 +3,7 @@
 #include "DraftProtocols.h"
 
 #include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
@@ -23,12 +24,14 @@ static LabelId messageOf(const ViewGraph::Event &event, uint32_t component, Arra
                          const Model &model) {
   LabelTable &labels = *model.labels;
   std::optional<uint32_t> channel = model.findChannel(labels.plain(event.channel));
-  if (!channel || !is_contained(event.movers, component) || !is_contained(channels, protocolNameOf(*channel, model)))
+  if (!channel || !is_contained(event.participants, component) ||
+      !is_contained(channels, protocolNameOf(*channel, model)))
     return LabelTable::Tau;
   return labels.extended(protocolNameOf(*channel, model), labels.after(event.channel, event.message));
 }
 
-/// Returns an LTS of the messages that any instance of a definition passes on these channels. The alphabet includes the bare channel names, so that the protocol forbids all other messages on these channels.
+/// Returns an LTS of the messages that any instance of a definition passes on these channels. The alphabet includes the
+/// bare channel names, so that the protocol forbids all other messages on these channels.
 static Expected<Lts> protocolOf(StringRef definition, ArrayRef<LabelId> channels, bool keepsOrder,
                                 const SystemWithViews &system, const Model &model, const Budget &budget) {
   const ViewGraph &graph = system.graph;
@@ -37,7 +40,7 @@ static Expected<Lts> protocolOf(StringRef definition, ArrayRef<LabelId> channels
   for (LabelId channel : channels)
     builder.addLabel(channel);
   for (auto [position, component] : enumerate(graph.threads)) {
-    if (system.source.leaves[component].definition != definition)
+    if (system.systemModel.leaves[component].definition != definition)
       continue;
     StateId first = builder.stateCount();
     builder.reserveStates(first + static_cast<StateId>(graph.views.size()));
@@ -54,15 +57,15 @@ static Expected<Lts> protocolOf(StringRef definition, ArrayRef<LabelId> channels
 
 /// Prints a protocol as a property. States with one predecessor and one successor are inlined, as in `a -> b -> P`.
 static std::string protocolSource(const Lts &protocol, const std::string &name) {
-  std::vector<unsigned> waysIn(protocol.stateCount());
-  std::vector<MapVector<StateId, std::vector<std::string>>> ways(protocol.stateCount());
+  std::vector<unsigned> predecessorCounts(protocol.stateCount());
+  std::vector<MapVector<StateId, std::vector<std::string>>> branches(protocol.stateCount());
   SetVector<Action> unused;
   unused.set_union(protocol.alphabet().actions());
   auto textOf = [&](Action action) { return sourceName(protocol.alphabet().parts(action).path); };
   for (StateId s = 0; s < protocol.stateCount(); ++s)
     for (const Transition &t : protocol.successors(s)) {
-      waysIn[t.target] += !ways[s].contains(t.target);
-      ways[s][t.target].push_back(textOf(t.action));
+      predecessorCounts[t.target] += !branches[s].contains(t.target);
+      branches[s][t.target].push_back(textOf(t.action));
       unused.remove(t.action);
     }
 
@@ -71,20 +74,20 @@ static std::string protocolSource(const Lts &protocol, const std::string &name) 
     named.insert(s);
     return s == Lts::initial() ? name : name + std::to_string(find(named, s) - named.begin());
   };
-  auto wayOf = [&](std::pair<StateId, std::vector<std::string>> way) {
-    for (std::string text;; way = ways[way.first].front()) {
-      const auto &[target, labels] = way;
+  auto textOfBranch = [&](std::pair<StateId, std::vector<std::string>> branch) {
+    for (std::string text;; branch = branches[branch.first].front()) {
+      const auto &[target, labels] = branch;
       text += (labels.size() == 1 ? labels.front() : "{" + join(labels, ", ") + "}") + " -> ";
-      if (ways[target].empty())
+      if (branches[target].empty())
         return text + "STOP";
-      if (target == Lts::initial() || waysIn[target] > 1 || ways[target].size() > 1)
+      if (target == Lts::initial() || predecessorCounts[target] > 1 || branches[target].size() > 1)
         return text + nameOf(target);
     }
   };
   std::vector<std::string> locals;
   for (nameOf(Lts::initial()); locals.size() < named.size();) {
     StateId s = named[locals.size()];
-    std::string body = ways[s].empty() ? "STOP" : "(" + join(map_range(ways[s], wayOf), " | ") + ")";
+    std::string body = branches[s].empty() ? "STOP" : "(" + join(map_range(branches[s], textOfBranch), " | ") + ")";
     locals.push_back(nameOf(s) + " = " + body);
   }
   return "property " + join(locals, ",\n") +
@@ -99,36 +102,35 @@ static std::string freshProtocolName(StringRef stem, StringSet<> &taken, const M
   return name;
 }
 
-std::optional<DraftedProtocols> protocolsOf(const SystemWithViews &system, ProtocolDetail detail, const Model &model,
-                                            const Budget &budget) {
-  constexpr StateId MaxStates = 64;
+std::optional<DraftedProtocols> inferProtocols(const SystemWithViews &system, ProtocolDetail detail, const Model &model,
+                                               const Budget &budget) {
   DraftedProtocols drafted;
   StringMap<std::string> names; // The name of each protocol, by its source text.
   StringSet<> taken;
   for (uint32_t thread : system.graph.threads) {
-    const SystemLeaf &leaf = system.source.leaves[thread];
+    const SystemLeaf &leaf = system.systemModel.leaves[thread];
     SetVector<LabelId> channels;
     for (uint32_t channel : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
       channels.insert(protocolNameOf(channel, model));
-    if (detail == ProtocolDetail::None || channels.empty() || drafted.followed.contains(leaf.definition))
+    if (detail == ProtocolDetail::None || channels.empty() || drafted.namesByDefinition.contains(leaf.definition))
       continue;
     std::vector<std::string> followed;
-    size_t together = detail == ProtocolDetail::Joint ? channels.size() : 1;
+    size_t together = detail == ProtocolDetail::OrderAcrossChannels ? channels.size() : 1;
     for (size_t first = 0; first < channels.size(); first += together) {
       std::optional<Lts> protocol =
           expectedToStdOptional(protocolOf(leaf.definition, channels.getArrayRef().slice(first, together),
-                                           detail != ProtocolDetail::Values, system, model, budget));
-      if (!protocol || protocol->stateCount() > MaxStates)
+                                           detail != ProtocolDetail::MessageSet, system, model, budget));
+      if (!protocol || protocol->stateCount() > tuning::MaxInferredProtocolStates)
         return std::nullopt;
       std::string &name = names[protocolSource(*protocol, "")];
       if (name.empty()) {
         name = freshProtocolName(
             together > 1 ? StringRef(leaf.definition) : lastWordOf(model.labels->path(channels[first])), taken, model);
-        drafted.properties += protocolSource(*protocol, name);
+        drafted.sourceText += protocolSource(*protocol, name);
       }
       followed.push_back(name);
     }
-    drafted.followed[leaf.definition] = join(followed, ", ");
+    drafted.namesByDefinition[leaf.definition] = join(followed, ", ");
   }
   return drafted;
 }

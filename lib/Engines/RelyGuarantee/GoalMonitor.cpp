@@ -17,16 +17,16 @@ static const AssertionModel *formulaOf(const Question &question, const Model &mo
   return model.findDefinition(question.property) ? nullptr : model.findAssertion(question.property);
 }
 
-bool isAboutVariables(const Question &question, const Model &model) {
+bool isInvariantGoal(const Question &question, const Model &model) {
   const AssertionModel *assertion = formulaOf(question, model);
   return assertion ? assertion->deferredErrors.empty() && isInvariantFormula(*assertion->formula, model)
                    : isInvariant(question.property, model);
 }
 
-bool canProve(const Question &question, const Model &model) {
-  if (question.aim != Goal::Kind::Satisfies && question.aim != Goal::Kind::Repair)
-    return question.aim == Goal::Kind::ErrorFree;
-  if (isAboutVariables(question, model))
+bool isSupportedGoal(const Question &question, const Model &model) {
+  if (question.goalKind != Goal::Kind::Satisfies && question.goalKind != Goal::Kind::Repair)
+    return question.goalKind == Goal::Kind::ErrorFree;
+  if (isInvariantGoal(question, model))
     return true;
   if (const AssertionModel *assertion = formulaOf(question, model))
     return assertion->deferredErrors.empty() &&
@@ -36,14 +36,14 @@ bool canProve(const Question &question, const Model &model) {
 }
 
 Lowered<void> addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
-                              Lowering &lowering) {
+                             Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (question.property.empty())
     return {};
   const AssertionModel *assertion = formulaOf(question, model);
   if (!assertion)
     return addMonitor(programs, system, question.property, nullptr, lowering);
-  if (isAboutVariables(question, model)) {
+  if (isInvariantGoal(question, model)) {
     for (uint32_t fluent : fluentsOf(*assertion->formula))
       if (!bindCondition(*model.fluents[fluent].condition, system, lowering.theDiagnostics()))
         return reportedErrors();

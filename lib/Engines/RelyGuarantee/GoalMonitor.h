@@ -9,13 +9,14 @@
 namespace tenon::rely {
 
 /// Returns true if the goal is an invariant, or a formula that amounts to one.
-bool isAboutVariables(const Question &question, const Model &model);
-/// Returns true if contracts can prove this kind of goal: an invariant, `errorfree`, or a property or safety formula over actions.
-bool canProve(const Question &question, const Model &model);
+bool isInvariantGoal(const Question &question, const Model &model);
+/// Returns true if contracts can prove this kind of goal: an invariant, `errorfree`, or a property or safety formula
+/// over actions.
+bool isSupportedGoal(const Question &question, const Model &model);
 
-/// Adds the monitor of a goal that canProve() accepts to the programs of a system.
+/// Adds the monitor of a goal that isSupportedGoal() accepts to the programs of a system.
 Lowered<void> addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
-                              Lowering &lowering);
+                             Lowering &lowering);
 
 } // namespace tenon::rely
 

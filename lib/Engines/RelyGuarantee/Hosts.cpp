@@ -1,10 +1,16 @@
 //===- Hosts.cpp - A contract, and the systems that start its thread ------===//
 //
-// A contract holds if it holds for each instance of its thread in each host (a system that starts it), from a superset of the real start states.
+// A contract holds if it holds for each instance of its thread in each host (a system that starts it), from a superset
+// of the real start states.
 //
-// The start states are computed with the host's other threads replaced by their contracts. That may add spurious start states, and miss those that follow a violation of a contract. If either could affect the verdict, a small host is searched without contracts to find the real start states. If the host is too large, the contract must hold for all start states that the code could produce after a violation. A thread that spawns others (a *group*) is never replaced by its contract, so it too is checked from all such states.
+// The start states are computed with the host's other threads replaced by their contracts. That may add spurious start
+// states, and miss those that follow a violation of a contract. If either could affect the verdict, a small host is
+// searched without contracts to find the real start states. If the host is too large, the contract must hold for all
+// start states that the code could produce after a violation. A thread that spawns others (a *group*) is never replaced
+// by its contract, so it too is checked from all such states.
 //
-// Each search of a host encodes an `int` only within a range. If that may have lost a start state, the verdict is unknown.
+// Each search of a host encodes an `int` only within a range. If that may have lost a start state, the verdict is
+// unknown.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,6 +25,7 @@
 #include "tenon/Front/Sema/ContractScope.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SmallPtrSet.h"
 
@@ -27,9 +34,9 @@ using namespace llvm;
 namespace tenon::rely {
 
 /// The premises of the instances (copies) that have been checked.
-using CheckedCopies = std::vector<std::unique_ptr<Premise>>;
+using CheckedPremises = std::vector<std::unique_ptr<Premise>>;
 
-std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowering) {
+std::vector<const SystemModel *> hostSystemsOf(const Goal &contract, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const ComponentModel *own = model.findComponent(contract.subject.text, isolatedArgumentsOf(*contract.contract));
   if (!own)
@@ -37,18 +44,19 @@ std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowerin
   bool needsArguments = hasRuntimeArgument(own->arguments, model) || !own->needsArguments.empty();
   auto isUse = [&](const SystemLeaf &leaf) {
     return leaf.definition == contract.subject.text &&
-           (leaf.parent || mentionsPeers(&contract) || (needsArguments && leaf.component != own));
+           (leaf.parentLeafIndex || mentionsOtherThreads(&contract) || (needsArguments && leaf.component != own));
   };
   auto isHost = [&](const SystemModel *system) {
     auto use = find_if(system->leaves, isUse);
     DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
     return use != system->leaves.end() &&
            all_of(contract.contract->conditions, [&](const ContractModel::Condition &clause) {
-             return !namesPeers(clause) || isValidAmongPeers(clause, *contract.contract, *use, *system, unheard);
+             return !namesOtherComponents(clause) ||
+                    isConditionValidInSystem(clause, *contract.contract, *use, *system, unheard);
            });
   };
   std::vector<const SystemModel *> hosts;
-  copy_if(systemsOfFile(lowering), std::back_inserter(hosts), isHost);
+  copy_if(topLevelAndGoalSystems(lowering), std::back_inserter(hosts), isHost);
   // The other threads that the clauses mention may exist only in a subsystem, so try all systems.
   if (hosts.empty())
     copy_if(make_pointer_range(model.systems), std::back_inserter(hosts), isHost);
@@ -57,162 +65,178 @@ std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowerin
 
 /// Returns true if a premise that has not failed so far also holds from these start states.
 static bool holdsFrom(std::unique_ptr<Premise> &premise, const Bdd &starts) {
-  if (premise->context.hasStopped() || premise->covers(starts))
+  if (premise->context.hasStopped() || premise->coversStartStates(starts))
     return true;
-  checkOrCompose(premise, starts);
+  checkWithRefinement(premise, starts);
   return premise->verdict == Verdict::Holds;
 }
 
-static void declineForStarts(const Goal &contract, const SystemModel &host, Context &context) {
+static void declineForUnknownStarts(const Goal &contract, const SystemModel &host, Context &context) {
   context.decline("the contracts in '" + host.name + "' do not settle with which values it starts '" +
                   contract.subject.text + "', and this one is broken for some");
 }
 
-/// Returns true if the search of the host, or of one of its threads, has skipped a step that violates a contract. Start states after that step are then missing.
-static bool mayHaveLostStarts(const Premise &host) {
+/// Returns true if the search of the host, or of one of its threads, has skipped a step that violates a contract. Start
+/// states after that step are then missing.
+static bool mayHaveMissedStartStates(const Premise &host) {
   return host.exploration.hasSkippedViolation() ||
-         any_of(host.parts, [](const Part &part) { return part.premise->exploration.hasSkippedViolation(); });
+         any_of(host.parts, [](const PremisePart &part) { return part.premise->exploration.hasSkippedViolation(); });
 }
 
-/// Returns true if the search of a host, or of one of its threads, may have omitted a value of an `int` beyond the encoded range.
-static bool mayHaveCutInts(const Premise &host) {
-  return host.context.cells.hasInts &&
-         (!overflowIn(host).empty() || host.symbolic.receivesAnyInt ||
-          any_of(host.parts, [](const Part &part) { return part.premise->symbolic.receivesAnyInt; }));
+/// Returns true if the search of a host, or of one of its threads, may have omitted a value of an `int` beyond the
+/// encoded range.
+static bool mayHaveTruncatedInts(const Premise &host) {
+  return host.context.encoding.hasUnboundedInts &&
+         (!nameOfOverflowingValue(host).empty() || host.symbolicSystem.receivesUnboundedInt ||
+          any_of(host.parts,
+                 [](const PremisePart &part) { return part.premise->symbolicSystem.receivesUnboundedInt; }));
 }
 
-/// Returns true if the instances of the checked definition satisfy the contract from all possible start states. `distrustful` is a second premise for the same host, on which Premise::findAllStarts() has run.
+/// Returns true if the instances of the checked definition satisfy the contract from all possible start states.
+/// `distrustful` is a second premise for the same host, on which Premise::findAllStarts() has run.
 static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
   for (auto [part, wider] : zip(host.parts, distrustful.parts)) {
-    bool mayNeverStart = part.starts.isFalse();
-    part.starts |= wider.starts;
-    if (!part.premise->subject.mayFail())
+    bool mayNeverStart = part.startStates.isFalse();
+    part.startStates |= wider.startStates;
+    if (!part.premise->subject.reportsViolations())
       continue;
-    if (!holdsFrom(part.premise, part.starts))
+    if (!holdsFrom(part.premise, part.startStates))
       return false;
-    // An instance that may never start is also checked from the declared initial values. Skip that if it has no verdict yet, which means that its assumptions were false at all real starts, so that this vacuity is still reported.
-    if (mayNeverStart && part.premise->verdict && !holdsFrom(part.premise, part.starts | part.premise->declaredStart()))
+    // An instance that may never start is also checked from the declared initial values. Skip that if it has no verdict
+    // yet, which means that its assumptions were false at all real starts, so that this vacuity is still reported.
+    if (mayNeverStart && part.premise->verdict &&
+        !holdsFrom(part.premise, part.startStates | part.premise->declaredInitialStates()))
       return false;
   }
   host.context.mayTruncateInts |=
-      host.context.cells.hasInts && (mayHaveCutInts(distrustful) || nearsIntLimit(distrustful));
+      host.context.encoding.hasUnboundedInts && (mayHaveTruncatedInts(distrustful) || nearsIntLimit(distrustful));
   return true;
 }
 
 /// Returns the states right after the thread `leaf` is spawned, in a host that was searched without contracts.
 static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
-  VariableId flag = startFlagOf(whole.lowered.programs.components[leaf]);
-  Term set = whole.lowered.programs.terms->boolean(true);
+  VariableId flag = startFlagOf(whole.loweredSubject.programs.components[leaf]);
+  Term set = whole.loweredSubject.programs.terms->boolean(true);
   auto spawns = [&](const SystemStep::Update &update) { return update.variable == flag && update.value == set; };
   Bdd states;
-  for (const Exploration::Node &node : make_second_range(whole.exploration.situations()))
+  for (const Exploration::Node &node : make_second_range(whole.exploration.controlStates()))
     for (const Edge &edge : node.edges)
-      if (edge.move && any_of(edge.move->step.updates, spawns))
-        states |= whole.exploration.after(node.reached, edge);
+      if (edge.programStep && any_of(edge.programStep->step.updates, spawns))
+        states |= whole.exploration.successorsOf(node.reachedStates, edge);
   return states;
 }
 
-/// Searches the host without contracts, and rechecks the instances of the checked definition from their real start states. Returns false if the host is too large.
+/// Searches the host without contracts, and rechecks the instances of the checked definition from their real start
+/// states. Returns false if the host is too large.
 static bool checkFromRealStarts(Premise &host) {
-  Subject subject = host.original;
-  subject.replacesParts = subject.trustsParts = false;
-  subject.tracked.clear();
+  Subject subject = host.originalSubject;
+  subject.replacesPartsByContracts = subject.assumesPartsKeepContracts = false;
+  subject.trackedVariables.clear();
   Premise whole(std::move(subject), host.context);
-  whole.check(whole.declaredStart(), FewSituations);
-  if (host.context.hasStopped() || whole.verdict != Verdict::Holds || mayHaveCutInts(whole))
+  whole.check(whole.declaredInitialStates(), tuning::MaxComposedControlStates);
+  if (host.context.hasStopped() || whole.verdict != Verdict::Holds || mayHaveTruncatedInts(whole))
     return false;
   host.failedPart = nullptr;
-  for (Part &part : host.parts) {
-    if (!part.premise->subject.mayFail() || host.failedPart)
+  for (PremisePart &part : host.parts) {
+    if (!part.premise->subject.reportsViolations() || host.failedPart)
       continue;
-    if (host.lowered.copies[part.copies.front()].isSpawned) {
-      part.starts = {};
-      for (uint32_t copy : part.copies)
-        part.starts |= whole.startsOf(*part.premise, statesAfterSpawn(whole, host.lowered.copies[copy].leaves.front()));
+    if (host.loweredSubject.copies[part.copyIndices.front()].isSpawned) {
+      part.startStates = {};
+      for (uint32_t copy : part.copyIndices)
+        part.startStates |= whole.projectToPartStart(
+            *part.premise, statesAfterSpawn(whole, host.loweredSubject.copies[copy].leaves.front()));
     }
     part.premise->verdict.reset();
-    if (part.starts.isFalse())
+    if (part.startStates.isFalse())
       continue;
-    checkOrCompose(part.premise, part.starts);
+    checkWithRefinement(part.premise, part.startStates);
     if (part.premise->verdict != Verdict::Holds)
       host.failedPart = &part;
   }
   return true;
 }
 
-/// Checks the instances of the checked definition also from the start states that follow a violation of some contract. Returns true if that decides their verdicts.
-static bool checkAfterBreach(Premise &host) {
+/// Checks the instances of the checked definition also from the start states that follow a violation of some contract.
+/// Returns true if that decides their verdicts.
+static bool checkStartsAfterViolations(Premise &host) {
   Context &context = host.context;
-  Subject subject = host.original;
-  subject.trustsParts = false;
-  subject.tracked.clear();
+  Subject subject = host.originalSubject;
+  subject.assumesPartsKeepContracts = false;
+  subject.trackedVariables.clear();
   Premise distrustful(std::move(subject), context);
-  bool lackedRoom = std::exchange(context.needsMoreRoom, false);
+  bool lackedRoom = std::exchange(context.needsLongerLists, false);
   distrustful.findAllStarts();
-  // If the over-approximated start states need a restart with longer lists, first try the real start states, which is cheaper.
-  if (std::exchange(context.needsMoreRoom, lackedRoom)) {
+  // If the over-approximated start states need a restart with longer lists, first try the real start states, which is
+  // cheaper.
+  if (std::exchange(context.needsLongerLists, lackedRoom)) {
     if (checkFromRealStarts(host))
       return true;
-    context.needsMoreRoom = true;
+    context.needsLongerLists = true;
   }
   return holdsFromAllStarts(host, distrustful);
 }
 
-/// Returns true if the host's `initially` restricts a thread's local variables. The thread's premise ignores that restriction, and starts with all values.
-static bool restrictsOwnStart(const Premise &host, const Part &part) {
-  const ProgramSystem &programs = host.lowered.programs;
+/// Returns true if the host's `initially` restricts a thread's local variables. The thread's premise ignores that
+/// restriction, and starts with all values.
+static bool initiallyRestrictsLocals(const Premise &host, const PremisePart &part) {
+  const ProgramSystem &programs = host.loweredSubject.programs;
   return programs.initially && any_of(variablesOf(programs.initially), [&](VariableId id) {
-           std::optional<uint32_t> copy = host.lowered.copyOfLeaf[programs.variables[id].component];
-           return copy && is_contained(part.copies, *copy);
+           std::optional<uint32_t> copy = host.loweredSubject.copyOfLeaf[programs.variables[id].component];
+           return copy && is_contained(part.copyIndices, *copy);
          });
 }
 
-/// Checks the instances of the definition that are single threads, and returns their premises. If one fails, returns only that one. The result may be empty if no instance starts.
-static CheckedCopies checkInHost(Premise &host) {
-  host.check(host.declaredStart());
+/// Checks the instances of the definition that are single threads, and returns their premises. If one fails, returns
+/// only that one. The result may be empty if no instance starts.
+static CheckedPremises checkInHost(Premise &host) {
+  host.check(host.declaredInitialStates());
   if (host.context.hasStopped())
     return {};
-  bool isUnsettled = !host.failedPart && mayHaveLostStarts(host) && !checkAfterBreach(host);
+  bool isUnsettled = !host.failedPart && mayHaveMissedStartStates(host) && !checkStartsAfterViolations(host);
   if ((isUnsettled || mayFailSpuriously(host)) && !host.context.hasStopped())
     if (std::optional<Subject> finer = host.plan->refinedSubject()) {
       Premise tracking(std::move(*finer), host.context);
       return checkInHost(tracking);
     }
-  auto startsWrongly = [&](const Part &part) {
-    return part.premise->subject.mayFail() && part.starts.intersects(part.violatingStarts);
+  auto startsWrongly = [&](const PremisePart &part) {
+    return part.premise->subject.reportsViolations() && part.startStates.intersects(part.startsViolatingAssumptions);
   };
   if (host.failedPart ? host.mayHaveSpuriousStarts : !isUnsettled && any_of(host.parts, startsWrongly))
     checkFromRealStarts(host);
   else if (isUnsettled && !checkFromRealStarts(host))
-    declineForStarts(*host.subject.checkedContract, host.subject.system, host.context);
-  if (host.failedPart && restrictsOwnStart(host, *host.failedPart))
+    declineForUnknownStarts(*host.subject.checkedContract, host.subject.system, host.context);
+  if (host.failedPart && initiallyRestrictsLocals(host, *host.failedPart))
     host.context.decline("'" + host.subject.checkedContract->subject.text +
                          "' breaks it if its variables start with any " + "numbers, but '" + host.subject.system.name +
                          "' rules some out; give them initializers");
-  host.context.mayTruncateInts |= mayHaveCutInts(host);
-  host.context.mayViolateAtStart |= any_of(host.parts, startsWrongly);
-  // Check the instances whose assumptions are false at every start, which were skipped so far. These checks hold vacuously.
-  for (Part &part : host.parts)
-    if (!host.failedPart && part.premise->subject.mayFail() && !part.premise->verdict && !part.starts.isFalse())
-      part.premise->check(part.starts);
-  CheckedCopies checked;
-  for (Part &part : host.parts)
-    if (host.failedPart ? &part == host.failedPart : part.premise->subject.mayFail() && part.premise->verdict)
+  host.context.mayTruncateInts |= mayHaveTruncatedInts(host);
+  host.context.mayStartWithFalseAssumption |= any_of(host.parts, startsWrongly);
+  // Check the instances whose assumptions are false at every start, which were skipped so far. These checks hold
+  // vacuously.
+  for (PremisePart &part : host.parts)
+    if (!host.failedPart && part.premise->subject.reportsViolations() && !part.premise->verdict &&
+        !part.startStates.isFalse())
+      part.premise->check(part.startStates);
+  CheckedPremises checked;
+  for (PremisePart &part : host.parts)
+    if (host.failedPart ? &part == host.failedPart : part.premise->subject.reportsViolations() && part.premise->verdict)
       checked.push_back(std::move(part.premise));
   if (!checked.empty())
     return checked;
-  // The host may have omitted the steps that start the thread, because an `int` or a list overflowed its encoding. The proof may then restart with a larger encoding.
+  // The host may have omitted the steps that start the thread, because an `int` or a list overflowed its encoding. The
+  // proof may then restart with a larger encoding.
   if (host.context.mayTruncateInts || host.context.mustRestart()) {
     if (host.context.mayTruncateInts)
-      host.context.wantedBits = std::max(host.context.wantedBits, Context::WideIntBits);
+      host.context.requiredIntBits = std::max(host.context.requiredIntBits, Context::WideIntBits);
     host.context.decline("an int in '" + host.subject.system.name + "' outgrows the proof before '" +
                          host.subject.checkedContract->subject.text + "' starts");
     return {};
   }
-  // An instance that never starts is checked from the declared initial values. If its clauses mention other threads, that must happen here, since only the host has those threads.
-  for (Part &part : host.parts)
-    if (checked.empty() && part.premise->subject.mayFail() && part.premise->subject.ownLeaf) {
-      part.premise->check(part.premise->declaredStart());
+  // An instance that never starts is checked from the declared initial values. If its clauses mention other threads,
+  // that must happen here, since only the host has those threads.
+  for (PremisePart &part : host.parts)
+    if (checked.empty() && part.premise->subject.reportsViolations() && part.premise->subject.leafInEnclosingSystem) {
+      part.premise->check(part.premise->declaredInitialStates());
       checked.push_back(std::move(part.premise));
     }
   return checked;
@@ -220,7 +244,8 @@ static CheckedCopies checkInHost(Premise &host) {
 
 /// Returns the shared variables of a group (a thread that spawns others) that the rest of its host writes. If there are
 /// several instances, each counts as part of the rest.
-static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goal &contract, const SystemModel &host) {
+static std::vector<VariableId> variablesWrittenOutsideGroup(const Premise &group, const Goal &contract,
+                                                            const SystemModel &host) {
   Lowered<SystemParts> parts = lowerParts(host, group.context.lowering, {.keepsChoices = true});
   if (!parts) {
     group.context.fail(parts.error());
@@ -239,30 +264,36 @@ static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goa
         if (program.variables[id].isShared)
           stored.insert(program.variables[id].name);
   std::vector<VariableId> variables;
-  for (auto [id, variable, role] : enumerate(group.lowered.programs.variables, group.lowered.roles))
+  for (auto [id, variable, role] :
+       enumerate(group.loweredSubject.programs.variables, group.loweredSubject.variableRoles))
     if (role == VariableRole::Shared && stored.contains(variable.name))
       variables.push_back(id);
   return variables;
 }
 
-/// Returns the values of the given scalars right after the host has spawned `group`, or nullopt if the host is too large to search without contracts.
-static std::optional<Bdd> realStartsOf(const ComponentModel &group, const CellList &cells, const Goal &contract,
-                                       const SystemModel &host, Context &context) {
-  Premise whole({.system = host, .replacesParts = false, .checkedContract = &contract, .trustsParts = false}, context);
+/// Returns the values of the given scalars right after the host has spawned `group`, or nullopt if the host is too
+/// large to search without contracts.
+static std::optional<Bdd> exactStartStatesOf(const ComponentModel &group, const BddScalarList &scalars,
+                                             const Goal &contract, const SystemModel &host, Context &context) {
+  Premise whole({.system = host,
+                 .replacesPartsByContracts = false,
+                 .checkedContract = &contract,
+                 .assumesPartsKeepContracts = false},
+                context);
   if (context.hasStopped())
     return std::nullopt;
-  whole.check(whole.declaredStart(), FewSituations);
-  if (context.hasStopped() || whole.verdict != Verdict::Holds || mayHaveCutInts(whole))
+  whole.check(whole.declaredInitialStates(), tuning::MaxComposedControlStates);
+  if (context.hasStopped() || whole.verdict != Verdict::Holds || mayHaveTruncatedInts(whole))
     return std::nullopt;
   Bdd starts;
   for (auto [number, leaf] : enumerate(host.leaves))
-    if (leaf.component == &group && leaf.parent)
+    if (leaf.component == &group && leaf.parentLeafIndex)
       starts |= statesAfterSpawn(whole, number);
-  return starts.andExists(bitsOf(cellsWithout(whole.symbolic.all, cells), Before));
+  return starts.andExists(bitCubeOf(scalarsWithout(whole.symbolicSystem.allScalars, scalars), Before));
 }
 
 /// Returns the instances of a contract's definition that spawn other threads.
-static std::vector<const SystemLeaf *> groupsIn(const SystemModel &host, const Goal &contract) {
+static std::vector<const SystemLeaf *> spawningInstancesIn(const SystemModel &host, const Goal &contract) {
   std::vector<const SystemLeaf *> groups;
   for (const SystemLeaf &leaf : host.leaves)
     if (leaf.definition == contract.subject.text && leaf.component && leaf.component->descendants > 0)
@@ -270,11 +301,11 @@ static std::vector<const SystemLeaf *> groupsIn(const SystemModel &host, const G
   return groups;
 }
 
-static bool readsOwnVariables(const Restriction &restriction, const SystemModel &system) {
+static bool readsThreadLocals(const Restriction &restriction, const SystemModel &system) {
   bool reads = false;
   auto note = [&](const ir::Expr &e) {
     if (e.variable && e.variable->storage == ir::Storage::Observed)
-      reads |= !system.leaves[e.variable->leaf].component->isShared;
+      reads |= !system.leaves[e.variable->ownerLeaf].component->isShared;
   };
   walk(*restriction.condition, {.expression = note});
   return reads;
@@ -292,77 +323,81 @@ static std::unique_ptr<Premise> premiseOf(const Goal &contract, const std::vecto
   // Drop an `initially` about the thread's own variables, since it describes them before `spawn` passes the arguments.
   if (isSpawned)
     erase_if(subject->system.restrictions, [&](const Restriction &one) {
-      return one.written && !one.isBound && readsOwnVariables(one, subject->system);
+      return one.sourceDefinition && !one.isBoundRestriction && readsThreadLocals(one, subject->system);
     });
   return std::make_unique<Premise>(std::move(*subject), context);
 }
 
 static std::unique_ptr<Premise> checkFromDeclaredStart(std::unique_ptr<Premise> premise) {
   if (premise)
-    checkOrCompose(premise, premise->declaredStart());
+    checkWithRefinement(premise, premise->declaredInitialStates());
   return premise;
 }
 
-/// Checks a spawned thread that spawns others, first with arbitrary start values in the variables that the rest of its host writes. If that is inconclusive, searches the host without contracts to find the real values.
+/// Checks a spawned thread that spawns others, first with arbitrary start values in the variables that the rest of its
+/// host writes. If that is inconclusive, searches the host without contracts to find the real values.
 static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const ComponentModel &group,
                                                   const SystemModel &host, Context &context) {
   auto unchecked = [&] { return premiseOf(contract, group.arguments, /*isSpawned=*/true, context); };
   std::unique_ptr<Premise> premise =
       context.model.findComponent(contract.subject.text, group.arguments) ? unchecked() : nullptr;
   if (!premise || context.hasStopped()) {
-    declineForStarts(contract, host, context);
+    declineForUnknownStarts(contract, host, context);
     return nullptr;
   }
-  CellList open;
+  BddScalarList open;
   bool hasOpenInt = false;
-  for (VariableId id : storedAroundGroup(*premise, contract, host)) {
-    append_range(open, premise->symbolic.cellsOf(id));
-    hasOpenInt |= lacksRange(premise->lowered.programs.variables[id]);
+  for (VariableId id : variablesWrittenOutsideGroup(*premise, contract, host)) {
+    append_range(open, premise->symbolicSystem.scalarsOf(id));
+    hasOpenInt |= isUnboundedInt(premise->loweredSubject.programs.variables[id]);
   }
   context.requireAllValuesOf(open);
-  Bdd starts =
-      premise->declaredStart().andExists(bitsOf(open, Before)) & premise->symbolic.wellFormed.movedToRow(Before);
-  checkOrCompose(premise, starts);
-  Bdd violatingStarts = starts.without(statesOfAll(premise->conditions.assumptions));
+  Bdd starts = premise->declaredInitialStates().andExists(bitCubeOf(open, Before)) &
+               premise->symbolicSystem.sharedValuesWellFormed.movedToFrame(Before);
+  checkWithRefinement(premise, starts);
+  Bdd violatingStarts = starts.without(statesSatisfyingAll(premise->conditions.assumptions));
   if (context.hasStopped() || (premise->verdict == Verdict::Holds && !hasOpenInt && violatingStarts.isFalse()))
     return premise;
 
-  std::optional<Bdd> real = realStartsOf(group, open, contract, host, context);
+  std::optional<Bdd> real = exactStartStatesOf(group, open, contract, host, context);
   bool isStarted = real && !real->isFalse();
   if (isStarted && (premise = unchecked()))
-    checkOrCompose(premise, starts & *real);
+    checkWithRefinement(premise, starts & *real);
   context.mayTruncateInts |= !real && hasOpenInt;
-  context.mayViolateAtStart |= violatingStarts.intersects(real.value_or(starts));
-  // A failure may be spurious: the group may never start, and in isolation it gets arbitrary values for its run-time arguments.
+  context.mayStartWithFalseAssumption |= violatingStarts.intersects(real.value_or(starts));
+  // A failure may be spurious: the group may never start, and in isolation it gets arbitrary values for its run-time
+  // arguments.
   if (premise && premise->verdict != Verdict::Holds &&
       (!isStarted || hasRuntimeArgument(group.arguments, context.model)))
-    declineForStarts(contract, host, context);
+    declineForUnknownStarts(contract, host, context);
   return premise;
 }
 
 /// Checks the instances in a host that spawn other threads, and appends their premises to `checked`, until one fails.
-static void checkGroups(const Goal &contract, const SystemModel &host, Context &context, CheckedCopies &checked) {
-  auto goesOn = [&] { return !context.hasStopped() && (checked.empty() || checked.back()->verdict == Verdict::Holds); };
+static void checkGroups(const Goal &contract, const SystemModel &host, Context &context, CheckedPremises &checked) {
+  auto shouldContinue = [&] {
+    return !context.hasStopped() && (checked.empty() || checked.back()->verdict == Verdict::Holds);
+  };
   SmallPtrSet<const ComponentModel *, 4> tried[2];
-  for (const SystemLeaf *group : groupsIn(host, contract)) {
+  for (const SystemLeaf *group : spawningInstancesIn(host, contract)) {
     const ComponentModel &code = *group->component;
-    if (goesOn() && tried[group->parent.has_value()].insert(&code).second)
-      checked.push_back(
-          group->parent ? checkSpawnedGroup(contract, code, host, context)
-                        : checkFromDeclaredStart(premiseOf(contract, code.arguments, /*isSpawned=*/false, context)));
+    if (shouldContinue() && tried[group->parentLeafIndex.has_value()].insert(&code).second)
+      checked.push_back(group->parentLeafIndex ? checkSpawnedGroup(contract, code, host, context)
+                                               : checkFromDeclaredStart(premiseOf(contract, code.arguments,
+                                                                                  /*isSpawned=*/false, context)));
   }
 }
 
 /// Returns the premise that determines the verdict: preferably one that fails, then one that overflows, then one that
 /// is not vacuous.
-static std::unique_ptr<Premise> worstOf(CheckedCopies checked, Context &context) {
+static std::unique_ptr<Premise> premiseWithWorstOutcome(CheckedPremises checked, Context &context) {
   enum class Outcome { Fails, Overflows, Holds, IsVacuous };
   auto outcomeOf = [&](const std::unique_ptr<Premise> &premise) {
     if (premise->verdict != Verdict::Holds)
       return Outcome::Fails;
-    if (context.cells.hasInts && isEnvironmentTruncated(*premise))
+    if (context.encoding.hasUnboundedInts && mayEnvironmentOverflowInt(*premise))
       context.mayTruncateInts = true;
-    else if (context.cells.hasInts && !overflowIn(*premise).empty())
+    else if (context.encoding.hasUnboundedInts && !nameOfOverflowingValue(*premise).empty())
       return Outcome::Overflows;
     return whyVacuous(*premise).empty() ? Outcome::Holds : Outcome::IsVacuous;
   };
@@ -373,20 +408,23 @@ static std::unique_ptr<Premise> worstOf(CheckedCopies checked, Context &context)
 
 std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemModel *system,
                                            const std::vector<Value> &arguments, Context &context) {
-  CheckedCopies checked;
+  CheckedPremises checked;
   if (system) {
     Premise host({.system = *system, .checkedContract = &contract}, context);
-    if (!context.hasStopped() && any_of(host.parts, [](const Part &part) { return part.premise->subject.mayFail(); }))
+    if (!context.hasStopped() &&
+        any_of(host.parts, [](const PremisePart &part) { return part.premise->subject.reportsViolations(); }))
       checked = checkInHost(host);
     checkGroups(contract, *system, context, checked);
   }
-  // When a single thread is checked within its host, all buffers belong to its environment. So only instances with several threads can have private channels.
-  ClosedCopies closed = checked.empty() ? ClosedCopies::All : ClosedCopies::Groups;
+  // When a single thread is checked within its host, all buffers belong to its environment. So only instances with
+  // several threads can have private channels.
+  InstancesWithOwnBuffers closed =
+      checked.empty() ? InstancesWithOwnBuffers::All : InstancesWithOwnBuffers::OnlyMultiThreaded;
   if (checked.empty())
     checked.push_back(checkFromDeclaredStart(premiseOf(contract, arguments, /*isSpawned=*/false, context)));
   if (context.hasStopped())
     return nullptr;
-  std::unique_ptr<Premise> worst = worstOf(std::move(checked), context);
+  std::unique_ptr<Premise> worst = premiseWithWorstOutcome(std::move(checked), context);
   // The channels do not depend on the arguments, so check them only for the contract's default arguments.
   if (worst->verdict != Verdict::Holds || arguments != isolatedArgumentsOf(*contract.contract))
     return worst;

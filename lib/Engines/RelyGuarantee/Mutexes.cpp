@@ -6,55 +6,66 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-CellList Mutexes::add(const ProgramVariable &mutex, Cells &cells) {
-  size_t first = locked.size();
-  append_range(locked, cells.of(mutex));
+BddScalarList Mutexes::addMutex(const ProgramVariable &mutex, StateEncoding &encoding) {
+  size_t first = lockedFlags.size();
+  append_range(lockedFlags, encoding.scalarsOf(mutex));
   ProgramVariable ghost = mutex;
-  for (CellList &list : held) {
+  for (BddScalarList &list : heldFlagsByHolder) {
     ghost.name += "'";
-    cells.place(ghost, *cells.placementOf(mutex));
-    append_range(list, cells.of(ghost));
+    encoding.placeInOrder(ghost, *encoding.orderPositionOf(mutex));
+    append_range(list, encoding.scalarsOf(ghost));
   }
-  return ArrayRef(of(Holder::Subject)).drop_front(first);
+  return ArrayRef(heldFlagsOf(MutexHolder::Subject)).drop_front(first);
 }
 
-Bdd Mutexes::forAll(function_ref<Bdd(size_t)> condition) const {
-  std::vector<Bdd> parts(locked.size());
+Bdd Mutexes::conjoinOverMutexes(function_ref<Bdd(size_t)> condition) const {
+  std::vector<Bdd> parts(lockedFlags.size());
   for (size_t i = 0; i < parts.size(); ++i)
     parts[i] = condition(i);
-  return allOf(std::move(parts));
+  return conjunctionOf(std::move(parts));
 }
 
-Bdd Mutexes::holdsNone(Holder holder, ArrayRef<const Cell *> exceptLocks) const {
-  return forAll([&](size_t i) { return Bdd::of(is_contained(exceptLocks, locked[i])) | ~holds(holder, i); });
+Bdd Mutexes::holdsNone(MutexHolder holder, ArrayRef<const BddScalar *> exceptLocks) const {
+  return conjoinOverMutexes(
+      [&](size_t i) { return Bdd::constant(is_contained(exceptLocks, lockedFlags[i])) | ~holds(holder, i); });
 }
 
-Bdd Mutexes::tracksHeldMutexes(Holder holder) const {
-  return forAll([&](size_t i) {
-    return holds(holder, i, After).iff(locked[i]->unchanged.ifThenElse(holds(holder, i), locked[i]->truth(After)));
+Bdd Mutexes::updatesHeldFlags(MutexHolder holder) const {
+  return conjoinOverMutexes([&](size_t i) {
+    return holds(holder, i, After)
+        .iff(lockedFlags[i]->unchangedRelation.ifThenElse(holds(holder, i), lockedFlags[i]->asBoolean(After)));
   });
 }
 
-Bdd Mutexes::unlocksOnlyOwn(Holder holder) const {
-  return forAll([&](size_t i) { return locked[i]->truth(Before).implies(locked[i]->truth(After) | holds(holder, i)); });
+Bdd Mutexes::unlocksOnlyHeld(MutexHolder holder) const {
+  return conjoinOverMutexes([&](size_t i) {
+    return lockedFlags[i]->asBoolean(Before).implies(lockedFlags[i]->asBoolean(After) | holds(holder, i));
+  });
 }
 
 Bdd Mutexes::keepsSubjectLocks() const {
-  return forAll([&](size_t i) { return holds(Holder::Subject, i).implies(locked[i]->unchanged); });
+  return conjoinOverMutexes(
+      [&](size_t i) { return holds(MutexHolder::Subject, i).implies(lockedFlags[i]->unchangedRelation); });
 }
 
-Bdd Mutexes::isPossible(Holder copy) const {
-  return forAll([&](size_t i) {
-    Bdd isTaken = holds(Holder::Programs, i) | (copy == Holder::Relier ? holds(Holder::Mover, i) : Bdd());
-    return holds(copy, i).implies(holds(Holder::Subject, i).without(isTaken));
+Bdd Mutexes::hasConsistentHeldFlags(MutexHolder copy) const {
+  return conjoinOverMutexes([&](size_t i) {
+    Bdd isTaken = holds(MutexHolder::ConcreteParts, i) |
+                  (copy == MutexHolder::AssumingCopy ? holds(MutexHolder::SteppingCopy, i) : Bdd());
+    return holds(copy, i).implies(holds(MutexHolder::Subject, i).without(isTaken));
   });
 }
 
-Bdd Mutexes::withRelierAsMover(const Bdd &states) const {
-  Bdd united = forAll(
-      [&](size_t i) { return holds(Holder::Mover, i, After).iff(holds(Holder::Mover, i) | holds(Holder::Relier, i)); });
-  return states.andExists(bitsOf(of(Holder::Mover), Before) & bitsOf(of(Holder::Relier), Before), united)
-      .movedToRow(Before);
+Bdd Mutexes::mergeAssumingIntoStepping(const Bdd &states) const {
+  Bdd united = conjoinOverMutexes([&](size_t i) {
+    return holds(MutexHolder::SteppingCopy, i, After)
+        .iff(holds(MutexHolder::SteppingCopy, i) | holds(MutexHolder::AssumingCopy, i));
+  });
+  return states
+      .andExists(bitCubeOf(heldFlagsOf(MutexHolder::SteppingCopy), Before) &
+                     bitCubeOf(heldFlagsOf(MutexHolder::AssumingCopy), Before),
+                 united)
+      .movedToFrame(Before);
 }
 
 } // namespace tenon::rely

@@ -6,90 +6,96 @@
 #include "PartAbstraction.h"
 #include "VariableOrder.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::rely {
 
-static std::shared_ptr<PremisePlan> orderedPlanOf(Subject subject, Context &context) {
+static std::shared_ptr<PremisePlan> planWithVariableOrder(Subject subject, Context &context) {
   auto plan = std::make_shared<PremisePlan>(std::move(subject), context);
   if (!context.hasStopped())
     orderVariables(*plan, context);
   return plan;
 }
 
-Premise::Premise(Subject given, Context &context) : Premise(orderedPlanOf(std::move(given), context), context) {}
+Premise::Premise(Subject given, Context &context)
+    : Premise(planWithVariableOrder(std::move(given), context), context) {}
 
 Premise::Premise(std::shared_ptr<PremisePlan> ordered, Context &context)
-    : context(context), plan(std::move(ordered)), symbolic(lowered, context),
-      conditions(symbolic, context, plan->candidateConditions ? &*plan->candidateConditions : nullptr),
-      exploration(symbolic, context, subject.mayFail(),
-                  [this](const Situation &situation) { return edgesFrom(situation); }) {
-  ownStart = symbolic.initialValuesOf(VariableRole::Own) & symbolic.mutexes.holdsNone(Holder::Subject) &
-             symbolic.mutexes.holdsNone(Holder::Programs);
-  prepareSteps();
-  addParts();
+    : context(context), plan(std::move(ordered)), symbolicSystem(loweredSubject, context),
+      conditions(symbolicSystem, context, plan->candidateConditions ? &*plan->candidateConditions : nullptr),
+      exploration(symbolicSystem, context, subject.reportsViolations(),
+                  [this](const ControlState &controlState) { return edgesFrom(controlState); }) {
+  initialLocalValues = symbolicSystem.initialValuesOf(VariableRole::Private) &
+                       symbolicSystem.mutexes.holdsNone(MutexHolder::Subject) &
+                       symbolicSystem.mutexes.holdsNone(MutexHolder::ConcreteParts);
+  encodeEnvironmentAndViolations();
+  createPremisesOfParts();
 }
 
-void Premise::addParts() {
-  stepsOfEachCopy.resize(lowered.copies.size());
-  finalStates.resize(lowered.copies.size());
+void Premise::createPremisesOfParts() {
+  stepsOfEachCopy.resize(loweredSubject.copies.size());
+  finalStatesOfEachCopy.resize(loweredSubject.copies.size());
   for (const std::shared_ptr<PremisePlan> &part : plan->parts) {
     if (context.hasStopped())
       return;
     parts.push_back({std::make_unique<Premise>(part, context)});
     const Premise &added = *parts.back().premise;
-    parts.back().violatingStarts = startsViolating(added, added.conditions.assumptions);
+    parts.back().startsViolatingAssumptions = startStatesViolating(added, added.conditions.assumptions);
   }
-  for (auto [copy, part] : enumerate(plan->partNumbers))
-    parts[part].copies.push_back(copy);
+  for (auto [copy, part] : enumerate(plan->partIndexOfCopy))
+    parts[part].copyIndices.push_back(copy);
 }
 
-void Premise::prepareSteps() {
+void Premise::encodeEnvironmentAndViolations() {
   std::vector<VariableId> openVariables;
-  CellList open;
-  for (auto [id, variable, role] : enumerate(lowered.programs.variables, lowered.roles))
-    if (role == VariableRole::Shared && (!subject.open || subject.open->contains(variable.name))) {
+  BddScalarList open;
+  for (auto [id, variable, role] : enumerate(loweredSubject.programs.variables, loweredSubject.variableRoles))
+    if (role == VariableRole::Shared &&
+        (!subject.environmentWritable || subject.environmentWritable->contains(variable.name))) {
       openVariables.push_back(id);
-      append_range(open, symbolic.cellsOf(id));
+      append_range(open, symbolicSystem.scalarsOf(id));
     }
-  nothingChanges = allUnchanged(symbolic.all);
+  identityRelation = allUnchanged(symbolicSystem.allScalars);
   if (!open.empty()) {
-    environment.relation = allUnchanged(cellsWithout(symbolic.all, open)) & symbolic.mutexes.keepsSubjectLocks();
-    if (isAnyShortened(open))
-      environment.overflowsList =
-          statesWithLongerLists(*this, environment.relation, openVariables, conditions.assumptions);
-    environment.targets = symbolic.wellFormed.movedToRow(Before);
+    baseEnvironmentEdge.relation =
+        allUnchanged(scalarsWithout(symbolicSystem.allScalars, open)) & symbolicSystem.mutexes.keepsSubjectLocks();
+    if (isAnyTruncated(open))
+      baseEnvironmentEdge.listOverflowStates =
+          statesBeforeListOverflow(*this, baseEnvironmentEdge.relation, openVariables, conditions.assumptions);
+    baseEnvironmentEdge.allowedTargets = symbolicSystem.sharedValuesWellFormed.movedToFrame(Before);
     for (const Condition &assumption : conditions.assumptions)
       if (assumption.isInvariant)
-        environment.targets &= assumption.states;
+        baseEnvironmentEdge.allowedTargets &= assumption.allowedStates;
       else
-        environment.relation &= assumption.steps;
+        baseEnvironmentEdge.relation &= assumption.allowedSteps;
   }
   for (const Condition &promise : concat<const Condition>(conditions.guarantees, conditions.goals))
-    if (!promise.isTrusted)
-      violationsByAny.push_back(~promise.steps);
-  violationsByPrograms = violationsByAny;
-  violationsByPrograms.push_back(~symbolic.mutexes.unlocksOnlyOwn(Holder::Programs));
+    if (!promise.isAssumedUnchecked)
+      forbiddenForAllSteps.push_back(~promise.allowedSteps);
+  forbiddenForProgramSteps = forbiddenForAllSteps;
+  forbiddenForProgramSteps.push_back(~symbolicSystem.mutexes.unlocksOnlyHeld(MutexHolder::ConcreteParts));
   for (const Condition &assumption : make_second_range(conditions.actionAssumptions))
-    violationsByPrograms.push_back(~assumption.steps);
+    forbiddenForProgramSteps.push_back(~assumption.allowedSteps);
 }
 
-Bdd Premise::declaredStart() const {
-  Bdd start = symbolic.initialValuesOf(VariableRole::Shared);
-  if (!lowered.programs.initially)
+Bdd Premise::declaredInitialStates() const {
+  Bdd start = symbolicSystem.initialValuesOf(VariableRole::Shared);
+  if (!loweredSubject.programs.initially)
     return start;
-  CellList absent;
-  for (VariableId id : variablesOf(lowered.programs.initially))
-    if (lowered.roles[id] == VariableRole::Absent)
-      append_range(absent, symbolic.cellsOf(id));
-  return start.andExists(bitsOf(absent, Before), symbolic.statesOf(lowered.programs.initially));
+  BddScalarList absent;
+  for (VariableId id : variablesOf(loweredSubject.programs.initially))
+    if (loweredSubject.variableRoles[id] == VariableRole::Absent)
+      append_range(absent, symbolicSystem.scalarsOf(id));
+  return start.andExists(bitCubeOf(absent, Before), symbolicSystem.statesSatisfying(loweredSubject.programs.initially));
 }
 
-Situation Premise::firstSituation() const {
-  Situation first{initialPlace(lowered.programs), {}};
-  for (auto [number, copy] : enumerate(lowered.copies))
+ControlState Premise::initialControlState() const {
+  ControlState first{initialPlace(loweredSubject.programs), {}};
+  for (auto [number, copy] : enumerate(loweredSubject.copies))
     if (!copy.isSpawned)
-      first.running.push_back(number);
+      first.runningCopies.push_back(number);
   return first;
 }
 
@@ -97,13 +103,14 @@ Situation Premise::firstSituation() const {
 // Edges
 //===----------------------------------------------------------------------===//
 
-/// Returns the combined steps of the running instances. Splits their list at a power of two and caches both halves, which many control states share because threads mostly start and end in order.
+/// Returns the combined steps of the running instances. Splits their list at a power of two and caches both halves,
+/// which many control states share because threads mostly start and end in order.
 CopySteps Premise::stepsOfCopies(ArrayRef<uint32_t> running) {
   if (running.empty())
     return {};
   if (running.size() == 1)
     return stepsOfEachCopy[running.front()];
-  auto [entry, isNew] = stepsByCopies.try_emplace(running.vec());
+  auto [entry, isNew] = combinedStepsCache.try_emplace(running.vec());
   if (isNew) {
     uint32_t middle = running.back() & -llvm::bit_floor(running.front() ^ running.back());
     size_t count = lower_bound(running, middle) - running.begin();
@@ -113,237 +120,254 @@ CopySteps Premise::stepsOfCopies(ArrayRef<uint32_t> running) {
   return entry->second;
 }
 
-Edge Premise::edgeOf(const CopySteps &crowd) const {
-  Bdd moverBits = bitsOf(symbolic.mutexes.of(Holder::Mover), Before), faults = crowd.mutualViolations;
-  for (const Bdd &wrong : violationsByAny)
-    faults |= crowd.stepsAmong(wrong);
-  return {Edge::Kind::Copy, crowd.relation.andExists(moverBits), allOf(crowd.invariants).movedToRow(Before),
-          faults.andExists(moverBits)};
+Edge Premise::edgeOf(const CopySteps &copySteps) const {
+  Bdd moverBits = bitCubeOf(symbolicSystem.mutexes.heldFlagsOf(MutexHolder::SteppingCopy), Before),
+      faults = copySteps.mutualViolations;
+  for (const Bdd &wrong : forbiddenForAllSteps)
+    faults |= copySteps.allowedSubsetOf(wrong);
+  return {Edge::Kind::Guarantee, copySteps.relation.andExists(moverBits),
+          conjunctionOf(copySteps.invariants).movedToFrame(Before), faults.andExists(moverBits)};
 }
 
 Edge Premise::startEdge() const {
-  Situation first = firstSituation();
-  Bdd wrong = Bdd::of(isViolation(lowered.programs, first.place)) | ~statesOfAll(conditions.guarantees);
-  for (const Part &part : parts)
-    if (!lowered.copies[part.copies.front()].isSpawned)
-      wrong |= part.violatingStarts;
-  return {.kind = Edge::Kind::Start, .relation = nothingChanges, .faults = wrong & nothingChanges};
+  ControlState first = initialControlState();
+  Bdd wrong = Bdd::constant(isViolation(loweredSubject.programs, first.locations)) |
+              ~statesSatisfyingAll(conditions.guarantees);
+  for (const PremisePart &part : parts)
+    if (!loweredSubject.copies[part.copyIndices.front()].isSpawned)
+      wrong |= part.startsViolatingAssumptions;
+  return {.kind = Edge::Kind::Start, .relation = identityRelation, .violations = wrong & identityRelation};
 }
 
-Edge Premise::edgeOf(const Move &move, const Situation &situation, ArrayRef<Bdd> assumptionViolations) const {
-  Edge edge{.kind = Edge::Kind::Program, .relation = move.relation, .move = &move, .overflowsList = move.overflowsList};
-  for (uint32_t copy : move.threads.joined)
-    if (binary_search(situation.running, copy))
-      edge.relation &= finalStates[copy];
-  edge.forbidden = {Bdd::of(move.fails)};
-  if (subject.trustsParts) {
-    append_range(edge.forbidden, violationsByPrograms);
-    append_range(edge.forbidden, assumptionViolations);
-    for (uint32_t copy : move.threads.started)
-      edge.forbidden.push_back(partOf(copy).violatingStarts.movedToRow(After));
+Edge Premise::edgeOf(const SymbolicStep &move, const ControlState &controlState,
+                     ArrayRef<Bdd> assumptionViolations) const {
+  Edge edge{.kind = Edge::Kind::Program,
+            .relation = move.relation,
+            .programStep = &move,
+            .listOverflowStates = move.listOverflowStates};
+  for (uint32_t copy : move.threadChanges.joinedCopies)
+    if (binary_search(controlState.runningCopies, copy))
+      edge.relation &= finalStatesOfEachCopy[copy];
+  edge.forbiddenStepSets = {Bdd::constant(move.reachesError)};
+  if (subject.assumesPartsKeepContracts) {
+    append_range(edge.forbiddenStepSets, forbiddenForProgramSteps);
+    append_range(edge.forbiddenStepSets, assumptionViolations);
+    for (uint32_t copy : move.threadChanges.startedCopies)
+      edge.forbiddenStepSets.push_back(partOf(copy).startsViolatingAssumptions.movedToFrame(After));
   }
-  llvm::erase(edge.forbidden, Bdd());
+  llvm::erase(edge.forbiddenStepSets, Bdd());
   return edge;
 }
 
-const Premise::EnvironmentEdges &Premise::environmentEdgesOf(const Situation &situation) {
-  if (auto known = edgesByRunning.find(situation.running); known != edgesByRunning.end())
+const Premise::EnvironmentEdges &Premise::environmentEdgesOf(const ControlState &controlState) {
+  if (auto known = environmentEdgeCache.find(controlState.runningCopies); known != environmentEdgeCache.end())
     return known->second;
-  CopySteps crowd = stepsOfCopies(situation.running);
-  EnvironmentEdges around{{}, {}, edgeOf(crowd), environment};
+  CopySteps copySteps = stepsOfCopies(controlState.runningCopies);
+  EnvironmentEdges around{{}, {}, edgeOf(copySteps), baseEnvironmentEdge};
   for (const Condition &goal : conditions.goals)
-    around.tests.push_back({.kind = Edge::Kind::Test, .faults = statesViolating(goal, situation) & nothingChanges});
-  for (const Bdd &against : make_second_range(crowd.assumptionViolations)) {
-    around.assumptionViolations.push_back(against.andExists(bitsOf(symbolic.mutexes.of(Holder::Mover), Before)));
-    around.environment.faults |=
-        environment.targets.movedToRow(After) & around.assumptionViolations.back() & environment.relation;
+    around.invariantChecks.push_back(
+        {.kind = Edge::Kind::InvariantCheck, .violations = statesViolating(goal, controlState) & identityRelation});
+  for (const Bdd &against : make_second_range(copySteps.assumptionViolations)) {
+    around.assumptionViolations.push_back(
+        against.andExists(bitCubeOf(symbolicSystem.mutexes.heldFlagsOf(MutexHolder::SteppingCopy), Before)));
+    around.environmentEdge.violations |= baseEnvironmentEdge.allowedTargets.movedToFrame(After) &
+                                         around.assumptionViolations.back() & baseEnvironmentEdge.relation;
   }
-  return edgesByRunning.emplace(situation.running, std::move(around)).first->second;
+  return environmentEdgeCache.emplace(controlState.runningCopies, std::move(around)).first->second;
 }
 
-std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
-  const EnvironmentEdges &around = environmentEdgesOf(situation);
-  std::vector<Edge> edges = around.tests;
+std::vector<Edge> Premise::edgesFrom(const ControlState &controlState) {
+  const EnvironmentEdges &around = environmentEdgesOf(controlState);
+  std::vector<Edge> edges = around.invariantChecks;
   auto isThere = [&](auto mover) {
     std::optional<uint32_t> copy =
-        mover.first < lowered.copyOfLeaf.size() ? lowered.copyOfLeaf[mover.first] : std::nullopt;
-    return !copy || binary_search(situation.running, *copy);
+        mover.first < loweredSubject.copyOfLeaf.size() ? loweredSubject.copyOfLeaf[mover.first] : std::nullopt;
+    return !copy || binary_search(controlState.runningCopies, *copy);
   };
-  for (const Move &move : symbolic.movesFrom(situation.place))
+  for (const SymbolicStep &move : symbolicSystem.symbolicStepsFrom(controlState.locations))
     if (all_of(move.step.movers, isThere))
-      edges.push_back(edgeOf(move, situation, around.assumptionViolations));
-  edges.push_back(around.copies);
-  edges.push_back(around.environment);
+      edges.push_back(edgeOf(move, controlState, around.assumptionViolations));
+  edges.push_back(around.guaranteeEdge);
+  edges.push_back(around.environmentEdge);
   return edges;
 }
 
-Bdd Premise::statesViolating(const Condition &goal, const Situation &situation) const {
+Bdd Premise::statesViolating(const Condition &goal, const ControlState &controlState) const {
   std::map<uint32_t, std::vector<VariableId>> absent;
-  for (VariableId id : goal.reads)
-    if (lowered.roles[id] == VariableRole::Absent)
-      absent[*lowered.copyOfLeaf[lowered.programs.variables[id].component]].push_back(id);
-  // The ghost variables of SteppingCopy accumulate the mutexes held by the instances handled so far, since no two instances can hold the same mutex.
-  Bdd against = symbolic.mutexes.holdsNone(Holder::Mover).without(goal.states);
+  for (VariableId id : goal.readVariables)
+    if (loweredSubject.variableRoles[id] == VariableRole::Absent)
+      absent[*loweredSubject.copyOfLeaf[loweredSubject.programs.variables[id].component]].push_back(id);
+  // The ghost variables of SteppingCopy accumulate the mutexes held by the instances handled so far, since no two
+  // instances can hold the same mutex.
+  Bdd against = symbolicSystem.mutexes.holdsNone(MutexHolder::SteppingCopy).without(goal.allowedStates);
   for (const auto &[copy, variables] : absent) {
-    CellList cells;
+    BddScalarList scalars;
     for (VariableId id : variables)
-      append_range(cells, symbolic.cellsOf(id));
-    Bdd possible = valuesOfCopy(*this, copy, variables, binary_search(situation.running, copy));
-    against = symbolic.mutexes.withRelierAsMover(against.andExists(bitsOf(cells, Before), possible));
+      append_range(scalars, symbolicSystem.scalarsOf(id));
+    Bdd possible = possibleValuesOfLocals(*this, copy, variables, binary_search(controlState.runningCopies, copy));
+    against = symbolicSystem.mutexes.mergeAssumingIntoStepping(against.andExists(bitCubeOf(scalars, Before), possible));
   }
-  return against.andExists(bitsOf(symbolic.mutexes.of(Holder::Mover), Before));
+  return against.andExists(bitCubeOf(symbolicSystem.mutexes.heldFlagsOf(MutexHolder::SteppingCopy), Before));
 }
 
 //===----------------------------------------------------------------------===//
 // Checking
 //===----------------------------------------------------------------------===//
 
-bool Premise::covers(const Bdd &start) const {
-  auto first = exploration.situations().find(firstSituation());
-  Bdd starts = start & ownStart & statesOfAll(conditions.assumptions);
-  // A start state that violates a guarantee is not covered, even if steps of other threads have reached it, because starting there is a violation that must be reported.
-  if (!exploration.hasSkippedViolation() && starts.intersects(startEdge().faults))
+bool Premise::coversStartStates(const Bdd &start) const {
+  auto first = exploration.controlStates().find(initialControlState());
+  Bdd starts = start & initialLocalValues & statesSatisfyingAll(conditions.assumptions);
+  // A start state that violates a guarantee is not covered, even if steps of other threads have reached it, because
+  // starting there is a violation that must be reported.
+  if (!exploration.hasSkippedViolation() && starts.intersects(startEdge().violations))
     return false;
-  Bdd states = exploration.after(starts, startEdge());
-  return states.without(first == exploration.situations().end() ? Bdd() : first->second.reached).isFalse();
+  Bdd states = exploration.successorsOf(starts, startEdge());
+  return states.without(first == exploration.controlStates().end() ? Bdd() : first->second.reachedStates).isFalse();
 }
 
-Bdd Premise::startsOf(const Premise &part, const Bdd &states) const {
+Bdd Premise::projectToPartStart(const Premise &part, const Bdd &states) const {
   return states.andExists(
-      bitsOf(cellsWithout(cellsWithout(symbolic.all, part.symbolic.shared), part.symbolic.arguments), Before));
+      bitCubeOf(scalarsWithout(scalarsWithout(symbolicSystem.allScalars, part.symbolicSystem.sharedScalars),
+                               part.symbolicSystem.argumentScalars),
+                Before));
 }
 
-void Premise::addStarts(uint32_t copy, const Bdd &states) {
-  partOf(copy).starts |= startsOf(*partOf(copy).premise, states);
+void Premise::addStartStates(uint32_t copy, const Bdd &states) {
+  partOf(copy).startStates |= projectToPartStart(*partOf(copy).premise, states);
 }
 
-void Premise::addStartsOfComposed(const Bdd &start) {
-  for (const Part &part : parts)
-    if (!lowered.copies[part.copies.front()].isSpawned)
-      addStarts(part.copies.front(), start);
+void Premise::addStartsOfComposedParts(const Bdd &start) {
+  for (const PremisePart &part : parts)
+    if (!loweredSubject.copies[part.copyIndices.front()].isSpawned)
+      addStartStates(part.copyIndices.front(), start);
 }
 
 /// Returns true if an edge relies on a contract in place of code, so that the real system may lack some of its steps.
-static bool restsOnAbstraction(const Edge &edge, const PremisePrograms &lowered) {
-  if (!edge.move)
-    return edge.kind == Edge::Kind::Copy && !edge.relation.isFalse();
-  return lowered.hasConditionalJoin || any_of(edge.move->step.movers, [&](auto mover) {
+static bool dependsOnAbstraction(const Edge &edge, const PremisePrograms &lowered) {
+  if (!edge.programStep)
+    return edge.kind == Edge::Kind::Guarantee && !edge.relation.isFalse();
+  return lowered.hasConditionalJoin || any_of(edge.programStep->step.movers, [&](auto mover) {
            return mover.first < lowered.copyOfLeaf.size() && lowered.copyOfLeaf[mover.first];
          });
 }
 
 /// Collects the start states of spawned threads. Returns true if some part's premise does not cover its start states
 /// yet.
-bool Premise::addStartsOfThreads() {
-  for (const Exploration::Node &node : make_second_range(exploration.situations()))
+bool Premise::addStartsOfSpawnedParts() {
+  for (const Exploration::Node &node : make_second_range(exploration.controlStates()))
     for (const Edge &edge : node.edges) {
-      mayHaveSpuriousStarts |= restsOnAbstraction(edge, lowered);
-      for (uint32_t copy : edge.move ? ArrayRef(edge.move->threads.started) : ArrayRef<uint32_t>())
-        if (Bdd states = exploration.after(node.reached, edge); !states.isFalse())
-          addStarts(copy, states);
+      mayHaveSpuriousStarts |= dependsOnAbstraction(edge, loweredSubject);
+      for (uint32_t copy :
+           edge.programStep ? ArrayRef(edge.programStep->threadChanges.startedCopies) : ArrayRef<uint32_t>())
+        if (Bdd states = exploration.successorsOf(node.reachedStates, edge); !states.isFalse())
+          addStartStates(copy, states);
     }
-  return any_of(parts, [](const Part &part) { return !part.premise->covers(part.starts); });
+  return any_of(parts, [](const PremisePart &part) { return !part.premise->coversStartStates(part.startStates); });
 }
 
 bool Premise::checkParts() {
-  for (Part &part : parts) {
-    if (context.hasStopped() || part.premise->covers(part.starts))
+  for (PremisePart &part : parts) {
+    if (context.hasStopped() || part.premise->coversStartStates(part.startStates))
       continue;
-    checkOrCompose(part.premise, part.starts);
+    checkWithRefinement(part.premise, part.startStates);
     if (part.premise->verdict != Verdict::Holds) {
       failedPart = &part;
       return false;
     }
     const Premise &inner = *part.premise;
-    for (uint32_t copy : part.copies) {
-      if (copy != part.copies.front() && subject.tracked.empty()) {
-        stepsOfEachCopy[copy] = stepsOfEachCopy[part.copies.front()];
-        finalStates[copy] = finalStates[part.copies.front()];
+    for (uint32_t copy : part.copyIndices) {
+      if (copy != part.copyIndices.front() && subject.trackedVariables.empty()) {
+        stepsOfEachCopy[copy] = stepsOfEachCopy[part.copyIndices.front()];
+        finalStatesOfEachCopy[copy] = finalStatesOfEachCopy[part.copyIndices.front()];
         continue;
       }
       stepsOfEachCopy[copy] = copyStepsOf(*this, copy);
-      if (lowered.copies[copy].isSpawned) {
-        stepsOfEachCopy[copy].relation |= nothingChanges; // The first step of a spawned thread changes nothing.
-        finalStates[copy] = finalStatesOf(*this, copy);
+      if (loweredSubject.copies[copy].isSpawned) {
+        stepsOfEachCopy[copy].relation |= identityRelation; // The first step of a spawned thread changes nothing.
+        finalStatesOfEachCopy[copy] = finalStatesOf(*this, copy);
       }
     }
-    for (const Cell *cell : inner.symbolic.shared)
-      if (inner.symbolic.written.contains(cell))
-        symbolic.written.insert(cell);
+    for (const BddScalar *scalar : inner.symbolicSystem.sharedScalars)
+      if (inner.symbolicSystem.writtenScalars.contains(scalar))
+        symbolicSystem.writtenScalars.insert(scalar);
   }
-  stepsByCopies.clear();
-  edgesByRunning.clear();
+  combinedStepsCache.clear();
+  environmentEdgeCache.clear();
   return !context.hasStopped();
 }
 
-/// Iterates to a fixpoint, because a thread's start states depend on what the earlier threads do and how they end. These sets only grow, so a violation that is found remains one. The loop still continues after a violation, since a thread that has not been checked yet may reveal an earlier one.
+/// Iterates to a fixpoint, because a thread's start states depend on what the earlier threads do and how they end.
+/// These sets only grow, so a violation that is found remains one. The loop still continues after a violation, since a
+/// thread that has not been checked yet may reveal an earlier one.
 void Premise::check(Bdd start, size_t most) {
   verdict.reset();
   if (context.hasStopped())
     return;
-  start &= ownStart & statesOfAll(conditions.assumptions);
-  addStartsOfComposed(start);
+  start &= initialLocalValues & statesSatisfyingAll(conditions.assumptions);
+  addStartsOfComposedParts(start);
   do {
-    fault.reset();
+    counterexample.reset();
     if (!checkParts())
       return;
-    fault = exploration.run(firstSituation(), start, startEdge(), most);
-  } while ((fault || exploration.isComplete()) && addStartsOfThreads());
-  verdict = fault ? Verdict::Violated : exploration.isComplete() ? Verdict::Holds : Verdict::Unknown;
+    counterexample = exploration.run(initialControlState(), start, startEdge(), most);
+  } while ((counterexample || exploration.isComplete()) && addStartsOfSpawnedParts());
+  verdict = counterexample ? Verdict::Violated : exploration.isComplete() ? Verdict::Holds : Verdict::Unknown;
 }
 
 /// Returns the shared scalars that the code of a part writes.
-static CellList cellsStoredBy(const Premise &part) {
-  CellList stored;
-  for (const Program &program : part.lowered.programs.components)
+static BddScalarList sharedScalarsWrittenBy(const Premise &part) {
+  BddScalarList stored;
+  for (const Program &program : part.loweredSubject.programs.components)
     for (const ProgramTransition &transition : program.transitions)
       for (VariableId id : transition.action.variablesWritten())
-        if (part.lowered.roles[id] == VariableRole::Shared)
-          append_range(stored, part.symbolic.cellsOf(id));
+        if (part.loweredSubject.variableRoles[id] == VariableRole::Shared)
+          append_range(stored, part.symbolicSystem.scalarsOf(id));
   return stored;
 }
 
 void Premise::findAllStarts() {
-  assert(!subject.trustsParts && "only then the edges have no faults but ERROR");
+  assert(!subject.assumesPartsKeepContracts && "only then the edges have no faults but ERROR");
   if (context.hasStopped())
     return;
-  CellList tracked;
-  for (auto [leaf, id] : subject.tracked)
-    append_range(tracked, symbolic.cellsOf(lowered.firstVariables[leaf] + id));
+  BddScalarList tracked;
+  for (auto [leaf, id] : subject.trackedVariables)
+    append_range(tracked, symbolicSystem.scalarsOf(loweredSubject.firstVariableOfLeaf[leaf] + id));
   context.requireAllValuesOf(tracked);
-  CellList untracked = cellsWithout(symbolic.all, tracked);
-  CellList storedByAny;
-  for (const Part &part : parts) {
-    CellList stored = cellsStoredBy(*part.premise);
+  BddScalarList untracked = scalarsWithout(symbolicSystem.allScalars, tracked);
+  BddScalarList storedByAny;
+  for (const PremisePart &part : parts) {
+    BddScalarList stored = sharedScalarsWrittenBy(*part.premise);
     append_range(storedByAny, stored);
-    Bdd steps = allUnchanged(cellsWithout(untracked, stored)) & symbolic.wellFormed & allInRange(tracked, After);
-    for (uint32_t copy : part.copies) {
+    Bdd steps = allUnchanged(scalarsWithout(untracked, stored)) & symbolicSystem.sharedValuesWellFormed &
+                allInRange(tracked, After);
+    for (uint32_t copy : part.copyIndices) {
       stepsOfEachCopy[copy] = {steps};
-      finalStates[copy] = Bdd::of(true);
+      finalStatesOfEachCopy[copy] = Bdd::constant(true);
     }
   }
-  Bdd start = declaredStart() & ownStart;
-  addStartsOfComposed(start);
-  exploration.run(firstSituation(), start, {.kind = Edge::Kind::Start, .relation = nothingChanges}, SIZE_MAX);
-  addStartsOfThreads();
-  context.needsMoreRoom |= startsDependOnLongerLists(*this, storedByAny);
+  Bdd start = declaredInitialStates() & initialLocalValues;
+  addStartsOfComposedParts(start);
+  exploration.run(initialControlState(), start, {.kind = Edge::Kind::Start, .relation = identityRelation}, SIZE_MAX);
+  addStartsOfSpawnedParts();
+  context.needsLongerLists |= startsDependOnLongerLists(*this, storedByAny);
 }
 
 bool mayFailSpuriously(const Premise &premise) {
   if (!premise.failedPart)
-    return premise.fault.has_value();
-  return premise.lowered.copies[premise.failedPart->copies.front()].isSpawned && premise.mayHaveSpuriousStarts;
+    return premise.counterexample.has_value();
+  return premise.loweredSubject.copies[premise.failedPart->copyIndices.front()].isSpawned &&
+         premise.mayHaveSpuriousStarts;
 }
 
-void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start) {
+void checkWithRefinement(std::unique_ptr<Premise> &premise, const Bdd &start) {
   premise->check(start);
   if (premise->verdict == Verdict::Holds || premise->parts.empty() || premise->context.hasStopped())
     return;
-  Subject subject = premise->original;
-  subject.replacesParts = false;
-  subject.tracked.clear();
+  Subject subject = premise->originalSubject;
+  subject.replacesPartsByContracts = false;
+  subject.trackedVariables.clear();
   auto whole = std::make_unique<Premise>(std::move(subject), premise->context);
-  whole->check(start, FewSituations);
+  whole->check(start, tuning::MaxComposedControlStates);
   if (whole->verdict != Verdict::Unknown) {
     premise = std::move(whole);
   } else if (std::optional<Subject> finer =

@@ -16,123 +16,126 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-static std::vector<ProgramVariable> withOnlyShortLengths(std::vector<ProgramVariable> variables, unsigned room) {
+static std::vector<ProgramVariable> keepOnlyTruncatedLengthRanges(std::vector<ProgramVariable> variables,
+                                                                  unsigned room) {
   for (ProgramVariable &variable : variables)
-    if (room == 0 || capacityOfColumn(variable) <= room)
+    if (room == 0 || capacityOfLengthVariable(variable) <= room)
       variable.low = variable.high = std::nullopt;
   return room == 0 ? variables : withShortLists(std::move(variables), room);
 }
 
 SymbolicSystem::SymbolicSystem(const PremisePrograms &lowered, Context &context)
-    : lowered(lowered), context(context), shortLengths(withOnlyShortLengths(programs.variables, context.cells.room)),
-      knownCells(lowered.roles.size()) {
+    : loweredSubject(lowered), context(context),
+      truncatedLengthRanges(keepOnlyTruncatedLengthRanges(programs.variables, context.encoding.maxListLength)),
+      scalarCache(lowered.variableRoles.size()) {
   std::vector<Bdd> forms;
-  for (auto [id, variable, role] : enumerate(programs.variables, lowered.roles)) {
+  for (auto [id, variable, role] : enumerate(programs.variables, lowered.variableRoles)) {
     if (role == VariableRole::Absent)
       continue;
     if (variable.low)
       context.requireBitsFor(std::max(-variable.low->numerator, variable.high->numerator));
-    append_range(role == VariableRole::Shared ? shared : own, cellsOf(id));
+    append_range(role == VariableRole::Shared ? sharedScalars : privateScalars, scalarsOf(id));
     if (role == VariableRole::Argument)
-      append_range(arguments, cellsOf(id));
-    if (role != VariableRole::Shared || !variable.written)
+      append_range(argumentScalars, scalarsOf(id));
+    if (role != VariableRole::Shared || !variable.sourcePath)
       continue;
-    if (variable.written->isMutex && variable.isShared)
-      held[id] = mutexes.add(variable, context.cells);
-    if (variable.written->column == 0)
+    if (variable.sourcePath->isMutex && variable.isShared)
+      heldFlagsOfMutex[id] = mutexes.addMutex(variable, context.encoding);
+    if (variable.sourcePath->columnIndex == 0)
       forms.push_back(wellFormednessOf(id));
   }
-  append_range(own, mutexes.of(Holder::Programs));
-  append_range(all, concat<const Cell *const>(shared, own, mutexes.of(Holder::Subject)));
-  wellFormed = allOf(std::move(forms)) & allInRange(shared, After);
+  append_range(privateScalars, mutexes.heldFlagsOf(MutexHolder::ConcreteParts));
+  append_range(allScalars, concat<const BddScalar *const>(sharedScalars, privateScalars,
+                                                          mutexes.heldFlagsOf(MutexHolder::Subject)));
+  sharedValuesWellFormed = conjunctionOf(std::move(forms)) & allInRange(sharedScalars, After);
   requireRangesAtStart();
-  context.requireAllValuesOf(arguments);
+  context.requireAllValuesOf(argumentScalars);
 }
 
 Bdd SymbolicSystem::wellFormednessOf(VariableId first) const {
-  DataType type = programs.variables[first].written->type;
+  DataType type = programs.variables[first].sourcePath->variableType;
   std::vector<const Word *> scalars(type.scalarCount());
-  std::vector<Words> columns(type.columns().size());
+  std::vector<SymbolicValue> columns(type.columns().size());
   for (auto [column, words, positions] : enumerate(columns, scalarsByColumn(type))) {
-    words = wordsOf(first + column, After);
+    words = symbolicValueOfVariable(first + column, After);
     for (auto [element, position] : enumerate(positions))
-      if (lowered.roles[first + column] == VariableRole::Fixed || words.listedElements.contains(element))
+      if (loweredSubject.variableRoles[first + column] == VariableRole::Fixed || words.listedElements.contains(element))
         scalars[position] = &words[element];
   }
   return isWellFormed(type, scalars);
 }
 
 void SymbolicSystem::requireRange(VariableId id) const {
-  if (const ProgramVariable &variable = programs.variables[id]; !variable.initial && lacksRange(variable))
+  if (const ProgramVariable &variable = programs.variables[id]; !variable.initial && isUnboundedInt(variable))
     context.decline("'" + variable.name + "' starts with any integer; give it a range or an initializer");
 }
 
 void SymbolicSystem::requireRangesAtStart() const {
   Place start = initialPlace(programs);
-  for (auto [id, variable, role] : enumerate(programs.variables, lowered.roles))
+  for (auto [id, variable, role] : enumerate(programs.variables, loweredSubject.variableRoles))
     if (!variable.initial && role != VariableRole::Absent && isLive(id, start))
       requireRange(id);
 }
 
 bool SymbolicSystem::isLive(VariableId id, const Place &place) const {
   uint32_t owner = programs.variables[id].component;
-  auto [entry, isNew] = live.try_emplace(owner);
+  auto [entry, isNew] = livenessByProgram.try_emplace(owner);
   if (isNew)
     entry->second = liveVariables(programs, owner);
   return place[owner] != ErrorLocation && entry->second[place[owner]][id];
 }
 
-Bdd SymbolicSystem::isCleared(VariableId id, Row row) const {
-  if (auto known = clearedConditions.find({id, row}); known != clearedConditions.end())
+Bdd SymbolicSystem::hasLeastValue(VariableId id, TimeFrame frame) const {
+  if (auto known = leastValueCache.find({id, frame}); known != leastValueCache.end())
     return known->second;
   TermContext &terms = *programs.terms;
   const ProgramVariable &variable = programs.variables[id];
-  TermEncoder words(terms, context, [&](VariableId) { return wordsOf(id, row); });
-  return clearedConditions[{id, row}] =
-             words.truthOf(terms.equal(terms.variable(id, variable.sort), constantOf(terms, leastValue(variable))));
+  TermEncoder words(terms, context, [&](VariableId) { return symbolicValueOfVariable(id, frame); });
+  return leastValueCache[{id, frame}] = words.encodeCondition(
+             terms.equal(terms.variable(id, variable.sort), constantOf(terms, valueNearestZero(variable))));
 }
 
-CellList SymbolicSystem::cellsOf(VariableId id) const {
-  if (knownCells[id].empty() && lowered.roles[id] != VariableRole::Fixed)
-    knownCells[id] = context.cells.of(programs.variables[id]);
-  return knownCells[id];
+BddScalarList SymbolicSystem::scalarsOf(VariableId id) const {
+  if (scalarCache[id].empty() && loweredSubject.variableRoles[id] != VariableRole::Fixed)
+    scalarCache[id] = context.encoding.scalarsOf(programs.variables[id]);
+  return scalarCache[id];
 }
 
-Words SymbolicSystem::wordsOf(VariableId id, Row row) const {
-  if (lowered.roles[id] == VariableRole::Fixed)
-    return TermEncoder(*programs.terms, context, {}).of(programs.variables[id].initial);
-  return wordsIn(cellsOf(id), row);
+SymbolicValue SymbolicSystem::symbolicValueOfVariable(VariableId id, TimeFrame frame) const {
+  if (loweredSubject.variableRoles[id] == VariableRole::Fixed)
+    return TermEncoder(*programs.terms, context, {}).encode(programs.variables[id].initial);
+  return symbolicValueOf(scalarsOf(id), frame);
 }
 
-Bdd SymbolicSystem::stepsOf(Term condition, const std::map<VariableId, CellList> &after) const {
+Bdd SymbolicSystem::stepsSatisfying(Term condition, const std::map<VariableId, BddScalarList> &after) const {
   auto ofVariable = [&](VariableId id) {
     if (auto other = after.find(id); other != after.end())
-      return wordsIn(other->second, After);
-    size_t count = programs.variables.size(), row = id / count;
+      return symbolicValueOf(other->second, After);
+    size_t count = programs.variables.size(), frame = id / count;
     requireRange(id % count);
-    return row < 2 ? wordsOf(id % count, row == 0 ? After : Before)
-                   : wordsIn(held.at(id % count), row == 2 ? After : Before);
+    return frame < 2 ? symbolicValueOfVariable(id % count, frame == 0 ? After : Before)
+                     : symbolicValueOf(heldFlagsOfMutex.at(id % count), frame == 2 ? After : Before);
   };
-  return TermEncoder(*programs.terms, context, ofVariable).truthOf(condition);
+  return TermEncoder(*programs.terms, context, ofVariable).encodeCondition(condition);
 }
 
-Bdd SymbolicSystem::statesOf(Term condition) const {
-  return stepsOf(condition).movedToRow(Before);
+Bdd SymbolicSystem::statesSatisfying(Term condition) const {
+  return stepsSatisfying(condition).movedToFrame(Before);
 }
 
 Bdd SymbolicSystem::initialValueOf(VariableId id) const {
   const ProgramVariable &variable = programs.variables[id];
-  if (binary_search(lowered.locals, id) && !isLive(id, initialPlace(programs)))
-    return isCleared(id, Before);
+  if (binary_search(loweredSubject.unobservableLocals, id) && !isLive(id, initialPlace(programs)))
+    return hasLeastValue(id, Before);
   if (!variable.initial) {
-    context.requireAllValuesOf(cellsOf(id));
-    return allInRange(cellsOf(id), Before);
+    context.requireAllValuesOf(scalarsOf(id));
+    return allInRange(scalarsOf(id), Before);
   }
   TermContext &terms = *programs.terms;
-  Bdd values = statesOf(terms.equal(terms.variable(id, variable.sort), variable.initial));
-  if (CellList cells = cellsOf(id);
-      isAnyShortened(cells) && !values.andExists(bitsOf(cells, Before), allInRange(cells, Before)).isTrue()) {
-    context.needsMoreRoom = true;
+  Bdd values = statesSatisfying(terms.equal(terms.variable(id, variable.sort), variable.initial));
+  if (BddScalarList scalars = scalarsOf(id);
+      isAnyTruncated(scalars) && !values.andExists(bitCubeOf(scalars, Before), allInRange(scalars, Before)).isTrue()) {
+    context.needsLongerLists = true;
     context.decline("'" + variable.name + "' starts with more members than there is room for");
   }
   if (values.isFalse())
@@ -142,15 +145,17 @@ Bdd SymbolicSystem::initialValueOf(VariableId id) const {
 
 Bdd SymbolicSystem::initialValuesOf(VariableRole role) const {
   std::vector<Bdd> parts;
-  for (VariableId id = 0; id < lowered.roles.size(); ++id)
-    if (lowered.roles[id] == role)
+  for (VariableId id = 0; id < loweredSubject.variableRoles.size(); ++id)
+    if (loweredSubject.variableRoles[id] == role)
       parts.push_back(initialValueOf(id));
-  return allOf(std::move(parts));
+  return conjunctionOf(std::move(parts));
 }
 
-/// Returns the type of a step's input, narrowed by guards such as `i <= length - 1` under the encoded list lengths. So an index into a list needs bits only for the encoded slots.
-static ProgramVariable typeWithinRoom(const StepInput &input, Term guard, ArrayRef<ProgramVariable> shortLengths) {
-  ProgramVariable type = input.type();
+/// Returns the type of a step's input, narrowed by guards such as `i <= length - 1` under the encoded list lengths. So
+/// an index into a list needs bits only for the encoded slots.
+static ProgramVariable inputTypeForTruncatedLists(const StepInput &input, Term guard,
+                                                  ArrayRef<ProgramVariable> shortLengths) {
+  ProgramVariable type = input.asVariable();
   if (!type.high)
     return type;
   auto isInput = [](VariableId id) { return id >= FirstInput; };
@@ -164,126 +169,133 @@ static ProgramVariable typeWithinRoom(const StepInput &input, Term guard, ArrayR
   return type;
 }
 
-/// Returns the BDD encoding of a step's input. The encoded range suffices for an `int` from another thread, because a larger value is an overflow in the sender's own premise.
-CellList SymbolicSystem::cellsOfInput(const SystemStep &step, size_t position) {
-  ProgramVariable type = typeWithinRoom(step.inputs[position], step.guard, shortLengths);
+/// Returns the BDD encoding of a step's input. The encoded range suffices for an `int` from another thread, because a
+/// larger value is an overflow in the sender's own premise.
+BddScalarList SymbolicSystem::scalarsOfInput(const SystemStep &step, size_t position) {
+  ProgramVariable type = inputTypeForTruncatedLists(step.inputs[position], step.guard, truncatedLengthRanges);
   type.name = "input " + std::to_string(position);
   size_t choices = 0;
   for (auto mover : step.movers)
     choices += transitionAt(programs, mover).action.choices.size();
-  if (lacksRange(type) && (lowered.isClosed || position + choices >= step.inputs.size()))
+  if (isUnboundedInt(type) && (loweredSubject.isClosedSystem || position + choices >= step.inputs.size()))
     context.decline("`" + describeStep(programs, step) + "` takes any integer; give it a range");
-  receivesAnyInt |= lacksRange(type);
-  return context.cells.of(type);
+  receivesUnboundedInt |= isUnboundedInt(type);
+  return context.encoding.scalarsOf(type);
 }
 
 /// Returns the condition that a new `value` leaves the padding in each list slot of `variable` that is not encoded.
-static Bdd keepsSparePlaces(const Words &value, const Words &variable, uint64_t length) {
+static Bdd preservesPadding(const SymbolicValue &value, const SymbolicValue &variable, uint64_t length) {
   std::vector<Bdd> parts;
   for (const auto &[position, word] : value.listedElements)
     if (!variable.listedElements.contains(position))
       parts.push_back(word.equals(variable.defaultValue));
   if (parts.size() + variable.listedElements.size() < length)
     parts.push_back(value.defaultValue.equals(variable.defaultValue));
-  return allOf(std::move(parts));
+  return conjunctionOf(std::move(parts));
 }
 
-/// Returns the value of a variable before a step. The bits of a list length can represent values above the encoded maximum, which no state has. These are read as 0, so that the step need not be computed for them.
-static Words wordsWithinRoom(ArrayRef<const Cell *> cells) {
-  Words words = wordsIn(cells, Before);
-  for (const Cell *cell : cells)
-    if (const Word &length = cell->value[Before]; cell->isShortened && cell->position != Cell::SparePlaces)
-      words.listedElements[cell->position] = length.selectIf(cell->admits(length));
+/// Returns the value of a variable before a step. The bits of a list length can represent values above the encoded
+/// maximum, which no state has. These are read as 0, so that the step need not be computed for them.
+static SymbolicValue valueWithValidLengths(ArrayRef<const BddScalar *> scalars) {
+  SymbolicValue words = symbolicValueOf(scalars, Before);
+  for (const BddScalar *scalar : scalars)
+    if (const Word &length = scalar->value[Before];
+        scalar->isTruncated && scalar->elementIndex != BddScalar::PaddingIndex)
+      words.listedElements[scalar->elementIndex] = length.selectIf(scalar->isInRange(length));
   return words;
 }
 
-Move SymbolicSystem::moveOf(const SystemStep &step) {
-  Move move;
+SymbolicStep SymbolicSystem::encodeStep(const SystemStep &step) {
+  SymbolicStep move;
   move.step = step;
-  move.fails = isViolation(programs, step.target);
-  CellList inputs, changed;
+  move.reachesError = isViolation(programs, step.target);
+  BddScalarList inputs, changed;
   for (size_t position = 0; position < step.inputs.size(); ++position)
-    append_range(inputs, move.inputs.emplace_back(cellsOfInput(step, position)));
+    append_range(inputs, move.inputScalars.emplace_back(scalarsOfInput(step, position)));
   auto ofVariable = [&](VariableId id) {
     if (id >= FirstInput)
-      return wordsIn(move.inputs[id - FirstInput], Before);
-    return isAnyShortened(cellsOf(id)) ? wordsWithinRoom(cellsOf(id)) : wordsOf(id, Before);
+      return symbolicValueOf(move.inputScalars[id - FirstInput], Before);
+    return isAnyTruncated(scalarsOf(id)) ? valueWithValidLengths(scalarsOf(id)) : symbolicValueOfVariable(id, Before);
   };
-  TermEncoder words(*programs.terms, context, ofVariable, shortLengths);
-  Bdd enabled = words.truthOf(step.guard) & allInRange(inputs, Before), inputBits = bitsOf(inputs, Before);
+  TermEncoder words(*programs.terms, context, ofVariable, truncatedLengthRanges);
+  Bdd enabled = words.encodeCondition(step.guard) & allInRange(inputs, Before), inputBits = bitCubeOf(inputs, Before);
   std::vector<Bdd> effects;
   Bdd outgrows;
   std::vector<VariableId> dead;
-  copy_if(lowered.locals, std::back_inserter(dead), [&](VariableId id) { return !isLive(id, step.target); });
+  copy_if(loweredSubject.unobservableLocals, std::back_inserter(dead),
+          [&](VariableId id) { return !isLive(id, step.target); });
   for (VariableId id : dead) {
-    append_range(changed, cellsOf(id));
-    effects.push_back(isCleared(id, After));
+    append_range(changed, scalarsOf(id));
+    effects.push_back(hasLeastValue(id, After));
   }
   for (const SystemStep::Update &update : step.updates) {
     if (binary_search(dead, update.variable))
       continue;
     Term before = programs.terms->variable(update.variable, update.value->sort());
-    if (lowered.roles[update.variable] == VariableRole::Fixed)
-      enabled &= words.truthOf(programs.terms->equal(update.value, before));
+    if (loweredSubject.variableRoles[update.variable] == VariableRole::Fixed)
+      enabled &= words.encodeCondition(programs.terms->equal(update.value, before));
     Bdd overflow;
-    for (const Cell *cell : cellsOf(update.variable)) {
-      if (cell->position == Cell::SparePlaces) {
-        outgrows |= enabled.without(keepsSparePlaces(words.of(update.value), words.of(before), before->sort().length));
+    for (const BddScalar *scalar : scalarsOf(update.variable)) {
+      if (scalar->elementIndex == BddScalar::PaddingIndex) {
+        outgrows |=
+            enabled.without(preservesPadding(words.encode(update.value), words.encode(before), before->sort().length));
         continue;
       }
-      const Word &value = words.of(update.value)[cell->position];
-      if (value == cell->value[Before])
+      const Word &value = words.encode(update.value)[scalar->elementIndex];
+      if (value == scalar->value[Before])
         continue;
-      changed.push_back(cell);
-      effects.push_back(cell->value[After].equals(value));
-      (cell->isShortened ? outgrows : overflow) |= enabled.without(cell->admits(value));
+      changed.push_back(scalar);
+      effects.push_back(scalar->value[After].equals(value));
+      (scalar->isTruncated ? outgrows : overflow) |= enabled.without(scalar->isInRange(value));
     }
     const ProgramVariable &variable = programs.variables[update.variable];
-    move.overflows[variable.isScratch ? shortSourceText(variable.range) : variable.name] |=
+    move.overflowStatesByName[variable.isScratch ? shortSourceText(variable.range) : variable.name] |=
         overflow.andExists(inputBits);
   }
-  for (Term value : lowered.passesInts && !move.fails ? ArrayRef(step.message) : ArrayRef<Term>())
+  for (Term value :
+       loweredSubject.passesUnboundedInts && !move.reachesError ? ArrayRef(step.message) : ArrayRef<Term>())
     for (int64_t i : seq(std::max<int64_t>(value->sort().length, 1)))
-      move.overflows[describeStep(programs, step)] |=
-          enabled.andExists(inputBits, ~context.cells.of({}).front()->admits(words.of(value)[i]));
-  written.insert(changed.begin(), changed.end());
-  for (Holder holder : {Holder::Subject, Holder::Programs}) {
-    append_range(changed, mutexes.of(holder));
-    effects.push_back(mutexes.tracksHeldMutexes(holder));
+      move.overflowStatesByName[describeStep(programs, step)] |=
+          enabled.andExists(inputBits, ~context.encoding.scalarsOf({}).front()->isInRange(words.encode(value)[i]));
+  writtenScalars.insert(changed.begin(), changed.end());
+  for (MutexHolder holder : {MutexHolder::Subject, MutexHolder::ConcreteParts}) {
+    append_range(changed, mutexes.heldFlagsOf(holder));
+    effects.push_back(mutexes.updatesHeldFlags(holder));
   }
-  move.overflowsList = outgrows.andExists(inputBits);
-  move.withInputs = enabled.without(outgrows) & allOf(std::move(effects)) & allUnchanged(cellsWithout(all, changed));
-  move.relation = move.withInputs.andExists(inputBits);
+  move.listOverflowStates = outgrows.andExists(inputBits);
+  move.relationWithInputs =
+      enabled.without(outgrows) & conjunctionOf(std::move(effects)) & allUnchanged(scalarsWithout(allScalars, changed));
+  move.relation = move.relationWithInputs.andExists(inputBits);
   for (auto mover : step.movers)
-    if (auto changes = lowered.threadChanges.find(mover); changes != lowered.threadChanges.end()) {
-      append_range(move.threads.started, changes->second.started);
-      append_range(move.threads.joined, changes->second.joined);
+    if (auto changes = loweredSubject.threadChanges.find(mover); changes != loweredSubject.threadChanges.end()) {
+      append_range(move.threadChanges.startedCopies, changes->second.startedCopies);
+      append_range(move.threadChanges.joinedCopies, changes->second.joinedCopies);
     }
   return move;
 }
 
-ArrayRef<Move> SymbolicSystem::movesFrom(const Place &place) {
-  auto [entry, isNew] = moves.try_emplace(place);
+ArrayRef<SymbolicStep> SymbolicSystem::symbolicStepsFrom(const Place &place) {
+  auto [entry, isNew] = symbolicStepCache.try_emplace(place);
   if (!isNew)
     return entry->second;
   auto isOfCopy = [&](auto mover) {
-    return mover.first < lowered.copyOfLeaf.size() && lowered.copyOfLeaf[mover.first];
+    return mover.first < loweredSubject.copyOfLeaf.size() && loweredSubject.copyOfLeaf[mover.first];
   };
   for (const SystemStep &step : stepsFrom(programs, place))
     if (!step.updates.empty() || step.target != place || !all_of(step.movers, isOfCopy))
-      entry->second.push_back(moveOf(step));
+      entry->second.push_back(encodeStep(step));
   return entry->second;
 }
 
-std::vector<DataValue> SymbolicSystem::valuesIn(const Bdd &step, Row row) const {
+std::vector<DataValue> SymbolicSystem::decodeValues(const Bdd &step, TimeFrame frame) const {
   std::vector<DataValue> values;
   for (auto [id, variable] : enumerate(programs.variables)) {
-    DataValue &value = values.emplace_back(leastValue(variable));
-    if (lowered.roles[id] == VariableRole::Absent)
+    DataValue &value = values.emplace_back(valueNearestZero(variable));
+    if (loweredSubject.variableRoles[id] == VariableRole::Absent)
       continue;
-    Words words = wordsOf(id, row);
+    SymbolicValue words = symbolicValueOfVariable(id, frame);
     for (auto [position, element] : enumerate(value.elements.edit()))
-      element = words[position].least(step);
+      element = words[position].minValue(step);
   }
   return values;
 }

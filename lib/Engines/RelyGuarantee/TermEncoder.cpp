@@ -3,6 +3,7 @@
 #include "TermEncoder.h"
 
 #include "tenon/Core/Program/Expansion.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/Sequence.h"
 
@@ -12,38 +13,36 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-static constexpr Work WorkOfWord = 200;
-
-const Words &TermEncoder::of(Term term) {
-  if (auto found = known.find(term); found != known.end())
+const SymbolicValue &TermEncoder::encode(Term term) {
+  if (auto found = encodedTermCache.find(term); found != encodedTermCache.end())
     return found->second;
   const Sort &sort = term->sort();
   if (sort.kind == SortKind::Real || sort.element == SortKind::Real)
     context.decline("it computes with real numbers");
-  Words value;
-  if (!context.table.spend(WorkOfWord))
-    return known[term];
+  SymbolicValue value;
+  if (!context.bddTable.spend(tuning::WorkPerBddEncodedTerm))
+    return encodedTermCache[term];
   if (term->op() == TermOp::Variable)
-    value = ofVariable(term->variable());
+    value = encodeVariable(term->variable());
   else if (term->op() == TermOp::Copy)
-    value = computeCopy(term);
+    value = encodeArrayCopy(term);
   else if (term->op() == TermOp::Result)
-    value = computeUnrolled(term);
+    value = encodeUnrolledLoop(term);
   else if (sort.kind == SortKind::Array)
-    value = computeArray(term);
+    value = encodeArray(term);
   else
-    value = {sort.kind == SortKind::Bits ? computeScalar(term).lowBits(sort.width) : computeScalar(term)};
-  context.table.spend(WorkOfWord * value.listedElements.size());
-  return known[term] = std::move(value);
+    value = {sort.kind == SortKind::Bits ? encodeScalar(term).lowBits(sort.width) : encodeScalar(term)};
+  context.bddTable.spend(tuning::WorkPerBddEncodedTerm * value.listedElements.size());
+  return encodedTermCache[term] = std::move(value);
 }
 
-Words TermEncoder::computeUnrolled(Term term) {
+SymbolicValue TermEncoder::encodeUnrolledLoop(Term term) {
   Term plain = term;
-  std::optional<ExpansionFailure> failure = expandBinders(plain, ranged, terms, context.lowering.theBudget());
+  std::optional<ExpansionFailure> failure = expandBinders(plain, variableRanges, terms, context.lowering.theBudget());
   if (!failure)
-    return of(plain);
+    return encode(plain);
   if (failure->kind == ExpansionFailure::Kind::OutOfBudget)
-    context.table.stop(failure->limit);
+    context.bddTable.stop(failure->limit);
   else
     context.decline("a loop is too long to be written out");
   return {};
@@ -52,33 +51,33 @@ Words TermEncoder::computeUnrolled(Term term) {
 /// Returns the array's indices from the least value of `first` to the greatest value of `last`.
 static auto positionsBetween(const Word &first, const Word &last, Term array) {
   DynamicAPInt zero(0), length(int64_t(array->sort().length));
-  DynamicAPInt begin = std::clamp(first.least(), zero, length);
-  return seq(int64_t(begin), int64_t(std::clamp(last.greatest() + 1, begin, length)));
+  DynamicAPInt begin = std::clamp(first.minValue(), zero, length);
+  return seq(int64_t(begin), int64_t(std::clamp(last.maxValue() + 1, begin, length)));
 }
 
-static std::set<int64_t> listedInEither(const Words &a, const Words &b) {
+static std::set<int64_t> listedInEither(const SymbolicValue &a, const SymbolicValue &b) {
   std::set<int64_t> positions;
-  for (const Words *array : {&a, &b})
+  for (const SymbolicValue *array : {&a, &b})
     for (int64_t position : make_first_range(array->listedElements))
       positions.insert(position);
   return positions;
 }
 
-Words TermEncoder::computeArray(Term term) {
-  Words elements;
+SymbolicValue TermEncoder::encodeArray(Term term) {
+  SymbolicValue elements;
   switch (term->op()) {
   case TermOp::Fill:
-    return {operand(term, 0)};
+    return {encodeOperand(term, 0)};
   case TermOp::Store: {
-    const Word &index = operand(term, 1);
-    elements = of(term->operand(0));
+    const Word &index = encodeOperand(term, 1);
+    elements = encode(term->operand(0));
     for (int64_t i : positionsBetween(index, index, term))
-      elements.listedElements.insert_or_assign(i, operand(term, 2).selectIf(index.equals(Word(i)), elements[i]));
+      elements.listedElements.insert_or_assign(i, encodeOperand(term, 2).selectIf(index.equals(Word(i)), elements[i]));
     return elements;
   }
   case TermOp::IfThenElse: {
-    Bdd condition = truthOf(term->operand(0));
-    const Words &a = of(term->operand(1)), &b = of(term->operand(2));
+    Bdd condition = encodeCondition(term->operand(0));
+    const SymbolicValue &a = encode(term->operand(1)), &b = encode(term->operand(2));
     elements.defaultValue = a.defaultValue.selectIf(condition, b.defaultValue);
     for (int64_t i : listedInEither(a, b))
       elements.listedElements[i] = a[i].selectIf(condition, b[i]);
@@ -87,14 +86,15 @@ Words TermEncoder::computeArray(Term term) {
   default:
     assert(term->op() == TermOp::Tabulate);
     for (int64_t i : seq(int64_t(term->sort().length)))
-      elements.listedElements[i] = of(terms.instantiate(term->operand(1), term->operand(0), terms.integer(i))).front();
+      elements.listedElements[i] =
+          encode(terms.instantiate(term->operand(1), term->operand(0), terms.integer(i))).front();
     return elements;
   }
 }
 
 /// Returns the element of an array at a symbolic index, or 0 if the index is out of range.
 Word TermEncoder::elementAt(Term array, const Word &index) {
-  const Words &elements = of(array);
+  const SymbolicValue &elements = encode(array);
   auto positions = positionsBetween(index, index, array);
   Word element = elements.defaultValue.selectIf(index.isWithin(Word(), Word(int64_t(array->sort().length) - 1)));
   auto end = elements.listedElements.lower_bound(*positions.begin() + int64_t(positions.size()));
@@ -103,11 +103,11 @@ Word TermEncoder::elementAt(Term array, const Word &index) {
   return element;
 }
 
-Words TermEncoder::computeCopy(Term term) {
+SymbolicValue TermEncoder::encodeArrayCopy(Term term) {
   CopyParts parts(term);
-  Words elements = of(parts.array);
-  const Word &first = of(parts.at).front(), &shift = of(parts.shift).front();
-  Word last = first + of(parts.count).front() - Word(1), lastOfSource(int64_t(parts.source->sort().length) - 1);
+  SymbolicValue elements = encode(parts.array);
+  const Word &first = encode(parts.at).front(), &shift = encode(parts.shift).front();
+  Word last = first + encode(parts.count).front() - Word(1), lastOfSource(int64_t(parts.source->sort().length) - 1);
   for (int64_t i : positionsBetween(first, last, term)) {
     if (context.hasStopped())
       break;
@@ -120,87 +120,87 @@ Words TermEncoder::computeCopy(Term term) {
   return elements;
 }
 
-Bdd TermEncoder::computeEquality(Term term) {
-  const Words &left = of(term->operand(0)), &right = of(term->operand(1));
+Bdd TermEncoder::encodeEquality(Term term) {
+  const SymbolicValue &left = encode(term->operand(0)), &right = encode(term->operand(1));
   std::vector<Bdd> parts;
   for (int64_t i : listedInEither(left, right))
     parts.push_back(left[i].equals(right[i]));
   if (parts.size() < std::max<uint64_t>(term->operand(0)->sort().length, 1))
     parts.push_back(left.defaultValue.equals(right.defaultValue));
-  return allOf(std::move(parts));
+  return conjunctionOf(std::move(parts));
 }
 
-Bdd TermEncoder::computeJunction(Term term) {
+Bdd TermEncoder::encodeAndOr(Term term) {
   std::vector<Bdd> parts;
   for (Term part : term->operands())
-    parts.push_back(term->op() == TermOp::Or ? ~truthOf(part) : truthOf(part));
-  Bdd all = allOf(std::move(parts));
+    parts.push_back(term->op() == TermOp::Or ? ~encodeCondition(part) : encodeCondition(part));
+  Bdd all = conjunctionOf(std::move(parts));
   return term->op() == TermOp::Or ? ~all : all;
 }
 
-Word TermEncoder::computeScalar(Term term) {
+Word TermEncoder::encodeScalar(Term term) {
   switch (term->op()) {
   case TermOp::Constant:
     context.requireBitsFor(term->constant().numerator);
     return Word(term->constant().numerator);
   case TermOp::Not:
-    return Word::ofTruth(~truthOf(term->operand(0)));
+    return Word::fromBoolean(~encodeCondition(term->operand(0)));
   case TermOp::And:
   case TermOp::Or:
-    return Word::ofTruth(computeJunction(term));
+    return Word::fromBoolean(encodeAndOr(term));
   case TermOp::Equal:
-    return Word::ofTruth(computeEquality(term));
+    return Word::fromBoolean(encodeEquality(term));
   case TermOp::Less:
-    return Word::ofTruth(operand(term, 0).isLess(operand(term, 1)));
+    return Word::fromBoolean(encodeOperand(term, 0).isLess(encodeOperand(term, 1)));
   case TermOp::LessEqual:
-    return Word::ofTruth(~operand(term, 1).isLess(operand(term, 0)));
+    return Word::fromBoolean(~encodeOperand(term, 1).isLess(encodeOperand(term, 0)));
   case TermOp::Add: {
     Word sum;
     for (Term part : reverse(term->operands()))
-      sum = sum + of(part).front();
+      sum = sum + encode(part).front();
     return sum;
   }
   case TermOp::Multiply:
-    return operand(term, 0) * operand(term, 1);
+    return encodeOperand(term, 0) * encodeOperand(term, 1);
   case TermOp::Negate:
-    return -operand(term, 0);
+    return -encodeOperand(term, 0);
   case TermOp::Divide:
-    return operand(term, 0).dividedBy(operand(term, 1)).first;
+    return encodeOperand(term, 0).dividedBy(encodeOperand(term, 1)).first;
   case TermOp::Remainder:
-    return operand(term, 0).dividedBy(operand(term, 1)).second;
+    return encodeOperand(term, 0).dividedBy(encodeOperand(term, 1)).second;
   case TermOp::BitAnd:
-    return operand(term, 0).bitwise(operand(term, 1), std::bit_and());
+    return encodeOperand(term, 0).bitwise(encodeOperand(term, 1), std::bit_and());
   case TermOp::BitOr:
-    return operand(term, 0).bitwise(operand(term, 1), std::bit_or());
+    return encodeOperand(term, 0).bitwise(encodeOperand(term, 1), std::bit_or());
   case TermOp::BitXor:
-    return operand(term, 0).bitwise(operand(term, 1), std::bit_xor());
+    return encodeOperand(term, 0).bitwise(encodeOperand(term, 1), std::bit_xor());
   case TermOp::BitNot:
-    return ~operand(term, 0);
+    return ~encodeOperand(term, 0);
   case TermOp::ShiftLeft:
   case TermOp::ShiftRight:
   case TermOp::Power:
-    return computeByExponent(term);
+    return encodePowerOrShift(term);
   case TermOp::IfThenElse:
-    return operand(term, 1).selectIf(truthOf(term->operand(0)), operand(term, 2));
+    return encodeOperand(term, 1).selectIf(encodeCondition(term->operand(0)), encodeOperand(term, 2));
   case TermOp::Select:
-    return elementAt(term->operand(0), operand(term, 1));
+    return elementAt(term->operand(0), encodeOperand(term, 1));
   case TermOp::BitsToInt:
   case TermOp::IntToBits:
-    return operand(term, 0);
+    return encodeOperand(term, 0);
   default:
     assert(isBinder(term->op()));
-    return computeBinder(term);
+    return encodeQuantifier(term);
   }
 }
 
-Word TermEncoder::computeByExponent(Term term) {
-  const Word &base = operand(term, 0), &exponent = operand(term, 1);
-  if (exponent.greatest() > MaxComputedBits) {
+Word TermEncoder::encodePowerOrShift(Term term) {
+  const Word &base = encodeOperand(term, 0), &exponent = encodeOperand(term, 1);
+  if (exponent.maxValue() > MaxComputedBits) {
     context.decline("the exponent of a power or the distance of a shift has no small range");
     return {};
   }
   Word result, value = term->op() == TermOp::Power ? Word(1) : base;
-  for (DynamicAPInt i(0), last = exponent.greatest(); i <= last && !context.hasStopped(); ++i) {
+  for (DynamicAPInt i(0), last = exponent.maxValue(); i <= last && !context.hasStopped(); ++i) {
     if (i > 0)
       value = term->op() == TermOp::Power ? value * base : value.shifted(term->op() == TermOp::ShiftLeft ? 1 : -1);
     result = value.selectIf(exponent.equals(Word(i)), result);
@@ -208,24 +208,24 @@ Word TermEncoder::computeByExponent(Term term) {
   return result;
 }
 
-Word TermEncoder::computeBinder(Term term) {
+Word TermEncoder::encodeQuantifier(Term term) {
   BinderParts parts(term);
-  const Word &low = of(parts.low).front(), &high = of(parts.high).front();
+  const Word &low = encode(parts.low).front(), &high = encode(parts.high).front();
   const IndexRange &range = parts.index->range();
-  DynamicAPInt first = std::max(low.least(), range.least.value_or(low.least()));
-  DynamicAPInt last = std::min(high.greatest(), range.most.value_or(high.greatest()));
-  if (last - first >= DataType::MaxEnumerated)
+  DynamicAPInt first = std::max(low.minValue(), range.least.value_or(low.minValue()));
+  DynamicAPInt last = std::min(high.maxValue(), range.most.value_or(high.maxValue()));
+  if (last - first >= DataType::MaxEnumeratedValues)
     context.decline("an index has no small range");
-  Word result = parts.otherwise ? of(parts.otherwise).front() : Word();
+  Word result = parts.otherwise ? encode(parts.otherwise).front() : Word();
   Bdd hasAny;
   for (DynamicAPInt i = last; i >= first && !context.hasStopped(); --i) {
     Term index = terms.number(Sort::integer(), i);
-    Bdd counts = Word(i).isWithin(low, high) & truthOf(terms.instantiate(parts.filter, parts.index, index));
+    Bdd counts = Word(i).isWithin(low, high) & encodeCondition(terms.instantiate(parts.filter, parts.index, index));
     if (counts.isFalse())
       continue;
-    Word value = of(terms.instantiate(parts.body, parts.index, index)).front();
+    Word value = encode(terms.instantiate(parts.body, parts.index, index)).front();
     if (term->op() == TermOp::Exists)
-      value = Word::ofTruth(value[0] | result[0]);
+      value = Word::fromBoolean(value[0] | result[0]);
     else if (term->op() == TermOp::Sum)
       value = value + result;
     else if (term->op() != TermOp::First)

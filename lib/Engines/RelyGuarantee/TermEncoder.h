@@ -14,30 +14,30 @@ namespace tenon::rely {
 class TermEncoder {
 public:
   /// The ranges of the variables in `ranged` limit how far loops are unrolled. That array must outlive this object.
-  TermEncoder(TermContext &terms, Context &context, std::function<Words(VariableId)> ofVariable,
+  TermEncoder(TermContext &terms, Context &context, std::function<SymbolicValue(VariableId)> ofVariable,
               llvm::ArrayRef<ProgramVariable> ranged = {})
-      : terms(terms), context(context), ofVariable(std::move(ofVariable)), ranged(ranged) {}
+      : terms(terms), context(context), encodeVariable(std::move(ofVariable)), variableRanges(ranged) {}
 
-  const Words &of(Term term);
-  Bdd truthOf(Term term) { return of(term).front()[0]; }
+  const SymbolicValue &encode(Term term);
+  Bdd encodeCondition(Term term) { return encode(term).front()[0]; }
 
 private:
-  const Word &operand(Term term, unsigned position) { return of(term->operand(position)).front(); }
-  Words computeUnrolled(Term term);
-  Words computeCopy(Term term);
-  Words computeArray(Term term);
-  Word computeScalar(Term term);
-  Word computeBinder(Term term);
-  Word computeByExponent(Term term);
-  Bdd computeEquality(Term term);
-  Bdd computeJunction(Term term);
+  const Word &encodeOperand(Term term, unsigned position) { return encode(term->operand(position)).front(); }
+  SymbolicValue encodeUnrolledLoop(Term term);
+  SymbolicValue encodeArrayCopy(Term term);
+  SymbolicValue encodeArray(Term term);
+  Word encodeScalar(Term term);
+  Word encodeQuantifier(Term term);
+  Word encodePowerOrShift(Term term);
+  Bdd encodeEquality(Term term);
+  Bdd encodeAndOr(Term term);
   Word elementAt(Term array, const Word &index);
 
   TermContext &terms;
   Context &context;
-  std::function<Words(VariableId)> ofVariable;
-  llvm::ArrayRef<ProgramVariable> ranged;
-  std::unordered_map<Term, Words> known;
+  std::function<SymbolicValue(VariableId)> encodeVariable;
+  llvm::ArrayRef<ProgramVariable> variableRanges;
+  std::unordered_map<Term, SymbolicValue> encodedTermCache;
 };
 
 } // namespace tenon::rely

@@ -9,6 +9,7 @@
 
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SetVector.h"
 
@@ -22,38 +23,36 @@ namespace {
 
 class ThreadDrafter {
 public:
-  ThreadDrafter(ArrayRef<Question> questions, Lowering &lowering, DraftReader read,
+  ThreadDrafter(ArrayRef<Question> questions, Lowering &lowering, DraftCompiler read,
                 function_ref<bool(StringRef)> proves)
-      : questions(questions), lowering(lowering), read(read), proves(proves) {
+      : questions(questions), lowering(lowering), compileDraft(read), provesGoals(proves) {
     budget.inherit(lowering.theBudget());
-    budget.limitWork(WorkOfAllTries);
+    budget.limitWork(tuning::MaxThreadContractInferenceWork);
   }
 
   Expected<std::string> run();
 
 private:
-  static constexpr Work WorkOfViews = 500 * WorkPerMillisecond, WorkOfTry = 1500 * WorkPerMillisecond,
-                        WorkOfAllTries = 5000 * WorkPerMillisecond;
-  static constexpr unsigned LargestView = 3;
+  static constexpr unsigned MaxThreadsPerView = 3;
 
-  bool isOver() const { return !found.empty() || budget.exceeded() != Budget::Limit::None; }
-  std::vector<StringRef> openDefinitions() const;
-  void tryDefinitions(ArrayRef<StringRef> definitions, const ProgramSystem &programs);
-  void tryProtocols(std::vector<DraftedContract> &contracts, const DraftedProtocols &protocols,
-                    const SystemWithViews &viewed);
-  void tryClauses(std::vector<DraftedContract> contracts, const DraftedProtocols &protocols, bool tracks,
-                  const SystemWithViews &viewed, Lowering &withAtoms);
-  std::string whyNone() const;
+  bool isFoundOrOutOfBudget() const { return !foundContractText.empty() || budget.exceeded() != Budget::Limit::None; }
+  std::vector<StringRef> definitionsWithoutContract() const;
+  void inferForDefinitions(ArrayRef<StringRef> definitions, const ProgramSystem &programs);
+  void inferWithProtocols(std::vector<DraftedContract> &contracts, const DraftedProtocols &protocols,
+                          const SystemWithViews &viewed);
+  void findAndProveClauses(std::vector<DraftedContract> contracts, const DraftedProtocols &protocols, bool tracks,
+                           const SystemWithViews &viewed, Lowering &withAtoms);
+  std::string whyNoContractsFound() const;
 
   ArrayRef<Question> questions;
   Lowering &lowering;
-  DraftReader read;
-  function_ref<bool(StringRef)> proves;
+  DraftCompiler compileDraft;
+  function_ref<bool(StringRef)> provesGoals;
   const Model &model = lowering.theModel();
   const SystemModel &system = *model.findSystem(questions.front().system);
   Budget budget;
-  std::string found, obstacle;
-  bool hasViews = false, wasCutShort = false, wasTooLong = false;
+  std::string foundContractText, declineReason;
+  bool reachedViewFixpoint = false, attemptRanOutOfWork = false, draftWasLongerThanModel = false;
 };
 
 } // namespace
@@ -78,20 +77,20 @@ static size_t lengthOfModel(const SystemModel &system, const Model &model, const
   return length;
 }
 
-static std::string headOf(const DraftedContract &contract, const DraftedProtocols &protocols) {
-  std::string followed = protocols.followed.lookup(contract.definition);
+static std::string contractHeaderOf(const DraftedContract &contract, const DraftedProtocols &protocols) {
+  std::string followed = protocols.namesByDefinition.lookup(contract.definition);
   return "contract " + contract.definition + (followed.empty() ? "" : " follows " + followed);
 }
 
 static std::string sourceOf(ArrayRef<DraftedContract> contracts, const DraftedProtocols &protocols) {
-  std::string text = protocols.properties;
+  std::string text = protocols.sourceText;
   for (const DraftedContract &contract : contracts) {
-    text += headOf(contract, protocols);
+    text += contractHeaderOf(contract, protocols);
     if (!contract.assumptions.empty())
       text += "\n  assumes " + textOfClauses(contract.assumptions, contract.atoms);
     if (!contract.guarantees.empty())
       text += "\n  guarantees " + textOfClauses(contract.guarantees, contract.atoms);
-    else if (contract.assumptions.empty() && !protocols.followed.contains(contract.definition))
+    else if (contract.assumptions.empty() && !protocols.namesByDefinition.contains(contract.definition))
       text += " guarantees [true]";
     text += ";\n";
   }
@@ -99,33 +98,33 @@ static std::string sourceOf(ArrayRef<DraftedContract> contracts, const DraftedPr
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): findClauses() changes the contracts.
-void ThreadDrafter::tryClauses(std::vector<DraftedContract> contracts, const DraftedProtocols &protocols, bool tracks,
-                               const SystemWithViews &viewed, Lowering &withAtoms) {
+void ThreadDrafter::findAndProveClauses(std::vector<DraftedContract> contracts, const DraftedProtocols &protocols,
+                                        bool tracks, const SystemWithViews &viewed, Lowering &withAtoms) {
   Budget share;
   share.inherit(budget);
-  share.limitWork(WorkOfTry);
+  share.limitWork(tuning::MaxWorkPerClauseSearch);
   bool isFound = false;
   if (Error error = findClauses(contracts, questions, tracks, viewed, withAtoms, share).moveInto(isFound))
-    obstacle = toString(std::move(error));
-  wasCutShort |= share.exceeded() != Budget::Limit::None;
+    declineReason = toString(std::move(error));
+  attemptRanOutOfWork |= share.exceeded() != Budget::Limit::None;
   if (!isFound)
     return;
   std::string text = sourceOf(contracts, protocols);
   if (lengthOfCode(text) > lengthOfModel(system, model, lowering.theDiagnostics().sourceManager()))
-    wasTooLong = true;
-  else if (proves(text))
-    found = std::move(text);
+    draftWasLongerThanModel = true;
+  else if (provesGoals(text))
+    foundContractText = std::move(text);
 }
 
 /// Searches for clauses, given these protocols. The front end decides which atoms are valid in a contract: each is
 /// printed on its own line, and those with errors are dropped.
-void ThreadDrafter::tryProtocols(std::vector<DraftedContract> &contracts, const DraftedProtocols &protocols,
-                                 const SystemWithViews &viewed) {
-  for (bool hasLostAtoms = true; std::exchange(hasLostAtoms, false) && !isOver();) {
+void ThreadDrafter::inferWithProtocols(std::vector<DraftedContract> &contracts, const DraftedProtocols &protocols,
+                                       const SystemWithViews &viewed) {
+  for (bool hasLostAtoms = true; std::exchange(hasLostAtoms, false) && !isFoundOrOutOfBudget();) {
     std::string text;
     std::vector<Atom *> lines{nullptr};
     for (DraftedContract &contract : contracts) {
-      text += headOf(contract, protocols) + " guarantees\n";
+      text += contractHeaderOf(contract, protocols) + " guarantees\n";
       lines.push_back(nullptr);
       for (Atom &atom : contract.atoms) {
         text += (atom.isInvariantName ? atom.text : "[" + atom.text + "]") +
@@ -133,10 +132,10 @@ void ThreadDrafter::tryProtocols(std::vector<DraftedContract> &contracts, const 
         lines.push_back(&atom);
       }
     }
-    std::vector<unsigned> wrong = read(text + protocols.properties, [&](Lowering &withAtoms) {
+    std::vector<unsigned> wrong = compileDraft(text + protocols.sourceText, [&](Lowering &withAtoms) {
       for (bool tracks : {false, true})
-        if (!isOver() && !withAtoms.theDiagnostics().hasErrors())
-          tryClauses(contracts, protocols, tracks, viewed, withAtoms);
+        if (!isFoundOrOutOfBudget() && !withAtoms.theDiagnostics().hasErrors())
+          findAndProveClauses(contracts, protocols, tracks, viewed, withAtoms);
     });
     for (unsigned line : wrong)
       if (line < lines.size() && lines[line])
@@ -146,40 +145,41 @@ void ThreadDrafter::tryProtocols(std::vector<DraftedContract> &contracts, const 
   }
 }
 
-void ThreadDrafter::tryDefinitions(ArrayRef<StringRef> definitions, const ProgramSystem &programs) {
+void ThreadDrafter::inferForDefinitions(ArrayRef<StringRef> definitions, const ProgramSystem &programs) {
   std::vector<uint32_t> threads;
   for (auto [number, leaf] : enumerate(system.leaves))
     if (is_contained(definitions, leaf.definition))
       threads.push_back(number);
-  size_t largest = std::min<size_t>(LargestView, threads.size());
-  for (unsigned size = 1; size <= largest && !isOver(); ++size) {
+  size_t largest = std::min<size_t>(MaxThreadsPerView, threads.size());
+  for (unsigned size = 1; size <= largest && !isFoundOrOutOfBudget(); ++size) {
     Budget share;
     share.inherit(budget);
-    share.limitWork(WorkOfViews);
+    share.limitWork(tuning::MaxWorkPerInferenceViews);
     SystemWithViews viewed{system, programs, computeViewFixpoint(programs, threads, size, share)};
     if (viewed.graph.outcome == ViewGraph::Outcome::TooManyValues)
-      obstacle = "a variable or a message has too many values to be tried; give it a range";
-    // Report a lack of budget only for the views with the most threads, because coarser abstractions often have unbounded counters although the system does not.
-    wasCutShort |= size == largest && viewed.graph.outcome == ViewGraph::Outcome::OutOfBudget;
-    if (viewed.graph.outcome != ViewGraph::Outcome::Closed || viewed.graph.views.empty())
+      declineReason = "a variable or a message has too many values to be tried; give it a range";
+    // Report a lack of budget only for the views with the most threads, because coarser abstractions often have
+    // unbounded counters although the system does not.
+    attemptRanOutOfWork |= size == largest && viewed.graph.outcome == ViewGraph::Outcome::OutOfBudget;
+    if (viewed.graph.outcome != ViewGraph::Outcome::FixpointReached || viewed.graph.views.empty())
       continue;
-    hasViews = true;
+    reachedViewFixpoint = true;
 
     std::vector<DraftedContract> contracts;
     for (StringRef definition : definitions)
-      contracts.push_back({definition.str(), atomsFor(definition, viewed, lowering)});
+      contracts.push_back({definition.str(), candidateAtomsFor(definition, viewed, lowering)});
     StringSet<> tried;
-    for (ProtocolDetail detail :
-         {ProtocolDetail::None, ProtocolDetail::Values, ProtocolDetail::Order, ProtocolDetail::Joint})
+    for (ProtocolDetail detail : {ProtocolDetail::None, ProtocolDetail::MessageSet, ProtocolDetail::OrderPerChannel,
+                                  ProtocolDetail::OrderAcrossChannels})
       if (std::optional<DraftedProtocols> protocols =
-              isOver() ? std::nullopt : protocolsOf(viewed, detail, model, budget);
-          protocols && tried.insert(protocols->properties).second)
-        tryProtocols(contracts, *protocols, viewed);
+              isFoundOrOutOfBudget() ? std::nullopt : inferProtocols(viewed, detail, model, budget);
+          protocols && tried.insert(protocols->sourceText).second)
+        inferWithProtocols(contracts, *protocols, viewed);
   }
 }
 
 /// Returns the components that could have a contract, but have none.
-std::vector<StringRef> ThreadDrafter::openDefinitions() const {
+std::vector<StringRef> ThreadDrafter::definitionsWithoutContract() const {
   SetVector<StringRef> open;
   for (const SystemLeaf &leaf : system.leaves)
     if (const ComponentModel *part = leaf.component;
@@ -188,36 +188,36 @@ std::vector<StringRef> ThreadDrafter::openDefinitions() const {
   for (const SystemLeaf &leaf : system.leaves)
     if (leaf.component && leaf.component->descendants > 0)
       open.remove(leaf.definition);
-  for (const ContractCopy &copy : copiesIn({system}, model))
+  for (const ContractCopy &copy : replaceableCopiesIn({system}, model))
     for (uint32_t leaf : copy.leaves)
       open.remove(system.leaves[leaf].definition);
   return open.getArrayRef();
 }
 
-std::string ThreadDrafter::whyNone() const {
+std::string ThreadDrafter::whyNoContractsFound() const {
   if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
     return lowering.theBudget().describe(limit);
-  if (wasTooLong)
+  if (draftWasLongerThanModel)
     return "those that were found are longer than the model";
-  if (!obstacle.empty())
-    return obstacle;
-  if (wasCutShort || budget.exceeded() != Budget::Limit::None)
+  if (!declineReason.empty())
+    return declineReason;
+  if (attemptRanOutOfWork || budget.exceeded() != Budget::Limit::None)
     return "none were found within the fixed work of the search; fewer threads or smaller numbers may help";
-  if (!hasViews)
-    return "a proof has to relate more than " + std::to_string(LargestView) + " threads at a time";
+  if (!reachedViewFixpoint)
+    return "a proof has to relate more than " + std::to_string(MaxThreadsPerView) + " threads at a time";
   return "the short clauses that were tried do not prove it; it may need longer ones, or a variable in a thread's "
          "outermost block that says where the thread is";
 }
 
 Expected<std::string> ThreadDrafter::run() {
-  if (!all_of(questions, [&](const Question &question) { return canProve(question, model); }))
+  if (!all_of(questions, [&](const Question &question) { return isSupportedGoal(question, model); }))
     return problem("they are for invariants, errorfree, and properties and safety formulas over actions");
   if (std::string why = whyDeclined(featuresOf(system), FeaturesOfPremises); !why.empty())
     return problem(why);
-  bool hasContracts = !copiesIn({system}, model).empty();
-  if (hasContracts && proves(""))
+  bool hasContracts = !replaceableCopiesIn({system}, model).empty();
+  if (hasContracts && provesGoals(""))
     return "";
-  std::vector<StringRef> definitions = openDefinitions();
+  std::vector<StringRef> definitions = definitionsWithoutContract();
   if (definitions.empty())
     return problem(hasContracts ? "those of the model do not prove it; take them out to have others inferred"
                                 : "no thread of '" + system.name + "' can have one");
@@ -227,19 +227,19 @@ Expected<std::string> ThreadDrafter::run() {
   VariableId id = 0;
   for (const SystemLeaf &leaf : make_filter_range(system.leaves, std::mem_fn(&SystemLeaf::component)))
     for (const VariableModel &column : leaf.component->variables) {
-      if (is_contained(definitions, leaf.definition) && isNameable(column))
+      if (is_contained(definitions, leaf.definition) && canContractMention(column))
         programs->observed.push_back(id);
       ++id;
     }
 
-  tryDefinitions(definitions, *programs);
+  inferForDefinitions(definitions, *programs);
   // Next, try a contract for one definition at a time, and keep the other threads as they are.
   for (StringRef definition : definitions)
     if (definitions.size() > 1)
-      tryDefinitions(definition, *programs);
-  if (found.empty())
-    return problem(whyNone());
-  return found;
+      inferForDefinitions(definition, *programs);
+  if (foundContractText.empty())
+    return problem(whyNoContractsFound());
+  return foundContractText;
 }
 
 } // namespace rely
@@ -250,7 +250,7 @@ bool hasThreadsToDraft(StringRef system, const Model &model) {
   return data && count_if(data->leaves, sharesVariables) > 1;
 }
 
-Expected<std::string> draftThreadContracts(ArrayRef<Question> questions, Lowering &lowering, DraftReader read,
+Expected<std::string> draftThreadContracts(ArrayRef<Question> questions, Lowering &lowering, DraftCompiler read,
                                            function_ref<bool(StringRef)> proves) {
   return rely::ThreadDrafter(questions, lowering, read, proves).run();
 }

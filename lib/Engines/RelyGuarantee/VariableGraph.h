@@ -15,20 +15,23 @@ struct VariableGraph {
   /// One variable, or the same local variable of all instances of a definition, which counts as one array.
   struct Vertex {
     std::string name;
-    Layout layout = Layout::Short;
-    uint64_t length = 1;
-    std::vector<const ProgramVariable *> variables = {}; ///< The vertex's variables. Empty if the vertex represents the inputs of steps.
-    bool isUnrelated = false; ///< True if no chain of steps connects the variable to one that a clause can name.
+    BitLayout layout = BitLayout::Contiguous;
+    uint64_t scalarCount = 1;
+    std::vector<const ProgramVariable *> variables =
+        {}; ///< The vertex's variables. Empty if the vertex represents the inputs of steps.
+    bool isUnrelatedToClauses =
+        false; ///< True if no chain of steps connects the variable to one that a clause can name.
     std::map<uint32_t, uint64_t> edgeWeights =
         {}; ///< The edge weights by neighbor. A term with fewer variables weighs more.
   };
   std::vector<Vertex> vertices;
-  /// The classes of vertices whose bits must be interleaved in the BDD order: many-bit numbers that occur in one computation, or arrays whose elements may correspond.
-  llvm::IntEqClasses blocks;
+  /// The classes of vertices whose bits must be interleaved in the BDD order: many-bit numbers that occur in one
+  /// computation, or arrays whose elements may correspond.
+  llvm::IntEqClasses interleavedBlocks;
 };
 
 /// Builds the graph of a complete plan. The result refers to the plan.
-VariableGraph variableGraphOf(const PremisePlan &plan, const Cells &cells);
+VariableGraph variableGraphOf(const PremisePlan &plan, const StateEncoding &encoding);
 
 } // namespace tenon::rely
 

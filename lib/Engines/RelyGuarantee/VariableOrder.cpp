@@ -12,7 +12,14 @@ namespace {
 
 /// The rank of an item in the order. A controlling variable precedes what it controls, as an index precedes its array.
 /// Unrelated variables come first, so that states which differ only in these share the rest of the BDD.
-enum class OrderStage : uint8_t { Unrelated, Short, Long, LongArray, Array, Copies };
+enum class OrderStage : uint8_t {
+  Unrelated,
+  NarrowScalar,
+  WideScalar,
+  BitInterleavedArray,
+  Array,
+  PerInstanceVariables
+};
 
 /// A vertex or a block of vertices that is to be ordered.
 struct OrderItem {
@@ -24,33 +31,34 @@ struct OrderItem {
 } // namespace
 
 static OrderStage stageOf(const VariableGraph::Vertex &vertex) {
-  if (vertex.layout == Layout::ByElements)
-    return vertex.variables.size() > 1 ? OrderStage::Copies : OrderStage::Array;
-  if (vertex.length > 1)
-    return OrderStage::LongArray;
-  if (vertex.isUnrelated)
+  if (vertex.layout == BitLayout::InterleavedElements)
+    return vertex.variables.size() > 1 ? OrderStage::PerInstanceVariables : OrderStage::Array;
+  if (vertex.scalarCount > 1)
+    return OrderStage::BitInterleavedArray;
+  if (vertex.isUnrelatedToClauses)
     return OrderStage::Unrelated;
-  return vertex.layout == Layout::Short ? OrderStage::Short : OrderStage::Long;
+  return vertex.layout == BitLayout::Contiguous ? OrderStage::NarrowScalar : OrderStage::WideScalar;
 }
 
 static std::vector<uint32_t> greedyOrderOf(ArrayRef<OrderItem> items) {
-  struct Progress {
-    uint64_t allTies = 1, placedTies = 0;
-    uint32_t awaited = 0;
+  struct PlacementProgress {
+    uint64_t totalEdgeWeight = 1, weightToPlacedItems = 0;
+    uint32_t unplacedPredecessorCount = 0;
   };
-  std::vector<Progress> progress(items.size());
+  std::vector<PlacementProgress> progress(items.size());
   auto rankOf = [&](uint32_t item) {
-    const Progress &own = progress[item];
-    auto all = static_cast<double>(own.allTies);
-    return std::tuple(own.awaited > 0, items[item].stage != OrderStage::Unrelated,
-                      -static_cast<double>(own.placedTies) / all, items[item].stage, -all, items[item].name, item);
+    const PlacementProgress &own = progress[item];
+    auto all = static_cast<double>(own.totalEdgeWeight);
+    return std::tuple(own.unplacedPredecessorCount > 0, items[item].stage != OrderStage::Unrelated,
+                      -static_cast<double>(own.weightToPlacedItems) / all, items[item].stage, -all, items[item].name,
+                      item);
   };
   auto isEarlier = [&](uint32_t a, uint32_t b) { return rankOf(a) < rankOf(b); };
   std::set<uint32_t, decltype(isEarlier)> waiting(isEarlier);
   for (auto [number, item] : enumerate(items)) {
     for (auto [other, weight] : item.edgeWeights) {
-      progress[number].allTies += weight;
-      progress[number].awaited += items[other].stage < item.stage;
+      progress[number].totalEdgeWeight += weight;
+      progress[number].unplacedPredecessorCount += items[other].stage < item.stage;
     }
     waiting.insert(number);
   }
@@ -60,8 +68,8 @@ static std::vector<uint32_t> greedyOrderOf(ArrayRef<OrderItem> items) {
     waiting.erase(waiting.begin());
     for (auto [other, weight] : next.edgeWeights)
       if (waiting.erase(other)) {
-        progress[other].placedTies += weight;
-        progress[other].awaited -= next.stage < items[other].stage;
+        progress[other].weightToPlacedItems += weight;
+        progress[other].unplacedPredecessorCount -= next.stage < items[other].stage;
         waiting.insert(other);
       }
   }
@@ -69,50 +77,52 @@ static std::vector<uint32_t> greedyOrderOf(ArrayRef<OrderItem> items) {
 }
 
 static std::vector<OrderItem> itemsOfBlocks(const VariableGraph &graph) {
-  std::vector<OrderItem> items(graph.blocks.getNumClasses());
+  std::vector<OrderItem> items(graph.interleavedBlocks.getNumClasses());
   for (auto [number, vertex] : enumerate(graph.vertices)) {
-    OrderItem &item = items[graph.blocks[number]];
+    OrderItem &item = items[graph.interleavedBlocks[number]];
     item.name = std::max<StringRef>(item.name, vertex.name);
     item.stage = std::max(item.stage, stageOf(vertex));
     for (auto [other, weight] : vertex.edgeWeights)
-      if (graph.blocks[other] != graph.blocks[number])
-        item.edgeWeights[graph.blocks[other]] += weight;
+      if (graph.interleavedBlocks[other] != graph.interleavedBlocks[number])
+        item.edgeWeights[graph.interleavedBlocks[other]] += weight;
   }
   return items;
 }
 
 /// Returns the block that an earlier plan has assigned to a vertex, if any.
-static std::optional<uint32_t> knownBlockOf(const VariableGraph::Vertex &vertex, const Cells &cells) {
+static std::optional<uint32_t> previouslyAssignedBlock(const VariableGraph::Vertex &vertex,
+                                                       const StateEncoding &encoding) {
   if (vertex.variables.empty())
-    return cells.blocksOfInputs.contains(vertex.layout) ? std::optional(cells.blocksOfInputs.at(vertex.layout))
-                                                        : std::nullopt;
-  std::optional<Placement> known = cells.placementOf(*vertex.variables.front());
+    return encoding.inputBlockOfLayout.contains(vertex.layout)
+               ? std::optional(encoding.inputBlockOfLayout.at(vertex.layout))
+               : std::nullopt;
+  std::optional<OrderPosition> known = encoding.orderPositionOf(*vertex.variables.front());
   return known && known->layout == vertex.layout ? std::optional(known->block) : std::nullopt;
 }
 
 void orderVariables(const PremisePlan &plan, Context &context) {
-  Cells &cells = context.cells;
-  VariableGraph graph = variableGraphOf(plan, cells);
-  std::vector<std::optional<uint32_t>> blocks(graph.blocks.getNumClasses());
+  StateEncoding &encoding = context.encoding;
+  VariableGraph graph = variableGraphOf(plan, encoding);
+  std::vector<std::optional<uint32_t>> blocks(graph.interleavedBlocks.getNumClasses());
   std::vector<OrderItem> singles;
   for (auto [number, vertex] : enumerate(graph.vertices)) {
-    if (std::optional<uint32_t> known = knownBlockOf(vertex, cells))
-      blocks[graph.blocks[number]] = known;
+    if (std::optional<uint32_t> known = previouslyAssignedBlock(vertex, encoding))
+      blocks[graph.interleavedBlocks[number]] = known;
     singles.push_back({vertex.name, vertex.edgeWeights});
   }
   std::vector<uint32_t> order = greedyOrderOf(itemsOfBlocks(graph));
   for (uint32_t block : reverse(order))
     if (!blocks[block])
-      blocks[block] = cells.newBlock();
+      blocks[block] = encoding.prependOrderBlock();
   for (uint32_t number : greedyOrderOf(singles)) {
     const VariableGraph::Vertex &vertex = graph.vertices[number];
-    Placement placement{*blocks[graph.blocks[number]], vertex.layout, 0,
-                        static_cast<uint32_t>(vertex.variables.size())};
+    OrderPosition placement{*blocks[graph.interleavedBlocks[number]], vertex.layout, 0,
+                            static_cast<uint32_t>(vertex.variables.size())};
     if (vertex.variables.empty())
-      cells.blocksOfInputs.try_emplace(vertex.layout, placement.block);
+      encoding.inputBlockOfLayout.try_emplace(vertex.layout, placement.block);
     for (const ProgramVariable *variable : vertex.variables) {
-      cells.place(*variable, placement);
-      ++placement.share;
+      encoding.placeInOrder(*variable, placement);
+      ++placement.sliceIndex;
     }
   }
 }

@@ -9,8 +9,10 @@
 
 namespace tenon::rely {
 
-/// Returns the evidence of a checked premise and its parts, or nullopt if a counterexample does not replay. The verdict is Violated only if the premise checks contracts and has replaced no part by a contract, since only then is its counterexample real.
-std::optional<RuleEvidence> evidenceOf(const Premise &premise);
+/// Returns the evidence of a checked premise and its parts, or nullopt if a counterexample does not replay. The verdict
+/// is Violated only if the premise checks contracts and has replaced no part by a contract, since only then is its
+/// counterexample real.
+std::optional<AssumeGuaranteeEvidence> evidenceOf(const Premise &premise);
 
 /// Explains why a contract holds only vacuously, or returns an empty string.
 std::string whyVacuous(const Premise &premise);

@@ -9,7 +9,8 @@
 
 namespace tenon::rely {
 
-/// Returns the condition that scalars within their ranges encode a value of the type: unused slots have their least value, and the elements of a sorted set ascend. `scalars` has null for list slots that are not encoded.
+/// Returns the condition that scalars within their ranges encode a value of the type: unused slots have their least
+/// value, and the elements of a sorted set ascend. `scalars` has null for list slots that are not encoded.
 Bdd isWellFormed(DataType type, llvm::ArrayRef<const Word *> scalars);
 
 } // namespace tenon::rely

@@ -4,6 +4,8 @@
 
 #include "GoalMonitor.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::rely {
@@ -21,20 +23,20 @@ static ProgramEvidence searchWhole(const Task &task, const Budget &budget) {
   Certification certification = std::min(task.certification, Certification::IfAffordable);
   Finding finding =
       decide({.aim = SafetyAim(), .programs = &*programs, .certification = certification}, *task.engines, budget);
-  if (auto *evidence = std::get_if<ProgramEvidence>(&finding.found))
+  if (auto *evidence = std::get_if<ProgramEvidence>(&finding.result))
     found = std::move(*evidence);
   if (finding.certificate)
     found.certified = finding.certificate(budget);
   // Any ERROR of the system violates a property, but leaves a formula undecided.
   if (found.counterexample && lowering.theModel().findAssertion(question.property) &&
-      found.counterexample->culprit != programs->monitor->program.name) {
+      found.counterexample->failingComponent != programs->monitor->program.name) {
     found = {};
     found.reason = "the system can reach ERROR";
   }
   return found;
 }
 
-void decideByWholeSearch(RuleEvidence &evidence, const Task &task, const Budget &budget) {
+void decideByWholeSearch(AssumeGuaranteeEvidence &evidence, const Task &task, const Budget &budget) {
   Budget share;
   share.inherit(budget);
   ProgramEvidence found = searchWhole(task, share);
@@ -44,14 +46,14 @@ void decideByWholeSearch(RuleEvidence &evidence, const Task &task, const Budget 
 }
 
 ProgramEvidence searchBriefly(const Task &task, const Budget &budget) {
-  constexpr Work WorkOfShortSearch = 1000 * WorkPerMillisecond;
   Budget share;
   share.inherit(budget);
-  share.limitWork(WorkOfShortSearch);
+  share.limitWork(tuning::MaxContractBugSearchWork);
   return searchWhole(task, share);
 }
 
-void addBriefSearch(RuleEvidence &evidence, ProgramEvidence found, const Task &task, const Budget &budget) {
+void addBriefSearchResult(AssumeGuaranteeEvidence &evidence, ProgramEvidence found, const Task &task,
+                          const Budget &budget) {
   const std::string &system = task.question->system;
   Budget::Limit limit = budget.exceeded();
   if (evidence.verdict == Verdict::Holds) {

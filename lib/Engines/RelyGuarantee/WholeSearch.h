@@ -8,12 +8,14 @@
 namespace tenon::rely {
 
 /// Decides the task by a search of its whole system instead of a proof.
-void decideByWholeSearch(RuleEvidence &evidence, const Task &task, const Budget &budget);
+void decideByWholeSearch(AssumeGuaranteeEvidence &evidence, const Task &task, const Budget &budget);
 
 /// Searches the task's system for about a second.
 ProgramEvidence searchBriefly(const Task &task, const Budget &budget);
-/// Adds the result of searchBriefly() to the evidence of a proof: a counterexample if the proof has failed, or the outcome of certification if it has succeeded.
-void addBriefSearch(RuleEvidence &evidence, ProgramEvidence found, const Task &task, const Budget &budget);
+/// Adds the result of searchBriefly() to the evidence of a proof: a counterexample if the proof has failed, or the
+/// outcome of certification if it has succeeded.
+void addBriefSearchResult(AssumeGuaranteeEvidence &evidence, ProgramEvidence found, const Task &task,
+                          const Budget &budget);
 
 } // namespace tenon::rely
 

@@ -8,21 +8,21 @@ namespace tenon::rely {
 
 Word::Word(DynamicAPInt constant) {
   for (; constant > 0 || constant < -1; constant = floorDiv(constant, DynamicAPInt(2)))
-    digits.push_back(Bdd::of(constant % 2 != 0));
-  digits.push_back(Bdd::of(constant < 0));
+    bits.push_back(Bdd::constant(constant % 2 != 0));
+  bits.push_back(Bdd::constant(constant < 0));
 }
 
-Word::Word(std::vector<Bdd> given) : digits(std::move(given)) {
-  while (width() > 1 && digits.back() == digits[width() - 2])
-    digits.pop_back();
+Word::Word(std::vector<Bdd> given) : bits(std::move(given)) {
+  while (width() > 1 && bits.back() == bits[width() - 2])
+    bits.pop_back();
 }
 
-DynamicAPInt Word::least(Bdd within) const {
+DynamicAPInt Word::minValue(Bdd within) const {
   DynamicAPInt value(within.intersects(isNegative()) ? -1 : 0);
   if (value < 0)
     within &= isNegative();
   for (size_t i = width() - 1; i-- > 0;) {
-    Bdd zero = within.without(digits[i]);
+    Bdd zero = within.without(bits[i]);
     value = value * 2 + int64_t(zero.isFalse());
     if (!zero.isFalse())
       within = zero;
@@ -31,7 +31,7 @@ DynamicAPInt Word::least(Bdd within) const {
 }
 
 Bdd Word::equals(const Word &other) const {
-  Bdd same = Bdd::of(true);
+  Bdd same = Bdd::constant(true);
   for (size_t i = 0; i < std::max(width(), other.width()) && !same.isFalse(); ++i)
     same &= (*this)[i].iff(other[i]);
   return same;
@@ -67,7 +67,7 @@ Word Word::lowBits(size_t count) const {
 }
 
 Word Word::shifted(int64_t distance) const {
-  std::vector<Bdd> result(std::max<int64_t>(std::ssize(digits) + distance, 1));
+  std::vector<Bdd> result(std::max<int64_t>(std::ssize(bits) + distance, 1));
   for (int64_t i = std::max<int64_t>(distance, 0); i < std::ssize(result); ++i)
     result[i] = (*this)[i - distance];
   return Word(std::move(result));
@@ -96,7 +96,7 @@ std::pair<Word, Word> Word::dividedBy(const Word &divisor) const {
   Word dividend = negatedIf(isNegative()), size = divisor.negatedIf(divisor.isNegative()), rest;
   std::vector<Bdd> quotient(dividend.width());
   for (size_t i = dividend.width() - 1; i-- > 0;) {
-    rest = rest.shifted(1) + ofTruth(dividend[i]);
+    rest = rest.shifted(1) + fromBoolean(dividend[i]);
     quotient[i] = ~rest.isLess(size);
     rest = rest - size.selectIf(quotient[i]);
   }

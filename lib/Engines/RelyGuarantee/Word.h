@@ -16,19 +16,19 @@ namespace tenon::rely {
 /// or 1.
 class Word {
 public:
-  Word() : digits(1) {}
+  Word() : bits(1) {}
   explicit Word(llvm::DynamicAPInt constant);
   explicit Word(int64_t constant) : Word(llvm::DynamicAPInt(constant)) {}
   /// Builds a word from its bits. The least significant bit comes first, and the last one is the sign.
   explicit Word(std::vector<Bdd> given);
-  static Word ofTruth(const Bdd &truth) { return Word(std::vector{truth, Bdd()}); }
+  static Word fromBoolean(const Bdd &truth) { return Word(std::vector{truth, Bdd()}); }
 
-  size_t width() const { return digits.size(); }
-  Bdd operator[](size_t position) const { return digits[std::min(position, width() - 1)]; }
-  Bdd isNegative() const { return digits.back(); }
+  size_t width() const { return bits.size(); }
+  Bdd operator[](size_t position) const { return bits[std::min(position, width() - 1)]; }
+  Bdd isNegative() const { return bits.back(); }
   /// Returns the least value where `within` holds, which must not be false.
-  llvm::DynamicAPInt least(Bdd within = Bdd::of(true)) const;
-  llvm::DynamicAPInt greatest() const { return -(~*this).least() - 1; }
+  llvm::DynamicAPInt minValue(Bdd within = Bdd::constant(true)) const;
+  llvm::DynamicAPInt maxValue() const { return -(~*this).minValue() - 1; }
 
   Bdd equals(const Word &other) const;
   Bdd isLess(const Word &other) const;
@@ -47,7 +47,7 @@ public:
   Word operator~() const;
   Word operator-() const { return Word() - *this; }
   Word operator+(const Word &other) const { return plus(other, Bdd()); }
-  Word operator-(const Word &other) const { return plus(~other, Bdd::of(true)); }
+  Word operator-(const Word &other) const { return plus(~other, Bdd::constant(true)); }
   Word operator*(const Word &other) const;
   bool operator==(const Word &) const = default;
 
@@ -57,11 +57,11 @@ private:
     return condition.isFalse() ? *this : (-*this).selectIf(condition, *this);
   }
 
-  std::vector<Bdd> digits;
+  std::vector<Bdd> bits;
 };
 
 /// The symbolic value of a term. An array is sparse, so the unused slots of a list cost nothing.
-struct Words {
+struct SymbolicValue {
   Word defaultValue; ///< The value of a scalar, or of each element that is not listed.
   std::map<int64_t, Word> listedElements = {};
 

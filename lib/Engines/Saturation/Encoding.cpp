@@ -11,35 +11,36 @@ namespace tenon::diagram {
 
 PossibleBehavior::PossibleBehavior(const Network &network, Meter &meter) {
   using Place = std::pair<uint32_t, StateId>;
-  struct Waiting {
-    size_t missing = 0; ///< The number of components with the label that have not yet enabled it in any state.
+  struct PendingLabel {
+    size_t missingComponentCount =
+        0; ///< The number of components with the label that have not yet enabled it in any state.
     std::vector<Place> targets;
   };
-  DenseMap<LabelId, Waiting> waiting;
+  DenseMap<LabelId, PendingLabel> waiting;
   std::vector<std::vector<bool>> hasOffered;
   std::vector<Place> open;
   for (const Component &component : network.components) {
-    open.emplace_back(states.size(), Lts::initial());
-    states.emplace_back(component.lts->stateCount());
+    open.emplace_back(isStatePossible.size(), Lts::initial());
+    isStatePossible.emplace_back(component.lts->stateCount());
     hasOffered.emplace_back(component.lts->alphabet().size() + 1);
     for (LabelId label : component.lts->alphabet().labels())
-      ++waiting[label].missing;
+      ++waiting[label].missingComponentCount;
     meter.spend(200 + 30 * hasOffered.back().size());
   }
   while (!open.empty() && meter.spend(10)) {
     auto [component, state] = open.back();
     open.pop_back();
-    if (state == ErrorState || states[component][state])
+    if (state == ErrorState || isStatePossible[component][state])
       continue;
-    states[component][state] = true;
+    isStatePossible[component][state] = true;
     const Lts &lts = *network.components[component].lts;
     for (const Transition &t : lts.successors(state)) {
-      Waiting &rule = waiting[lts.alphabet().label(t.action)];
+      PendingLabel &rule = waiting[lts.alphabet().label(t.action)];
       rule.targets.emplace_back(component, t.target);
-      rule.missing -= t.action != TauAction && !hasOffered[component][t.action];
+      rule.missingComponentCount -= t.action != TauAction && !hasOffered[component][t.action];
       hasOffered[component][t.action] = true;
-      if (rule.missing == 0) {
-        rules.insert(lts.alphabet().label(t.action));
+      if (rule.missingComponentCount == 0) {
+        possibleLabels.insert(lts.alphabet().label(t.action));
         append_range(open, rule.targets);
         rule.targets.clear();
       }
@@ -48,7 +49,7 @@ PossibleBehavior::PossibleBehavior(const Network &network, Meter &meter) {
   }
 }
 
-std::vector<Variable> separateVariables(const Network &network) {
+std::vector<Variable> oneVariablePerComponent(const Network &network) {
   std::vector<Variable> variables;
   for (uint32_t component = 0; component < network.components.size(); ++component)
     variables.push_back({network.components[component].lts, {component}});
@@ -58,7 +59,7 @@ std::vector<Variable> separateVariables(const Network &network) {
 /// The transitions of one variable in one event.
 struct Encoding::VariableSteps {
   uint32_t variable;
-  Effect moves = {}, enabled = {}, failing = {};
+  Effect moves = {}, enablingValues = {}, failingValues = {};
 };
 
 Encoding::Encoding(const Network &network, const PossibleBehavior &possible, std::vector<Variable> given, Meter &meter)
@@ -66,8 +67,8 @@ Encoding::Encoding(const Network &network, const PossibleBehavior &possible, std
   MapVector<LabelId, std::pair<Event, std::vector<VariableSteps>>> rules;
   for (auto [number, component] : enumerate(network.components))
     for (LabelId rule : component.lts->alphabet().labels())
-      if (meter.spend(60) && possible.rules.contains(rule))
-        rules[rule].first.movers.push_back(number);
+      if (meter.spend(60) && possible.possibleLabels.contains(rule))
+        rules[rule].first.participants.push_back(number);
 
   for (uint32_t v = 0; v < variables.size() && !meter.isStopped(); ++v) {
     const Variable &variable = variables[v];
@@ -75,17 +76,17 @@ Encoding::Encoding(const Network &network, const PossibleBehavior &possible, std
     for (auto [member, component] : enumerate(variable.components))
       componentPositions[component] = {v, member};
     std::vector<VariableSteps> shares(lts.alphabet().size() + 1, VariableSteps{v});
-    values.emplace_back();
+    possibleValues.emplace_back();
     for (uint32_t value = 0; value < lts.stateCount() && meter.spend(20 + 60 * lts.successors(value).size()); ++value) {
-      if (variable.tuples.empty() && !possible.states[variable.components.front()][value])
+      if (variable.componentStatesOfValue.empty() && !possible.isStatePossible[variable.components.front()][value])
         continue;
-      values.back().push_back(value);
+      possibleValues.back().push_back(value);
       for (const Transition &t : lts.successors(value)) {
         VariableSteps &share = shares[t.action];
-        if (share.enabled.empty() || share.enabled.back().first != value)
-          share.enabled.emplace_back(value, value);
+        if (share.enablingValues.empty() || share.enablingValues.back().first != value)
+          share.enablingValues.emplace_back(value, value);
         if (t.target == ErrorState)
-          share.failing.emplace_back(value, value);
+          share.failingValues.emplace_back(value, value);
         else
           share.moves.emplace_back(value, t.target);
       }
@@ -102,75 +103,76 @@ Encoding::Encoding(const Network &network, const PossibleBehavior &possible, std
     addEvent(std::move(rule.first), rule.second);
   }
   if (!meter.isStopped())
-    addRestRule(meter);
+    addEndStateConditions(meter);
 }
 
 static bool isCondition(const Effect &effect) {
   return all_of(effect, [](auto move) { return move.first == move.second; });
 }
 
-void Encoding::addPart(Conjunction &conjunction, uint32_t variable, Effect effect) {
-  if (effect.size() == values[variable].size() && isCondition(effect))
+void Encoding::addEffect(Conjunction &conjunction, uint32_t variable, Effect effect) {
+  if (effect.size() == possibleValues[variable].size() && isCondition(effect))
     return;
-  auto known = effects.try_emplace(std::move(effect), effects.size()).first;
+  auto known = effectIds.try_emplace(std::move(effect), effectIds.size()).first;
   conjunction.push_back({variable, &known->first, known->second});
 }
 
 void Encoding::addEvent(Event event, ArrayRef<VariableSteps> shares) {
-  if (any_of(shares, [](const VariableSteps &share) { return share.enabled.empty(); }))
+  if (any_of(shares, [](const VariableSteps &share) { return share.enablingValues.empty(); }))
     return;
-  event.isLow = network.isLow(event.rule);
+  event.isLowPriority = network.hasLowPriority(event.rule);
   if (none_of(shares, [](const VariableSteps &share) { return share.moves.empty(); }))
-    event.moves.emplace();
+    event.nonErrorEffects.emplace();
   for (const VariableSteps &share : shares) {
-    addPart(event.enabled, share.variable, share.enabled);
-    if (event.moves) {
-      addPart(*event.moves, share.variable, share.moves);
+    addEffect(event.enablingCondition, share.variable, share.enablingValues);
+    if (event.nonErrorEffects) {
+      addEffect(*event.nonErrorEffects, share.variable, share.moves);
       event.changesState |= !isCondition(share.moves);
     }
   }
   for (const VariableSteps &share : shares) {
-    if (share.failing.empty())
+    if (share.failingValues.empty())
       continue;
-    Conjunction &failure = event.failures.emplace_back(event.enabled);
+    Conjunction &failure = event.failureConditions.emplace_back(event.enablingCondition);
     erase_if(failure, [&](const VariableEffect &part) { return part.variable == share.variable; });
-    addPart(failure, share.variable, share.failing);
+    addEffect(failure, share.variable, share.failingValues);
   }
   events.push_back(std::move(event));
 }
 
-void Encoding::addRestRule(Meter &meter) {
+void Encoding::addEndStateConditions(Meter &meter) {
   RestRule rule = network.restRule();
-  // Appends the condition that no component in `members` has one of the statuses (RestRule.h) in the bit set that is paired with it.
+  // Appends the condition that no component in `members` has one of the statuses (RestRule.h) in the bit set that is
+  // paired with it.
   auto addMissing = [&](std::vector<Conjunction> &conditions, ArrayRef<std::pair<uint32_t, unsigned>> members) {
     std::map<uint32_t, Effect> allowed;
     for (const auto &member : members) {
       uint32_t component = member.first, v = componentPositions[component].first;
       auto [effect, isNew] = allowed.try_emplace(v);
-      for (uint32_t value : isNew ? ArrayRef(values[v]) : ArrayRef<uint32_t>())
+      for (uint32_t value : isNew ? ArrayRef(possibleValues[v]) : ArrayRef<uint32_t>())
         effect->second.emplace_back(value, value);
       erase_if(effect->second, [&](auto move) {
         StateId state = variables[v].stateOf(componentPositions[component].second, move.first);
-        return rule.standing(component, *network.components[component].lts, state) & member.second;
+        return rule.statusOf(component, *network.components[component].lts, state) & member.second;
       });
-      meter.spend(300 + 20 * values[v].size());
+      meter.spend(300 + 20 * possibleValues[v].size());
     }
     conditions.emplace_back();
     for (auto &[v, effect] : allowed)
-      addPart(conditions.back(), v, std::move(effect));
+      addEffect(conditions.back(), v, std::move(effect));
   };
-  if (!rule.isPossible()) {
-    deadlockConditions = unfinishedConditions = {Conjunction()};
+  if (!rule.isSatisfiable()) {
+    deadlockConditions = notTerminatedConditions = {Conjunction()};
     return;
   }
   for (uint32_t component = 0; component < componentPositions.size(); ++component)
-    addMissing(deadlockConditions, {{component, rule.allowed(component)}});
-  for (const RestRule::Cover &cover : rule.covers())
+    addMissing(deadlockConditions, {{component, rule.allowedStatuses(component)}});
+  for (const RestRule::StatusClause &cover : rule.clauses())
     addMissing(deadlockConditions, std::vector<std::pair<uint32_t, unsigned>>(cover.begin(), cover.end()));
-  unfinishedConditions = rule.canEnd() ? deadlockConditions : std::vector{Conjunction()};
+  notTerminatedConditions = rule.canEnd() ? deadlockConditions : std::vector{Conjunction()};
   for (uint32_t component = 0; component < componentPositions.size(); ++component)
-    if (rule.allowed(component) & RestRule::AtEnd)
-      addMissing(unfinishedConditions, {{component, RestRule::AtEnd}});
+    if (rule.allowedStatuses(component) & RestRule::AtEnd)
+      addMissing(notTerminatedConditions, {{component, RestRule::AtEnd}});
 }
 
 } // namespace tenon::diagram

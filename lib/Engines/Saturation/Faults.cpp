@@ -10,12 +10,12 @@ namespace tenon {
 
 using namespace diagram;
 
-static std::optional<SafetySearch::Finding> errorAmong(const Reachable &reachable) {
+static std::optional<SafetySearch::Finding> findErrorTrace(const NetworkReachableSet &reachable) {
   StateSpace &space = *reachable.space;
-  Node failing = space.forest.subtract(reachable.states, space.withoutFailures(reachable.states));
+  Node failing = space.forest.subtract(reachable.states, space.statesWithoutErrorStep(reachable.states));
   if (failing == Empty || space.meter.isStopped())
     return std::nullopt;
-  Point last = space.pickState(failing);
+  StateVector last = space.pickState(failing);
   space.meter.progressText = "ERROR is reachable, but the long trace there is not complete";
   SafetySearch::Finding finding{{space.path(space.initial(), last)}, {}};
   space.meter.progressText = space.meter.isStopped() ? space.meter.progressText : nullptr;
@@ -24,10 +24,10 @@ static std::optional<SafetySearch::Finding> errorAmong(const Reachable &reachabl
   return space.meter.isStopped() ? std::nullopt : std::optional(std::move(finding));
 }
 
-static std::optional<SafetySearch::Finding> deadlockAmong(const Reachable &reachable) {
+static std::optional<SafetySearch::Finding> findDeadlockTrace(const NetworkReachableSet &reachable) {
   StateSpace &space = *reachable.space;
-  Node dead = space.withoutSteps(reachable.states, [](const Event &) { return true; });
-  dead = space.forest.subtract(dead, space.withoutConditions(dead, space.encoding->deadlockConditions));
+  Node dead = space.statesDisablingEvents(reachable.states, [](const Event &) { return true; });
+  dead = space.forest.subtract(dead, space.statesSatisfyingNone(dead, space.encoding->deadlockConditions));
   if (dead == Empty || space.meter.isStopped())
     return std::nullopt;
   space.meter.progressText = "a deadlock is reachable, but the long trace there is not complete";
@@ -40,9 +40,9 @@ SafetySearch saturateSafety(const Network &network, const SafetyOptions &aim, co
                             const SaturationOptions &options) {
   Meter meter(budget, workLimitOf(options));
   SafetySearch search;
-  Reachable reachable = explore(network, aim.wantError, options, meter);
+  NetworkReachableSet reachable = explore(network, aim.wantError, options, meter);
   if (reachable.space && aim.wantError)
-    search.error = errorAmong(reachable);
+    search.error = findErrorTrace(reachable);
   bool isWhole = !search.error;
   if (search.error && aim.wantDeadlock && !aim.stopAtFirst) {
     reachable = {};
@@ -50,18 +50,18 @@ SafetySearch saturateSafety(const Network &network, const SafetyOptions &aim, co
     isWhole = true;
   }
   if (!meter.isStopped() && isWhole && aim.wantDeadlock)
-    search.deadlock = deadlockAmong(reachable);
+    search.deadlock = findDeadlockTrace(reachable);
   if (!meter.isStopped())
     search.statistics = statisticsOf(reachable);
-  if (!meter.isStopped() && isWhole && options.evidence)
-    *options.evidence = diagramOf(reachable);
-  meter.settle();
+  if (!meter.isStopped() && isWhole && options.reachableSetOutput)
+    *options.reachableSetOutput = diagramOf(reachable);
+  meter.chargeRemainder();
   if (meter.isStopped()) {
     search.statistics = statisticsOf(meter);
-  } else if (!isWhole && options.countingWork != 0) {
+  } else if (!isWhole && options.maxWorkForCounting != 0) {
     reachable = {};
-    Meter counter(budget, options.countingWork);
-    Reachable whole = explore(network, /*stopsAtError=*/false, options, counter);
+    Meter counter(budget, options.maxWorkForCounting);
+    NetworkReachableSet whole = explore(network, /*stopsAtError=*/false, options, counter);
     if (!counter.isStopped())
       search.statistics = statisticsOf(whole);
     if (counter.isStopped())

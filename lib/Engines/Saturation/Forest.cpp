@@ -3,6 +3,7 @@
 #include "tenon/Engines/Saturation/Forest.h"
 
 #include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -14,24 +15,22 @@ using namespace llvm;
 
 namespace tenon::diagram {
 
-static constexpr size_t FirstSlots = 1024;
-
 Forest::Forest(Meter &meter, size_t firstCollectionBytes)
-    : meter(meter), records(2), sizes{0, 1}, lossyCache(FirstSlots), imageCache(FirstSlots),
-      nextCollection(firstCollectionBytes) {
-  rehashUniqueTable(FirstSlots);
+    : meter(meter), records(2), cardinalities{0, 1}, lossyCache(tuning::InitialDiagramTableSize),
+      imageCache(tuning::InitialDiagramTableSize), nextCollectionBytes(firstCollectionBytes) {
+  rehashUniqueTable(tuning::InitialDiagramTableSize);
 }
 
 size_t Forest::bytes() const {
-  return edgeCount * sizeof(Edge) + records.size() * (sizeof(Record) + sizeof(double)) +
-         uniqueTable.size() * sizeof(Slot) + lossyCache.size() * sizeof(CacheEntry) +
+  return edgeCount * sizeof(Edge) + records.size() * (sizeof(NodeRecord) + sizeof(double)) +
+         uniqueTable.size() * sizeof(UniqueTableSlot) + lossyCache.size() * sizeof(CacheEntry) +
          imageCache.size() * sizeof(ImageEntry);
 }
 
-bool Forest::mayGrow(size_t more) {
+bool Forest::mayAllocateBytes(size_t more) {
   // Limit a table's size, because hashes and node numbers have only 32 bits.
-  constexpr size_t Small = 1 << 20, Huge = std::min<uint64_t>(uint64_t(1) << 34, SIZE_MAX / 2);
-  if (more > Small && (more > Huge || !meter.budget.allows(more)))
+  constexpr size_t MaxUncheckedBytes = 1 << 20, MaxTableBytes = std::min<uint64_t>(uint64_t(1) << 34, SIZE_MAX / 2);
+  if (more > MaxUncheckedBytes && (more > MaxTableBytes || !meter.budget.allows(more)))
     meter.stop(Budget::Limit::Memory);
   meter.spend(more / 2);
   // Accesses get more expensive as the tables outgrow the processor's caches.
@@ -44,11 +43,11 @@ bool Forest::mayGrow(size_t more) {
 //===----------------------------------------------------------------------===//
 
 void Forest::rehashUniqueTable(size_t slots) {
-  if (!mayGrow(slots * sizeof(Slot)) && !uniqueTable.empty())
+  if (!mayAllocateBytes(slots * sizeof(UniqueTableSlot)) && !uniqueTable.empty())
     return;
   uniqueTable.assign(slots, {});
-  for (Node node = Unit + 1; node < records.size(); ++node) {
-    if (records[node].size == 0)
+  for (Node node = TrueTerminal + 1; node < records.size(); ++node) {
+    if (records[node].edgeCount == 0)
       continue;
     size_t at = records[node].hash & (slots - 1);
     while (uniqueTable[at].node != Empty)
@@ -60,7 +59,7 @@ void Forest::rehashUniqueTable(size_t slots) {
 const Edge *Forest::allocateEdges(ArrayRef<Edge> wanted) {
   if (arena.empty() || arena.back().size() + wanted.size() > arena.back().capacity())
     arena.emplace_back().reserve(
-        std::max(wanted.size(), std::min(edgeCount + FirstSlots, 2 * LargePage / sizeof(Edge))));
+        std::max(wanted.size(), std::min(edgeCount + tuning::InitialDiagramTableSize, 2 * LargePage / sizeof(Edge))));
   edgeCount += wanted.size();
   return &*arena.back().insert(arena.back().end(), wanted.begin(), wanted.end());
 }
@@ -69,28 +68,29 @@ Node Forest::intern(ArrayRef<Edge> wanted) {
   uint64_t mixed = 0;
   for (Edge edge : wanted)
     mixed = (std::rotl(mixed, 29) ^ std::bit_cast<uint64_t>(edge)) * 0x9E3779B97F4A7C15;
-  uint32_t hash = mix(mixed, 0);
+  uint32_t hash = mixHash(mixed, 0);
   size_t mask = uniqueTable.size() - 1, at = hash & mask;
-  spend(2);
+  chargeAccesses(2);
   for (; uniqueTable[at].node != Empty; at = (at + 1) & mask)
     if (uniqueTable[at].hash == hash && edges(uniqueTable[at].node) == wanted)
       return uniqueTable[at].node;
 
   if (freeNodes.empty()) {
-    if (records.size() == records.capacity() && !mayGrow(records.size() * (sizeof(Record) + sizeof(double))))
+    if (records.size() == records.capacity() &&
+        !mayAllocateBytes(records.size() * (sizeof(NodeRecord) + sizeof(double))))
       return Empty;
     freeNodes.push_back(static_cast<Node>(records.size()));
     records.emplace_back();
-    sizes.emplace_back();
+    cardinalities.emplace_back();
   }
   Node node = freeNodes.back();
   freeNodes.pop_back();
   double total = 0;
   for (Edge edge : wanted)
-    total += sizes[edge.child];
+    total += cardinalities[edge.child];
   records[node] = {allocateEdges(wanted), static_cast<uint32_t>(wanted.size()), hash};
-  sizes[node] = std::min(total, std::numeric_limits<double>::max());
-  greatestSetSize = std::max(greatestSetSize, sizes[node]);
+  cardinalities[node] = std::min(total, std::numeric_limits<double>::max());
+  greatestSetSize = std::max(greatestSetSize, cardinalities[node]);
   uniqueTable[at] = {hash, node};
   meter.spend(20 + 6 * wanted.size());
   if (!meter.budget.allowsStates(nodeCount()))
@@ -100,7 +100,7 @@ Node Forest::intern(ArrayRef<Edge> wanted) {
   return node;
 }
 
-Node Forest::finish(size_t start) {
+Node Forest::finishNode(size_t start) {
   Node node =
       start == pendingEdges.size() || meter.isStopped() ? Empty : intern(ArrayRef(pendingEdges).drop_front(start));
   pendingEdges.resize(start);
@@ -108,11 +108,11 @@ Node Forest::finish(size_t start) {
 }
 
 Node Forest::singleton(ArrayRef<uint32_t> point) {
-  Node node = Unit;
+  Node node = TrueTerminal;
   for (uint32_t value : point) {
-    size_t start = begin();
-    push(value, node);
-    node = finish(start);
+    size_t start = beginNode();
+    pushEdge(value, node);
+    node = finishNode(start);
   }
   return node;
 }
@@ -133,16 +133,16 @@ bool Forest::contains(Node node, ArrayRef<uint32_t> point) const {
   return node != Empty;
 }
 
-std::vector<std::vector<Node>> Forest::layers(Node root) {
+std::vector<std::vector<Node>> Forest::nodesByLevel(Node root) {
   std::vector<std::vector<Node>> all{{root}};
-  while (all.back().front() > Unit) {
+  while (all.back().front() > TrueTerminal) {
     DenseSet<Node> isListed;
     std::vector<Node> next;
     for (Node node : all.back()) {
       for (Edge edge : edges(node))
         if (isListed.insert(edge.child).second)
           next.push_back(edge.child);
-      spend(2 + edges(node).size());
+      chargeAccesses(2 + edges(node).size());
     }
     all.push_back(std::move(next));
   }
@@ -154,21 +154,21 @@ std::vector<std::vector<Node>> Forest::layers(Node root) {
 // Operations
 //===----------------------------------------------------------------------===//
 
-Node Forest::merge(Node a, Node b) {
+Node Forest::uniteNonTrivial(Node a, Node b) {
   CacheEntry key{a, b, Union};
-  if (!spend(1))
+  if (!chargeAccesses(1))
     return Empty;
-  if (lookUpRecent(key))
+  if (lookUpLossy(key))
     return key.result;
   ArrayRef<Edge> left = edges(a), right = edges(b);
-  size_t start = begin();
+  size_t start = beginNode();
   const Edge *l = left.begin(), *r = right.begin();
   while (l != left.end() && r != right.end()) {
     if (l->value != r->value) {
       pendingEdges.push_back(l->value < r->value ? *l++ : *r++);
       continue;
     }
-    push(l->value, unite(l->child, r->child));
+    pushEdge(l->value, unite(l->child, r->child));
     ++l, ++r;
   }
   for (const Edge &edge : l != left.end() ? ArrayRef(l, left.end()) : ArrayRef(r, right.end()))
@@ -177,41 +177,41 @@ Node Forest::merge(Node a, Node b) {
   ArrayRef<Edge> both = ArrayRef(pendingEdges).drop_front(start);
   Node same = both == left ? a : both == right ? b : Empty;
   if (same == Empty)
-    return storeRecent(key, finish(start));
+    return storeLossy(key, finishNode(start));
   pendingEdges.resize(start);
-  return storeRecent(key, same);
+  return storeLossy(key, same);
 }
 
 Node Forest::subtract(Node a, Node b) {
   if (a == Empty || b == Empty)
     return a;
   CacheEntry key{a, b, Difference};
-  if (a == b || !spend(1))
+  if (a == b || !chargeAccesses(1))
     return Empty;
-  if (lookUpRecent(key))
+  if (lookUpLossy(key))
     return key.result;
-  size_t start = begin();
+  size_t start = beginNode();
   for (Edge edge : edges(a))
-    push(edge.value, subtract(edge.child, child(b, edge.value)));
+    pushEdge(edge.value, subtract(edge.child, child(b, edge.value)));
   meter.spend(2 * accessCost + 8 * edges(a).size());
-  return storeRecent(key, finish(start));
+  return storeLossy(key, finishNode(start));
 }
 
 //===----------------------------------------------------------------------===//
 // Caches
 //===----------------------------------------------------------------------===//
 
-Node Forest::storeRecent(CacheEntry key, Node result) {
+Node Forest::storeLossy(CacheEntry key, Node result) {
   if (meter.isStopped())
     return Empty;
   key.result = result;
   lossyCache[key.hash() & (lossyCache.size() - 1)] = key;
-  if (++recentCount > 2 * lossyCache.size() && lossyCache.size() < 4 * uniqueTable.size() &&
-      mayGrow(2 * lossyCache.size() * sizeof(CacheEntry))) {
+  if (++lossyStoreCount > 2 * lossyCache.size() && lossyCache.size() < 4 * uniqueTable.size() &&
+      mayAllocateBytes(2 * lossyCache.size() * sizeof(CacheEntry))) {
     for (const CacheEntry &entry : std::exchange(lossyCache, LargeTable<CacheEntry>(2 * lossyCache.size())))
       if (entry.node != Empty)
         lossyCache[entry.hash() & (lossyCache.size() - 1)] = entry;
-    recentCount = 0;
+    lossyStoreCount = 0;
   }
   return result;
 }
@@ -232,7 +232,7 @@ bool Forest::lookUpImage(ImageEntry &key) const {
 }
 
 void Forest::rehashImageCache(size_t slots) {
-  if (mayGrow(slots * sizeof(ImageEntry)))
+  if (mayAllocateBytes(slots * sizeof(ImageEntry)))
     for (const ImageEntry &entry : std::exchange(imageCache, LargeTable<ImageEntry>(slots)))
       if (entry.node != Empty)
         insertEntry(imageCache, entry);
@@ -243,7 +243,7 @@ Node Forest::storeImage(ImageEntry key, Node result) {
     return Empty;
   key.result = result;
   insertEntry(imageCache, key);
-  if (5 * ++storedCount > 3 * imageCache.size())
+  if (5 * ++imageEntryCount > 3 * imageCache.size())
     rehashImageCache(2 * imageCache.size());
   return result;
 }
@@ -252,41 +252,41 @@ Node Forest::storeImage(ImageEntry key, Node result) {
 // Garbage collection
 //===----------------------------------------------------------------------===//
 
-void Forest::mark(Node root, std::vector<bool> &isAlive) const {
+void Forest::markReachable(Node root, std::vector<bool> &isAlive) const {
   if (isAlive[root])
     return;
   isAlive[root] = true;
   for (Edge edge : edges(root))
-    mark(edge.child, isAlive);
+    markReachable(edge.child, isAlive);
 }
 
-void Forest::collect(ArrayRef<Node> roots) {
-  if (!mayGrow(imageCache.size() * sizeof(ImageEntry) + edgeCount * sizeof(Edge)))
+void Forest::collectGarbage(ArrayRef<Node> roots) {
+  if (!mayAllocateBytes(imageCache.size() * sizeof(ImageEntry) + edgeCount * sizeof(Edge)))
     return;
-  spend(nodeCount() + storedCount);
+  chargeAccesses(nodeCount() + imageEntryCount);
   std::vector<bool> isAlive(records.size());
-  isAlive[Empty] = isAlive[Unit] = true;
+  isAlive[Empty] = isAlive[TrueTerminal] = true;
   for (Node root : roots)
-    mark(root, isAlive);
+    markReachable(root, isAlive);
   auto isAboutLiving = [&](const ImageEntry &entry) {
     return isAlive[entry.node] && isAlive[entry.base] && isAlive[entry.within];
   };
   // Keep the cached results for live nodes. They are likely to be needed again, and may have been very expensive.
   for (const ImageEntry &entry : imageCache)
     if (isAboutLiving(entry))
-      mark(entry.result, isAlive);
-  storedCount = 0;
+      markReachable(entry.result, isAlive);
+  imageEntryCount = 0;
   for (const ImageEntry &entry : std::exchange(imageCache, LargeTable<ImageEntry>(imageCache.size())))
     if (entry.node != Empty && isAboutLiving(entry) && isAlive[entry.result]) {
       insertEntry(imageCache, entry);
-      ++storedCount;
+      ++imageEntryCount;
     }
   std::fill(lossyCache.begin(), lossyCache.end(), CacheEntry());
 
   std::vector<LargeTable<Edge>> old = std::exchange(arena, {});
   freeNodes.clear();
   edgeCount = 0;
-  for (Node node = static_cast<Node>(records.size()) - 1; node > Unit; --node) {
+  for (Node node = static_cast<Node>(records.size()) - 1; node > TrueTerminal; --node) {
     if (isAlive[node]) {
       records[node].edges = allocateEdges(edges(node));
     } else {
@@ -297,7 +297,7 @@ void Forest::collect(ArrayRef<Node> roots) {
   old.clear();
   rehashUniqueTable(uniqueTable.size());
   // Raise the threshold even if little survives, so that a search cannot keep losing the results that it needs next.
-  nextCollection = std::max(nextCollection + nextCollection / 8, 3 * bytesInUse());
+  nextCollectionBytes = std::max(nextCollectionBytes + nextCollectionBytes / 8, 3 * bytesInUse());
 }
 
 } // namespace tenon::diagram

@@ -9,16 +9,17 @@ namespace tenon::diagram {
 
 Meter::Meter(const Budget &budget, Work most)
     : WorkMeter(budget,
-                {.batchSize = WorkPerMillisecond / 2, .firstBatch = 1, .most = most, .chargesRemainder = false}) {}
+                {.batchSize = WorkPerMillisecond / 2, .firstBatch = 1, .maxUnits = most, .chargesRemainder = false}) {}
 
 void Meter::showProgress() const {
   char text[64];
-  std::snprintf(text, sizeof text, reachable < 1e6 ? "at least %.0f states found" : "at least %.1e states found",
-                std::min(reachable, 1e300));
-  budget.progress({.reachable = reachable,
-                   .text = progressText    ? progressText
-                           : reachable > 1 ? text
-                                           : "ordering the components"});
+  std::snprintf(text, sizeof text,
+                reachableLowerBound < 1e6 ? "at least %.0f states found" : "at least %.1e states found",
+                std::min(reachableLowerBound, 1e300));
+  budget.progress({.reachable = reachableLowerBound,
+                   .text = progressText              ? progressText
+                           : reachableLowerBound > 1 ? text
+                                                     : "ordering the components"});
 }
 
 } // namespace tenon::diagram

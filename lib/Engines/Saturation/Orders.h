@@ -14,21 +14,23 @@
 namespace tenon::diagram {
 
 /// A variable order: the variable at each level, from the bottom level 1 upward.
-using Order = std::vector<uint32_t>;
+using VariableOrder = std::vector<uint32_t>;
 
-struct OrderRecipe {
-  enum Start : uint8_t {
+struct OrderHeuristic {
+  enum InitialOrder : uint8_t {
     Declared,
-    Forced, ///< The FORCE heuristic (Aloul, Markov and Sakallah, 2003), starting from the declared order.
-    Clustered ///< Repeatedly joins the two most closely related clusters of variables.
-  } start;
+    ForceHeuristic, ///< The FORCE heuristic (Aloul, Markov and Sakallah, 2003), starting from the declared order.
+    Clustered       ///< Repeatedly joins the two most closely related clusters of variables.
+  } initialOrder;
   /// The cost function, which the initial order minimizes and which sifting (moving single variables) then reduces.
-  enum Measure : uint8_t {
-    Spans, ///< The sum, over all events, of the distance between the event's highest and lowest level.
-    Tops, ///< SumOfSpans plus the sum of the events' top levels, which moves variables that many events use toward the bottom.
-    /// The sum of the distances between pairs of variables. A pair weighs more if its two variables depend mostly on each other, so variables that many events use count little.
+  enum CostFunction : uint8_t {
+    SumOfSpans,        ///< The sum, over all events, of the distance between the event's highest and lowest level.
+    SumOfSpansAndTops, ///< SumOfSpans plus the sum of the events' top levels, which moves variables that many events
+                       ///< use toward the bottom.
+    /// The sum of the distances between pairs of variables. A pair weighs more if its two variables depend mostly on
+    /// each other, so variables that many events use count little.
     PairAffinities
-  } measure;
+  } costFunction;
   /// True to reverse the order. By default, it is oriented so that the events' top levels are as low as possible.
   bool isReversed = false;
 };
@@ -39,8 +41,8 @@ struct EventVariables {
 };
 
 /// Computes a variable order, in about the time of sorting the variables of all events a few hundred times.
-Order orderOf(llvm::ArrayRef<EventVariables> all, size_t count, OrderRecipe recipe, Meter &meter);
-Order orderOf(const Encoding &encoding, OrderRecipe recipe, Meter &meter);
+VariableOrder orderOf(llvm::ArrayRef<EventVariables> all, size_t count, OrderHeuristic recipe, Meter &meter);
+VariableOrder orderOf(const Encoding &encoding, OrderHeuristic recipe, Meter &meter);
 
 } // namespace tenon::diagram
 

@@ -20,8 +20,8 @@
 namespace tenon::diagram {
 
 using RelationId = uint32_t;
-constexpr RelationId Never = 0; ///< The empty relation.
-constexpr RelationId Same = 1;  ///< The identity relation.
+constexpr RelationId EmptyRelation = 0;    ///< The empty relation.
+constexpr RelationId IdentityRelation = 1; ///< The identity relation.
 
 struct Move {
   uint32_t from, to;
@@ -30,18 +30,19 @@ struct Move {
 };
 
 /// The moves of a relation at one level.
-struct Rows {
-  RelationId skip = Never; ///< The relation for the lower levels that applies to every value of this level, and leaves that value unchanged.
+struct LevelMoves {
+  RelationId unchangedNext = EmptyRelation; ///< The relation for the lower levels that applies to every value of this
+                                            ///< level, and leaves that value unchanged.
   std::vector<Move> moves;
   /// The index in `moves` at which each value's moves start; empty if few values have moves.
-  std::vector<uint32_t> starts;
+  std::vector<uint32_t> firstMoveOfValue;
   /// If set, computes the moves from a value on demand. The returned array stays valid.
   std::function<llvm::ArrayRef<Move>(uint32_t value)> computeMoves;
 
-  llvm::ArrayRef<Move> of(uint32_t value) const {
+  llvm::ArrayRef<Move> movesFrom(uint32_t value) const {
     const Move *first = moves.data(), *last = first + moves.size();
-    if (!starts.empty())
-      return {first + starts[value], first + starts[value + 1]};
+    if (!firstMoveOfValue.empty())
+      return {first + firstMoveOfValue[value], first + firstMoveOfValue[value + 1]};
     if (computeMoves)
       return computeMoves(value);
     first = std::partition_point(first, last, [&](const Move &move) { return move.from < value; });
@@ -54,34 +55,34 @@ class RelationTable {
 public:
   virtual ~RelationTable() = default;
 
-  uint32_t top(RelationId id) const { return tops[id].level; }
+  uint32_t topLevel(RelationId id) const { return relationInfos[id].level; }
   /// Returns the moves of a relation at its top level. The reference stays valid.
-  const Rows &rows(RelationId id) {
-    if (!tops[id].rows) {
-      Rows &fresh = expanded.emplace_back();
-      expand(id, fresh);
-      tops[id].rows = &fresh;
+  const LevelMoves &topLevelMoves(RelationId id) {
+    if (!relationInfos[id].moves) {
+      LevelMoves &fresh = computedMoves.emplace_back();
+      computeTopLevelMoves(id, fresh);
+      relationInfos[id].moves = &fresh;
     }
-    return *tops[id].rows;
+    return *relationInfos[id].moves;
   }
   /// Called for each value of a level before any relation is applied to a node with that value.
-  virtual void noteValue(uint32_t /*level*/, uint32_t /*value*/) {}
+  virtual void registerValue(uint32_t /*level*/, uint32_t /*value*/) {}
 
 protected:
   RelationId addRelation(uint32_t level) {
-    tops.push_back({level});
-    return tops.size() - 1;
+    relationInfos.push_back({level});
+    return relationInfos.size() - 1;
   }
 
 private:
-  struct Top {
+  struct RelationInfo {
     uint32_t level = 0;
-    const Rows *rows = nullptr;
+    const LevelMoves *moves = nullptr;
   };
-  virtual void expand(RelationId id, Rows &rows) = 0;
+  virtual void computeTopLevelMoves(RelationId id, LevelMoves &rows) = 0;
 
-  std::vector<Top> tops = std::vector<Top>(2);
-  std::deque<Rows> expanded;
+  std::vector<RelationInfo> relationInfos = std::vector<RelationInfo>(2);
+  std::deque<LevelMoves> computedMoves;
 };
 
 /// The transition relations of a network of LTSs, built level by level from its events.
@@ -90,46 +91,52 @@ public:
   enum class Mode : uint8_t {
     Forward,
     Backward,
-    /// Like Forward, but each pair of states has only one path through the relation, so that transitions can be counted. LevelMoves::unchangedNext then does not apply to a value that has a move to itself.
-    Distinct
+    /// Like Forward, but each pair of states has only one path through the relation, so that transitions can be
+    /// counted. LevelMoves::unchangedNext then does not apply to a value that has a move to itself.
+    ForwardUniquePaths
   };
-  /// The ID of a union of Conjunction objects, such as the steps of several events. EmptyRelation and IdentityRelation are such IDs too.
-  using Choice = uint32_t;
+  /// The ID of a union of Conjunction objects, such as the steps of several events. EmptyRelation and IdentityRelation
+  /// are such IDs too.
+  using Disjunction = uint32_t;
 
-  /// `levels` has the level of each variable, and `sizes` the number of values of each level from 0 on.
+  /// `levelOfVariable` has the level of each variable, and `valueCountOfLevel` the number of values of each level from
+  /// 0 on.
   Relations(std::vector<uint32_t> levels, std::vector<uint32_t> sizes, Meter &meter);
 
-  Choice choiceOf(const Conjunction &conjunction);
-  /// Returns the union of `rest` and all `singles`, each of which must come from disjunctionOf(). Takes time for the singles, and for the alternatives of `rest` that start at or above the lowest of them.
-  Choice unite(llvm::ArrayRef<Choice> singles, Choice rest = Never);
-  uint32_t topOfChoice(Choice choice) const { return terms[choice].level; }
+  Disjunction disjunctionOf(const Conjunction &conjunction);
+  /// Returns the union of `rest` and all `singles`, each of which must come from disjunctionOf(). Takes time for the
+  /// singles, and for the alternatives of `rest` that start at or above the lowest of them.
+  Disjunction unite(llvm::ArrayRef<Disjunction> singles, Disjunction rest = EmptyRelation);
+  uint32_t topLevelOfDisjunction(Disjunction choice) const { return alternatives[choice].level; }
 
-  /// Returns the relation with the steps of `choice` from the states in which the condition `unless` does not hold.
-  RelationId relation(Choice choice, Choice unless = Never, Mode mode = Mode::Forward);
+  /// Returns the relation with the steps of `choice` from the states in which the condition `blockingCondition` does
+  /// not hold.
+  RelationId relation(Disjunction choice, Disjunction unless = EmptyRelation, Mode mode = Mode::Forward);
 
 private:
-  /// A node of the linked list that represents a Disjunction. It holds one alternative: `effect` at `level`, followed by `below` on the lower levels. `otherAlternatives` is the rest of the list, which is sorted by descending level.
-  struct Term {
-    uint32_t level = 0, number = 0;
-    Choice next = Never, other = Never;
+  /// A node of the linked list that represents a Disjunction. It holds one alternative: `effect` at `level`, followed
+  /// by `below` on the lower levels. `otherAlternatives` is the rest of the list, which is sorted by descending level.
+  struct Alternative {
+    uint32_t level = 0, effectId = 0;
+    Disjunction below = EmptyRelation, otherAlternatives = EmptyRelation;
     const Effect *effect = nullptr;
-    bool hasSame = false;
+    bool includesIdentity = false;
   };
-  struct Head {
-    Choice choice = Never, unless = Never;
+  struct RelationKey {
+    Disjunction steps = EmptyRelation, blockingCondition = EmptyRelation;
     Mode mode = Mode::Forward;
   };
-  Choice intern(Term term);
-  std::vector<Move> split(Choice &choice, uint32_t level) const;
-  std::vector<Choice> guardsBelow(Choice unless, uint32_t level);
-  void expand(RelationId id, Rows &rows) override;
+  Disjunction intern(Alternative term);
+  std::vector<Move> extractMovesAtLevel(Disjunction &choice, uint32_t level) const;
+  std::vector<Disjunction> blockingConditionsBelow(Disjunction unless, uint32_t level);
+  void computeTopLevelMoves(RelationId id, LevelMoves &rows) override;
 
-  std::vector<uint32_t> levels, sizes;
+  std::vector<uint32_t> levelOfVariable, valueCountOfLevel;
   Meter &meter;
-  std::vector<Term> terms;
-  std::vector<Head> heads;
-  llvm::DenseMap<std::tuple<uint32_t, uint32_t, Choice, Choice>, Choice> termNumbers;
-  llvm::DenseMap<std::tuple<Choice, Choice, uint8_t>, RelationId> headNumbers;
+  std::vector<Alternative> alternatives;
+  std::vector<RelationKey> relationKeys;
+  llvm::DenseMap<std::tuple<uint32_t, uint32_t, Disjunction, Disjunction>, Disjunction> alternativeIds;
+  llvm::DenseMap<std::tuple<Disjunction, Disjunction, uint8_t>, RelationId> relationIds;
 };
 
 } // namespace tenon::diagram

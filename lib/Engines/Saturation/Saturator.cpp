@@ -18,32 +18,32 @@ using namespace llvm;
 
 namespace tenon::diagram {
 
-enum SaturatorTag : uint32_t { LackingTag = Forest::FirstFreeTag, MeetsTag };
+enum SaturatorTag : uint32_t { StatesWithoutStepTag = Forest::FirstFreeTag, HasStepTag };
 
-static std::vector<uint32_t> levelsOf(const Order &order) {
+static std::vector<uint32_t> levelsOf(const VariableOrder &order) {
   std::vector<uint32_t> levels(order.size());
   for (auto [position, variable] : enumerate(order))
     levels[variable] = position + 1;
   return levels;
 }
 
-Saturator::Saturator(Order given, RelationTable &table, Meter &meter, size_t firstCollectionBytes)
+Saturator::Saturator(VariableOrder given, RelationTable &table, Meter &meter, size_t firstCollectionBytes)
     : order(std::move(given)), levelOf(levelsOf(order)), meter(meter), forest(meter, firstCollectionBytes),
-      table(table), frames(height() + 1) {}
+      relationTable(table), frames(levelCount() + 1) {}
 
 //===----------------------------------------------------------------------===//
 // Saturation
 //===----------------------------------------------------------------------===//
 
-inline Node Saturator::fire(uint32_t level, Request request) {
+inline Node Saturator::computeImage(uint32_t level, ImageRequest request) {
   if (level == 0)
-    return Unit;
-  if (request.relation == Same && request.within == Empty)
+    return TrueTerminal;
+  if (request.relation == IdentityRelation && request.within == Empty)
     return forest.unite(request.node, request.base);
-  if (request.relation <= Same && (request.node == request.base || request.node == request.within))
+  if (request.relation <= IdentityRelation && (request.node == request.base || request.node == request.within))
     return request.node;
   ImageEntry entry = request.key();
-  if (!forest.spend(1))
+  if (!forest.chargeAccesses(1))
     return Empty;
   if (forest.lookUpImage(entry))
     return entry.result;
@@ -51,99 +51,102 @@ inline Node Saturator::fire(uint32_t level, Request request) {
     hasSeenError = true;
     return known->second;
   }
-  Node result = build(level, request);
+  Node result = computeImageUncached(level, request);
   return hasSeenError ? interruptedImages[entry.key()] = result : forest.storeImage(entry, result);
 }
 
-inline void Saturator::apply(uint32_t level, const Move &move, Node source, Node within, bool isLevelEvent) {
-  Frame &frame = frames[level];
+inline void Saturator::applyMove(uint32_t level, const Move &move, Node source, Node within, bool isLevelEvent) {
+  LevelFrame &frame = frames[level];
   if (move.to >= frame.slots.size())
     frame.slots.resize(move.to + 1);
-  Frame::Slot &slot = frame.slots[move.to];
+  LevelFrame::Slot &slot = frame.slots[move.to];
   if (hasSeenError || (within != Empty && ((within = forest.child(within, move.to)) == Empty || within == slot.child)))
     return;
-  Node grown = fire(level - 1, {source, move.next, slot.child, within});
+  Node grown = computeImage(level - 1, {source, move.next, slot.child, within});
   if (grown == slot.child || grown == Empty)
     return;
-  if (frame.log)
-    frame.log->push_back({move, source, slot.child, grown, isLevelEvent});
+  if (frame.firingLog)
+    frame.firingLog->push_back({move, source, slot.child, grown, isLevelEvent});
   if (slot.child == Empty) {
-    frame.used.push_back(move.to);
-    table.noteValue(level, move.to);
+    frame.usedValues.push_back(move.to);
+    relationTable.registerValue(level, move.to);
   } else {
     frame.formerChildren.push_back(slot.child);
   }
   slot.child = grown;
   if (!std::exchange(slot.isQueued, true))
-    frame.queue.push_back(move.to);
+    frame.worklist.push_back(move.to);
 }
 
 void Saturator::saturate(uint32_t level, Node within) {
-  Frame &frame = frames[level];
-  for (size_t next = 0; next < frame.queue.size() && !hasSeenError && !meter.isStopped(); ++next) {
-    uint32_t value = frame.queue[next];
+  LevelFrame &frame = frames[level];
+  for (size_t next = 0; next < frame.worklist.size() && !hasSeenError && !meter.isStopped(); ++next) {
+    uint32_t value = frame.worklist[next];
     frame.slots[value].isQueued = false;
-    for (RelationId failing : stopsOnError ? ArrayRef(frame.failing) : ArrayRef<RelationId>())
-      for (const Move &move : table.rows(failing).of(value))
+    for (RelationId failing : stopsOnError ? ArrayRef(frame.failureRelations) : ArrayRef<RelationId>())
+      for (const Move &move : relationTable.topLevelMoves(failing).movesFrom(value))
         hasSeenError = hasSeenError || hasStepFrom(level - 1, frame.slots[value].child, move.next);
-    for (RelationId relation : within == Empty ? frame.forward : frame.backward) {
-      ArrayRef<Move> moves = table.rows(relation).of(value);
+    for (RelationId relation : within == Empty ? frame.forwardRelations : frame.backwardRelations) {
+      ArrayRef<Move> moves = relationTable.topLevelMoves(relation).movesFrom(value);
       for (const Move &move : moves)
-        apply(level, move, frame.slots[value].child, within, true);
+        applyMove(level, move, frame.slots[value].child, within, true);
       meter.spend(10 + 5 * moves.size());
     }
   }
 }
 
-Node Saturator::build(uint32_t level, const Request &request) {
+Node Saturator::computeImageUncached(uint32_t level, const ImageRequest &request) {
   if (forest.isCollectionDue())
-    collect();
-  Frame &frame = frames[level];
+    collectGarbage();
+  LevelFrame &frame = frames[level];
   for (Edge edge : forest.edges(request.base)) {
     frame.slots[edge.value].child = edge.child;
-    frame.used.push_back(edge.value);
+    frame.usedValues.push_back(edge.value);
   }
-  const Rows *rows = table.top(request.relation) == level ? &table.rows(request.relation) : nullptr;
+  const LevelMoves *rows =
+      relationTable.topLevel(request.relation) == level ? &relationTable.topLevelMoves(request.relation) : nullptr;
   size_t count = forest.edges(request.node).size();
   for (size_t i = 0; i < count; ++i) {
     Edge edge = forest.edges(request.node)[i]; // Look up again, since a collection moves the edges.
-    if (!rows || rows->skip != Never)
-      apply(level, {edge.value, edge.value, rows ? rows->skip : request.relation}, edge.child, request.within, false);
-    for (const Move &move : rows ? rows->of(edge.value) : ArrayRef<Move>())
-      apply(level, move, edge.child, request.within, false);
+    if (!rows || rows->unchangedNext != EmptyRelation)
+      applyMove(level, {edge.value, edge.value, rows ? rows->unchangedNext : request.relation}, edge.child,
+                request.within, false);
+    for (const Move &move : rows ? rows->movesFrom(edge.value) : ArrayRef<Move>())
+      applyMove(level, move, edge.child, request.within, false);
   }
   saturate(level, request.within);
 
-  bool hasGrown = !frame.queue.empty();
-  if (hasGrown && !is_sorted(frame.used))
-    sort(frame.used);
-  size_t start = forest.begin();
-  for (uint32_t value : frame.used)
+  bool hasGrown = !frame.worklist.empty();
+  if (hasGrown && !is_sorted(frame.usedValues))
+    sort(frame.usedValues);
+  size_t start = forest.beginNode();
+  for (uint32_t value : frame.usedValues)
     if (Node child = std::exchange(frame.slots[value], {}).child; hasGrown)
-      forest.push(value, child);
-  forest.spend(4);
-  meter.spend(30 + 6 * count + 8 * frame.used.size());
-  frame.used.clear();
-  frame.queue.clear();
+      forest.pushEdge(value, child);
+  forest.chargeAccesses(4);
+  meter.spend(30 + 6 * count + 8 * frame.usedValues.size());
+  frame.usedValues.clear();
+  frame.worklist.clear();
   frame.formerChildren.clear();
-  Node result = hasGrown ? forest.finish(start) : request.base;
-  // Every node is part of the reachable states, even in a backward search, so its cardinality is a lower bound on their number.
-  meter.reachable = std::max(meter.reachable, forest.greatestSize());
+  Node result = hasGrown ? forest.finishNode(start) : request.base;
+  // Every node is part of the reachable states, even in a backward search, so its cardinality is a lower bound on their
+  // number.
+  meter.reachableLowerBound = std::max(meter.reachableLowerBound, forest.maxCardinality());
   return result;
 }
 
 /// Collects garbage. The operands of the active calls need no roots, since they are reachable from the first call's
 /// operands or from the frames.
-void Saturator::collect() {
+void Saturator::collectGarbage() {
   std::vector<Node> roots = gcRoots;
-  for (const Frame &frame : frames) {
+  for (const LevelFrame &frame : frames) {
     append_range(roots, frame.formerChildren);
-    for (uint32_t value : frame.used)
+    for (uint32_t value : frame.usedValues)
       roots.push_back(frame.slots[value].child);
   }
   for (const auto &[key, result] : interruptedImages)
     roots.insert(roots.end(), {std::get<0>(key), std::get<2>(key), result});
-  forest.collect(roots);
+  forest.collectGarbage(roots);
 }
 
 Node Saturator::closure(Node from, Node within) {
@@ -152,7 +155,7 @@ Node Saturator::closure(Node from, Node within) {
     interruptedImages.clear();
   }
   gcRoots.insert(gcRoots.end(), {from, within});
-  Node states = fire(height(), {from, Never, Empty, within});
+  Node states = computeImage(levelCount(), {from, EmptyRelation, Empty, within});
   gcRoots.resize(gcRoots.size() - 2);
   return states;
 }
@@ -162,44 +165,44 @@ Node Saturator::closure(Node from, Node within) {
 //===----------------------------------------------------------------------===//
 
 bool Saturator::hasStepFrom(uint32_t level, Node node, RelationId relation) {
-  if (relation <= Same)
-    return relation == Same;
-  CacheEntry key{node, relation, MeetsTag};
-  if (!forest.spend(1))
+  if (relation <= IdentityRelation)
+    return relation == IdentityRelation;
+  CacheEntry key{node, relation, HasStepTag};
+  if (!forest.chargeAccesses(1))
     return false;
-  if (forest.lookUpRecent(key))
-    return key.result == Unit;
-  const Rows *rows = table.top(relation) == level ? &table.rows(relation) : nullptr;
+  if (forest.lookUpLossy(key))
+    return key.result == TrueTerminal;
+  const LevelMoves *rows = relationTable.topLevel(relation) == level ? &relationTable.topLevelMoves(relation) : nullptr;
   bool isMet = any_of(forest.edges(node), [&](Edge edge) {
     meter.spend(6);
-    return hasStepFrom(level - 1, edge.child, rows ? rows->skip : relation) ||
-           (rows && any_of(rows->of(edge.value),
+    return hasStepFrom(level - 1, edge.child, rows ? rows->unchangedNext : relation) ||
+           (rows && any_of(rows->movesFrom(edge.value),
                            [&](const Move &move) { return hasStepFrom(level - 1, edge.child, move.next); }));
   });
-  forest.spend(2);
-  return forest.storeRecent(key, isMet ? Unit : Empty) == Unit;
+  forest.chargeAccesses(2);
+  return forest.storeLossy(key, isMet ? TrueTerminal : Empty) == TrueTerminal;
 }
 
 /// Applies the lowest events first, because they often leave no states for the others to examine.
-Node Saturator::withoutStepIn(uint32_t level, Node node, RelationId relation) {
-  if (relation == Never || node == Empty)
+Node Saturator::statesWithoutStep(uint32_t level, Node node, RelationId relation) {
+  if (relation == EmptyRelation || node == Empty)
     return node;
-  CacheEntry key{node, relation, LackingTag};
-  if (relation == Same || !forest.spend(1))
+  CacheEntry key{node, relation, StatesWithoutStepTag};
+  if (relation == IdentityRelation || !forest.chargeAccesses(1))
     return Empty;
-  if (forest.lookUpRecent(key))
+  if (forest.lookUpLossy(key))
     return key.result;
-  const Rows *rows = table.top(relation) == level ? &table.rows(relation) : nullptr;
-  size_t start = forest.begin();
+  const LevelMoves *rows = relationTable.topLevel(relation) == level ? &relationTable.topLevelMoves(relation) : nullptr;
+  size_t start = forest.beginNode();
   for (Edge edge : forest.edges(node)) {
-    Node rest = withoutStepIn(level - 1, edge.child, rows ? rows->skip : relation);
-    for (const Move &move : rows ? rows->of(edge.value) : ArrayRef<Move>())
-      rest = withoutStepIn(level - 1, rest, move.next);
-    forest.push(edge.value, rest);
+    Node rest = statesWithoutStep(level - 1, edge.child, rows ? rows->unchangedNext : relation);
+    for (const Move &move : rows ? rows->movesFrom(edge.value) : ArrayRef<Move>())
+      rest = statesWithoutStep(level - 1, rest, move.next);
+    forest.pushEdge(edge.value, rest);
     meter.spend(10);
   }
-  forest.spend(2);
-  return forest.storeRecent(key, forest.finish(start));
+  forest.chargeAccesses(2);
+  return forest.storeLossy(key, forest.finishNode(start));
 }
 
 } // namespace tenon::diagram

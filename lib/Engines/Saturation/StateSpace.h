@@ -12,42 +12,45 @@ namespace tenon::diagram {
 /// The symbolic state space of a network of LTSs: a Saturator with the operations that need the network's events.
 class StateSpace final : public Saturator {
 public:
-  StateSpace(std::shared_ptr<const Encoding> encoding, Order order, Meter &meter, size_t firstCollectionBytes);
+  StateSpace(std::shared_ptr<const Encoding> encoding, VariableOrder order, Meter &meter, size_t firstCollectionBytes);
 
   const Variable &variableAt(uint32_t level) const { return encoding->variables[order[level - 1]]; }
-  Point initial() const { return Point(height()); }
+  StateVector initial() const { return StateVector(levelCount()); }
   /// Returns the state of each component.
-  std::vector<StateId> configuration(const Point &point) const;
+  std::vector<StateId> componentStatesOf(const StateVector &point) const;
 
-  Node reachAll() override { return reach(initial()); }
+  Node computeReachableStates() override { return reachableFrom(initial()); }
   /// Returns the states that are reachable from a state.
-  Node reach(const Point &from) { return closure(forest.singleton(from)); }
+  Node reachableFrom(const StateVector &from) { return closure(forest.singleton(from)); }
   /// Returns the states of `within` that have a path inside it to one of `targets`.
   Node reachBackward(Node targets, Node within);
   /// Returns some path from `from` to `to`, which must be in reachableFrom(from).
-  std::vector<Step> path(const Point &from, Point to);
+  std::vector<Step> path(const StateVector &from, StateVector to);
 
-  /// Returns the union of `singles` as a relation. They describe the steps or the enabling conditions of some events. If `isLow` says that these have low priority, the relation excludes the states in which a high-priority event is enabled.
-  RelationId relationOf(llvm::ArrayRef<Relations::Choice> singles, bool isLow,
+  /// Returns the union of `singles` as a relation. They describe the steps or the enabling conditions of some events.
+  /// If `isLow` says that these have low priority, the relation excludes the states in which a high-priority event is
+  /// enabled.
+  RelationId relationOf(llvm::ArrayRef<Relations::Disjunction> singles, bool isLow,
                         Relations::Mode mode = Relations::Mode::Forward);
   /// Returns the states of a set in which none of the events selected by `isMeant` is enabled.
-  Node withoutSteps(Node set, llvm::function_ref<bool(const Event &)> isMeant);
-  Node withoutFailures(Node set);
-  Node withoutConditions(Node set, llvm::ArrayRef<Conjunction> conditions);
+  Node statesDisablingEvents(Node set, llvm::function_ref<bool(const Event &)> isMeant);
+  Node statesWithoutErrorStep(Node set);
+  Node statesSatisfyingNone(Node set, llvm::ArrayRef<Conjunction> conditions);
 
-  /// failingStep() returns a step from `point` to ERROR. takeAnyStep() returns a step to an ordinary state, and stores that state in `point`. Such a step must exist.
-  Step failingStep(const Point &point) const;
-  Step anyStep(Point &point) const;
+  /// failingStep() returns a step from `point` to ERROR. takeAnyStep() returns a step to an ordinary state, and stores
+  /// that state in `point`. Such a step must exist.
+  Step failingStep(const StateVector &point) const;
+  Step takeAnyStep(StateVector &point) const;
 
   const std::shared_ptr<const Encoding> encoding;
   Relations relations;
 
 private:
-  void addEvents(Relations::Mode mode);
-  bool holds(const Conjunction &condition, const Point &point) const;
-  Step stepOf(const Event &event, const Point &target) const;
+  void addEventRelations(Relations::Mode mode);
+  bool holds(const Conjunction &condition, const StateVector &point) const;
+  Step stepOf(const Event &event, const StateVector &target) const;
 
-  Relations::Choice highPriorityEnabled = Never;
+  Relations::Disjunction highPriorityEnabled = EmptyRelation;
   bool hasBackwardRelations = false;
 };
 

@@ -2,7 +2,9 @@
 
 #include "tenon/Engines/Views/ViewFixpoint.h"
 
-#include "PieceSteps.h"
+#include "ViewTransitions.h"
+
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseSet.h"
 
@@ -14,7 +16,7 @@ namespace tenon {
 
 StateRow ViewGraph::rowOf(const View &view) const {
   StateRow row;
-  for (auto [number, own, values] : zip_equal(view, slots, pieces))
+  for (auto [number, own, values] : zip_equal(view, slotsOfThread, localStates))
     for (auto [slot, value] : zip_equal(own, values[number == Absent ? 0 : number])) {
       row.resize(std::max<size_t>(row.size(), slot + 1));
       row[slot] = value;
@@ -29,100 +31,103 @@ public:
   using View = ViewGraph::View;
 
   ViewFixpoint(const ProgramSystem &system, ViewGraph &graph, unsigned wanted, const Budget &budget)
-      : graph(graph), meter(budget), steps(system, graph, meter), size(std::min<size_t>(wanted, threadCount)) {}
+      : graph(graph), meter(budget), steps(system, graph, meter),
+        threadsPerView(std::min<size_t>(wanted, threadCount)) {}
 
   void run();
 
 private:
-  bool isOver() const { return graph.outcome != ViewGraph::Outcome::Closed; }
-  void forEachPart(const View &whole, size_t count, function_ref<void(const View &)> visit);
-  void addThreads(const View &whole, View &part, size_t first, size_t missing, function_ref<void(const View &)> visit);
-  uint32_t numberOf(const View &view);
+  bool hasAborted() const { return graph.outcome != ViewGraph::Outcome::FixpointReached; }
+  void forEachProjection(const View &whole, size_t count, function_ref<void(const View &)> visit);
+  void completeProjection(const View &whole, View &part, size_t first, size_t missing,
+                          function_ref<void(const View &)> visit);
+  uint32_t internView(const View &view);
   void takeSteps(const View &extended, size_t added);
   void extend(View &view, size_t first, size_t added);
 
   ViewGraph &graph;
   WorkMeter meter;
-  PieceSteps steps;
-  const size_t threadCount = graph.threads.size(), size, maxThreadsPerStep = steps.maxThreadsPerStep();
-  std::map<View, uint32_t> numbers;
-  uint32_t current = 0; ///< The view being extended. All earlier views are done.
+  ViewTransitions steps;
+  const size_t threadCount = graph.threads.size(), threadsPerView, maxThreadsPerStep = steps.maxThreadsPerStep();
+  std::map<View, uint32_t> idOfView;
+  uint32_t currentView = 0; ///< The view being extended. All earlier views are done.
   /// The local states that each thread has in the views up to `currentView`, keyed by the shared state and the thread.
-  std::map<std::pair<uint32_t, size_t>, std::set<uint32_t>> piecesWithCommon;
-  DenseSet<std::tuple<uint32_t, uint32_t, uint32_t>> edges;
+  std::map<std::pair<uint32_t, size_t>, std::set<uint32_t>> localStatesBySharedState;
+  DenseSet<std::tuple<uint32_t, uint32_t, uint32_t>> addedEdges;
 };
 
 } // namespace
 
-void ViewFixpoint::addThreads(const View &whole, View &part, size_t first, size_t missing,
-                              function_ref<void(const View &)> visit) {
-  constexpr Work WorkOfView = 300;
+void ViewFixpoint::completeProjection(const View &whole, View &part, size_t first, size_t missing,
+                                      function_ref<void(const View &)> visit) {
   if (missing == 0) {
-    if (!meter.spend(WorkOfView))
+    if (!meter.spend(tuning::WorkPerViewProjection))
       graph.outcome = ViewGraph::Outcome::OutOfBudget;
     return visit(part);
   }
-  for (size_t thread = first; thread < threadCount && !isOver(); ++thread) {
+  for (size_t thread = first; thread < threadCount && !hasAborted(); ++thread) {
     if (whole[thread] == ViewGraph::Absent)
       continue;
     part[thread] = whole[thread];
-    addThreads(whole, part, thread + 1, missing - 1, visit);
+    completeProjection(whole, part, thread + 1, missing - 1, visit);
     part[thread] = ViewGraph::Absent;
   }
 }
 
 /// Visits each projection of `whole` onto `count` of its threads.
-void ViewFixpoint::forEachPart(const View &whole, size_t count, function_ref<void(const View &)> visit) {
+void ViewFixpoint::forEachProjection(const View &whole, size_t count, function_ref<void(const View &)> visit) {
   View part(threadCount, ViewGraph::Absent);
   part.push_back(whole.back());
-  addThreads(whole, part, 0, count, visit);
+  completeProjection(whole, part, 0, count, visit);
 }
 
-uint32_t ViewFixpoint::numberOf(const View &view) {
-  auto [entry, isNew] = numbers.try_emplace(view, graph.views.size());
+uint32_t ViewFixpoint::internView(const View &view) {
+  auto [entry, isNew] = idOfView.try_emplace(view, graph.views.size());
   if (isNew)
     graph.views.push_back(view);
   return entry->second;
 }
 
-/// Applies the steps of `extended`, a view with `added` more threads, to each view within it. A view takes only the steps that involve all the threads that it lacks, since it has already taken the other steps in a smaller extension.
+/// Applies the steps of `extended`, a view with `added` more threads, to each view within it. A view takes only the
+/// steps that involve all the threads that it lacks, since it has already taken the other steps in a smaller extension.
 void ViewFixpoint::takeSteps(const View &extended, size_t added) {
-  auto apply = [&](const PieceSteps::Move &move, const View &before) {
+  auto apply = [&](const ViewTransitions::Move &move, const View &before) {
     View after = before;
     for (size_t i = 0; i < after.size(); ++i) {
-      bool moves = move.after[i] != ViewGraph::Absent, isSeen = before[i] != ViewGraph::Absent;
+      bool moves = move.targetView[i] != ViewGraph::Absent, isSeen = before[i] != ViewGraph::Absent;
       if (!moves && !isSeen && extended[i] != ViewGraph::Absent)
         return;
       if (moves && isSeen)
-        after[i] = move.after[i];
+        after[i] = move.targetView[i];
     }
     if (after == before && graph.events[move.event].channel == LabelTable::Tau)
       return;
-    ViewGraph::Edge edge{numberOf(before), numberOf(after), move.event};
-    if (edges.insert({edge.from, edge.to, edge.event}).second)
+    ViewGraph::Edge edge{internView(before), internView(after), move.event};
+    if (addedEdges.insert({edge.from, edge.to, edge.event}).second)
       graph.edges.push_back(edge);
   };
   for (size_t movers = added; movers <= maxThreadsPerStep; ++movers)
-    forEachPart(extended, movers, [&](const View &involved) {
-      for (const PieceSteps::Move &move : steps.movesOf(involved))
-        forEachPart(extended, size, [&](const View &before) { apply(move, before); });
+    forEachProjection(extended, movers, [&](const View &involved) {
+      for (const ViewTransitions::Move &move : steps.movesOf(involved))
+        forEachProjection(extended, threadsPerView, [&](const View &before) { apply(move, before); });
     });
 }
 
-/// Recursively extends a view by more threads. Each extension is visited only once, when the highest-numbered view within it is processed.
+/// Recursively extends a view by more threads. Each extension is visited only once, when the highest-numbered view
+/// within it is processed.
 void ViewFixpoint::extend(View &view, size_t first, size_t added) {
   takeSteps(view, added);
-  for (size_t thread = first; thread < threadCount && added < maxThreadsPerStep && !isOver(); ++thread) {
+  for (size_t thread = first; thread < threadCount && added < maxThreadsPerStep && !hasAborted(); ++thread) {
     if (view[thread] != ViewGraph::Absent)
       continue;
-    for (uint32_t piece : piecesWithCommon[{view.back(), thread}]) {
+    for (uint32_t piece : localStatesBySharedState[{view.back(), thread}]) {
       view[thread] = piece;
       bool isKnown = true;
-      forEachPart(view, size, [&](const View &part) {
-        auto found = numbers.find(part);
-        isKnown &= found != numbers.end() && found->second <= current;
+      forEachProjection(view, threadsPerView, [&](const View &part) {
+        auto found = idOfView.find(part);
+        isKnown &= found != idOfView.end() && found->second <= currentView;
       });
-      if (isKnown && !isOver())
+      if (isKnown && !hasAborted())
         extend(view, thread + 1, added + 1);
     }
     view[thread] = ViewGraph::Absent;
@@ -131,13 +136,13 @@ void ViewFixpoint::extend(View &view, size_t first, size_t added) {
 
 void ViewFixpoint::run() {
   for (const View &state : steps.initialStates())
-    forEachPart(state, size, [&](const View &view) { numberOf(view); });
+    forEachProjection(state, threadsPerView, [&](const View &view) { internView(view); });
   graph.initialViewCount = graph.views.size();
-  for (; current < graph.views.size() && !isOver(); ++current) {
-    View view = graph.views[current];
+  for (; currentView < graph.views.size() && !hasAborted(); ++currentView) {
+    View view = graph.views[currentView];
     for (size_t thread = 0; thread < threadCount; ++thread)
       if (view[thread] != ViewGraph::Absent)
-        piecesWithCommon[{view.back(), thread}].insert(view[thread]);
+        localStatesBySharedState[{view.back(), thread}].insert(view[thread]);
     extend(view, 0, 0);
   }
 }

@@ -47,7 +47,7 @@ void AutomatonElaborator::declare(ArrayRef<ast::LocalProcess> locals) {
   onlyMarkedAccept =
       any_of(locals, [](const ast::LocalProcess &local) { return local.mark == ast::LocalProcess::Mark::Accept; });
   for (const ast::LocalProcess &local : locals) {
-    if (isReserved(local.name.name))
+    if (isReservedProcessName(local.name.name))
       analyzer.diagnostics.error(local.name.range,
                                  "'" + local.name.name + "' is predefined and cannot be defined again");
     if (local.accepting)
@@ -234,7 +234,7 @@ bool AutomatonElaborator::choose(const ast::ProcessBody *&body) {
     for (const ast::IfBody::Branch &branch : conditional->branches) {
       if (refuseData(*branch.condition, "'if'", ChoiceNote))
         return false;
-      std::optional<Rational> value = analyzer.exactNumber(*branch.condition);
+      std::optional<Rational> value = analyzer.evaluateExactNumber(*branch.condition);
       if (!value)
         return false;
       if (value->numerator != 0) {
@@ -270,7 +270,7 @@ uint32_t AutomatonElaborator::referenceTarget(const ast::ReferenceBody &referenc
     return ErrorTarget;
   }
   StringRef name = reference.target.name;
-  if (isReserved(name) && reference.indices.empty()) {
+  if (isReservedProcessName(name) && reference.indices.empty()) {
     if (name == "ERROR")
       return ErrorTarget;
     uint32_t &state = name == "STOP" ? stopState : endState;
@@ -294,7 +294,7 @@ std::optional<size_t> AutomatonElaborator::findInstance(const ast::ReferenceBody
     const Expression *resolved = analyzer.resolve(*index);
     std::optional<Value> value;
     if (analyzer.diagnostics.errorCount() == errors &&
-        !analyzer.refusesDifferentValue(*index, *resolved, analyzer.scope.size()))
+        !analyzer.refusesIfFspValueDiffers(*index, *resolved, analyzer.scope.size()))
       value = analyzer.evaluator.evaluate(*resolved, analyzer.environment);
     if (!value)
       return std::nullopt;
@@ -320,7 +320,7 @@ void AutomatonElaborator::reportUnknown(const ast::ReferenceBody &reference) {
   StringRef name = reference.target.name;
   analyzer.diagnostics.wrongName(reference.target.range,
                                  "no local process named '" + name + "' in '" + owner.name + "'",
-                                 nearestName(analyzer.diagnostics, name, ReservedNames, groups.keys()));
+                                 nearestName(analyzer.diagnostics, name, ReservedProcessNames, groups.keys()));
 }
 
 //===----------------------------------------------------------------------===//
@@ -339,7 +339,7 @@ void AutomatonElaborator::expandChoice(uint32_t state, const ast::ChoiceBody &ch
         analyzer.diagnostics.error(alternative->guard->range, "a guard over data needs parentheses: `when (…)`");
       dataGuard = constraint(*alternative->guard);
     } else if (alternative->guard) {
-      std::optional<Rational> value = analyzer.exactNumber(*alternative->guard);
+      std::optional<Rational> value = analyzer.evaluateExactNumber(*alternative->guard);
       if (!value || value->numerator == 0)
         continue;
     }
@@ -414,14 +414,14 @@ void AutomatonElaborator::expandChain(uint32_t state, const ast::Alternative &al
     const ast::Action &action = *alternative.actions[position];
     Transition transition;
     transition.action.range = action.range;
-    analyzer.reached.insert(&action);
+    analyzer.checkedSyntaxNodes.insert(&action);
     if (!describe(action, transition)) {
       unsigned errors = analyzer.diagnostics.errorCount();
       size_t known = analyzer.scope.size();
       const LabelPattern *pattern = refuseData(*action.label) ? nullptr : analyzer.resolve(*action.label);
       analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
       if (!pattern || analyzer.diagnostics.errorCount() != errors ||
-          analyzer.refusesDifferentLabel(*action.label, *pattern, known))
+          analyzer.refusesIfFspLabelDiffers(*action.label, *pattern, known))
         return;
       if (!isSingle(*pattern))
         return expandCases(state, alternative, position, *pattern);

@@ -30,90 +30,93 @@ bool alwaysEvaluatesTo(bool outcome, const ExprRef &condition) {
                                                : any_of(condition->operands, gives);
 }
 
-OperatorChecker ExprChecker::operators() const {
-  return {diagnostics, checkContext.defersFailures,
-          !symbols.empty() && symbols.back().kind == DataSymbol::Kind::Quantified};
+OperatorChecker ExprChecker::operatorChecker() const {
+  return {diagnostics, checkContext.defersFailuresToRunTime,
+          !symbolsInScope.empty() && symbolsInScope.back().kind == DataSymbol::Kind::QuantifierIndex};
 }
 
-void ExprChecker::checkUnused(function_ref<void()> run) {
-  append_range(analyzer.unusedMistakes, attempt(run));
+void ExprChecker::checkAsUnusedCode(function_ref<void()> run) {
+  append_range(analyzer.errorsInUnusedCode, checkTentatively(run));
 }
 
-std::vector<Diagnostic> ExprChecker::attempt(function_ref<void()> run) {
+std::vector<Diagnostic> ExprChecker::checkTentatively(function_ref<void()> run) {
   ScopeGuard region(*this);
-  checkContext.defersFailures = checkContext.isUnused = true;
+  checkContext.defersFailuresToRunTime = checkContext.isResultDiscarded = true;
   size_t mark = diagnostics.all().size();
   run();
   return diagnostics.takeSince(mark);
 }
 
 ExprRef ExprChecker::promotedToInt(const ExprRef &e) const {
-  return e && (e->type == DataType::boolean() || analyzer.isEnumOfC(e->type)) ? withSourceRange(ordinalOf(e), e->range)
-                                                                              : e;
+  return e && (e->type == DataType::boolean() || analyzer.isCStyleEnum(e->type))
+             ? withSourceRange(ordinalOf(e), e->range)
+             : e;
 }
 
-ExprRef ExprChecker::asCondition(const ExprRef &e) const {
-  if (!e || (e->type != DataType() && !e->type.is(DataType::Kind::Bits) && !analyzer.isEnumOfC(e->type)))
+ExprRef ExprChecker::intToCondition(const ExprRef &e) const {
+  if (!e || (e->type != DataType() && !e->type.is(DataType::Kind::Bits) && !analyzer.isCStyleEnum(e->type)))
     return e;
-  return ir::binary(Op::NotEqual, e, ir::leastOf(e->type), e->range);
+  return ir::binary(Op::NotEqual, e, ir::literalNearestZero(e->type), e->range);
 }
 
 ExprRef ExprChecker::checkAs(const ast::Expr &e, DataType wanted, const Twine &what) {
   ExprRef value = check(e, wanted);
-  return operators().convert(wanted == DataType::boolean()      ? asCondition(value)
-                             : wanted.valueType() == DataType() ? promotedToInt(value)
-                                                                : value,
-                             wanted, what);
+  return operatorChecker().convert(wanted == DataType::boolean()      ? intToCondition(value)
+                                   : wanted.valueType() == DataType() ? promotedToInt(value)
+                                                                      : value,
+                                   wanted, what);
 }
 
-ExprRef ExprChecker::condition(const ast::Expr &e, const Twine &what) {
-  return operators().convert(asCondition(check(e)), DataType::boolean(), what, /*isNeeded=*/true);
+ExprRef ExprChecker::checkAsCondition(const ast::Expr &e, const Twine &what) {
+  return operatorChecker().convert(intToCondition(check(e)), DataType::boolean(), what, /*isNeeded=*/true);
 }
 
-std::optional<DynamicAPInt> ExprChecker::constant(const ast::Expr &e, const Twine &what) {
-  ExprRef value = operators().convert(promotedToInt(check(e)), DataType(), what, /*isNeeded=*/true);
+std::optional<DynamicAPInt> ExprChecker::checkConstantInteger(const ast::Expr &e, const Twine &what) {
+  ExprRef value = operatorChecker().convert(promotedToInt(check(e)), DataType(), what, /*isNeeded=*/true);
   if (ir::ConstantRef known = value ? computeConstant(*value) : nullptr) {
     checkUnsetLocals(value, diagnostics);
     return known->front().numerator;
   }
   if (value && analyzer.parametric)
-    analyzer.parametric->declineDependent(e.range, what);
+    analyzer.parametric->declineAsDependentOnN(e.range, what);
   else if (value)
-    operators().reject(e.range, what + " must be known when the model is compiled",
-                       "use numbers, constants and parameters");
+    operatorChecker().reject(e.range, what + " must be known when the model is compiled",
+                             "use numbers, constants and parameters");
   return std::nullopt;
 }
 
 /// Visits the constants in a value that do not fit their type.
-static void forEachMisfit(const ExprRef &value, DataType type, function_ref<void(const ir::Expr &, DataType)> visit) {
+static void forEachOutOfRangeConstant(const ExprRef &value, DataType type,
+                                      function_ref<void(const ir::Expr &, DataType)> visit) {
   if (value->op == Op::Aggregate || value->op == Op::Fill)
     for (auto [part, operand] : enumerate(value->operands))
-      forEachMisfit(operand, type.part(part), visit);
-  else if (type.isScalar() && value->constant && !type.holds(*value->constant))
+      forEachOutOfRangeConstant(operand, type.part(part), visit);
+  else if (type.isScalar() && value->constant && !type.containsValue(*value->constant))
     visit(*value, type);
 }
 
-void ExprChecker::warnOutside(const ExprRef &value, DataType type) {
-  if (value && !checkContext.isInChoose)
-    forEachMisfit(value, type, [&](const ir::Expr &part, DataType range) {
+void ExprChecker::warnIfOutOfRange(const ExprRef &value, DataType type) {
+  if (value && !checkContext.mayDependOnChosenValue)
+    forEachOutOfRangeConstant(value, type, [&](const ir::Expr &part, DataType range) {
       diagnostics.warning(Warning::OutOfRange, part.range,
-                          "the value " + printInteger(part.number()) + " is outside of " + range.name() +
+                          "the value " + printInteger(part.constantInteger()) + " is outside of " + range.name() +
                               ": this goes to ERROR");
     });
 }
 
-ir::ConstantRef ExprChecker::initialValue(const ExprRef &value, DataType type, const ast::Declarator &item,
-                                          const Twine &otherwise) {
+ir::ConstantRef ExprChecker::constantInitialValue(const ExprRef &value, DataType type, const ast::Declarator &item,
+                                                  const Twine &otherwise) {
   std::string subject = "the initial value of '" + item.name.name.str() + "'";
   ir::ConstantRef known = computeConstant(*value);
   if (known)
     checkUnsetLocals(value, diagnostics);
   else
-    operators().reject(item.initial->range, subject + " has to be a constant", otherwise);
-  if (!known || type.holds(*known))
+    operatorChecker().reject(item.initial->range, subject + " has to be a constant", otherwise);
+  if (!known || type.containsValue(*known))
     return known;
   std::vector<std::pair<SMRange, DataType>> misfits;
-  forEachMisfit(value, type, [&](const ir::Expr &part, DataType range) { misfits.emplace_back(part.range, range); });
+  forEachOutOfRangeConstant(value, type,
+                            [&](const ir::Expr &part, DataType range) { misfits.emplace_back(part.range, range); });
   misfits.emplace_back(value->range, type);
   diagnostics.error(misfits.front().first, subject + " is outside of its range " + misfits.front().second.name());
   return nullptr;
@@ -126,31 +129,32 @@ static size_t braceDepthOf(DataType type) {
   return type.isScalar() || type.isUnion() ? 0 : 1 + braceDepthOf(type.isContainer() ? type.element() : type.part(0));
 }
 
-/// If a value of this type begins with a container, option or union, returns how many levels of braces a `{}` or `none` in that position replaces. For a list of scalars, that is 1.
-static std::optional<size_t> depthOfEmpty(DataType type) {
+/// If a value of this type begins with a container, option or union, returns how many levels of braces a `{}` or `none`
+/// in that position replaces. For a list of scalars, that is 1.
+static std::optional<size_t> braceDepthOfEmptyValue(DataType type) {
   if (type.isScalar())
     return std::nullopt;
-  return type.isContainer() || type.hasVariants() ? braceDepthOf(type) : depthOfEmpty(type.part(0));
+  return type.isContainer() || type.hasVariants() ? braceDepthOf(type) : braceDepthOfEmptyValue(type.part(0));
 }
 
-static bool isLeastOf(DataType type, const ir::Expr &value) {
-  return value.constant && *value.constant == type.leastValue();
+static bool isLeastValueOf(DataType type, const ir::Expr &value) {
+  return value.constant && *value.constant == type.valueNearestZero();
 }
 
 /// Rejects an array initializer such as `= {true}`. It sets only the first element, but looks as if it set all, as `=
 /// {false}` does.
-static void refuseSingleElement(const ast::Expr &written, const ir::Expr &value, DataType array,
-                                DiagnosticEngine &diagnostics) {
+static void refuseOneElementInitializer(const ast::Expr &written, const ir::Expr &value, DataType array,
+                                        DiagnosticEngine &diagnostics) {
   const auto *list = dyn_cast<ast::ListExpr>(&written);
-  if (list && list->items.size() == 1 && array.size() > 1 && !isLeastOf(array, value))
+  if (list && list->items.size() == 1 && array.size() > 1 && !isLeastValueOf(array, value))
     diagnostics
         .refuse(Warning::ShortInitializer, written.range,
                 "only the first of the " + Twine(array.size()) + " elements gets this value, and the others get " +
-                    textOf(array.element(), array.element().leastValue()))
+                    textOf(array.element(), array.element().valueNearestZero()))
         .note("without the outer braces, all elements get it; to set only the first, write the second one too");
 }
 
-ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef name) {
+ExprRef ExprChecker::checkInitializer(const ast::Expr &e, DataType wanted, StringRef name) {
   size_t depth = 0;
   const ast::Expr *first = &e;
   while (needsExpectedType(*first) && !isa<ast::ContainerExpr>(first) &&
@@ -159,11 +163,11 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
     first = subexpressionsOf(*first)[isa<ast::ConditionalExpr>(first) ? 1 : 0];
   }
   if (isa<ast::ListExpr>(first))
-    depth += depthOfEmpty(wanted).value_or(braceDepthOf(wanted));
-  else if (labelOf(*first) == "none" && analyzer.enumerationsWith("none").empty())
-    depth += depthOfEmpty(wanted).value_or(0);
+    depth += braceDepthOfEmptyValue(wanted).value_or(braceDepthOf(wanted));
+  else if (labelDenotedBy(*first) == "none" && analyzer.enumerationsWithMember("none").empty())
+    depth += braceDepthOfEmptyValue(wanted).value_or(0);
   if (wanted.isArray() && !needsExpectedType(*first))
-    attempt([&] {
+    checkTentatively([&] {
       ExprRef value = check(*first);
       depth += value ? braceDepthOf(value->type) : 0;
     });
@@ -171,16 +175,16 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
     SaveAndRestore mayBeShort(checkContext.isInInitializer, true);
     ExprRef value = checkAs(e, wanted, "variable '" + name + "'");
     if (value && wanted.isArray())
-      refuseSingleElement(e, *value, wanted, diagnostics);
+      refuseOneElementInitializer(e, *value, wanted, diagnostics);
     return value;
   }
-  size_t padded = paddedArrays, mark = diagnostics.all().size();
-  ExprRef element = initializer(e, wanted.element(), name);
+  size_t padded = paddedInitializerCount, mark = diagnostics.all().size();
+  ExprRef element = checkInitializer(e, wanted.element(), name);
   // Reject a short list as the value of every row, since C would apply it only to the first row.
-  if (element && depth > 0 && paddedArrays != padded && !isLeastOf(wanted.element(), *element)) {
+  if (element && depth > 0 && paddedInitializerCount != padded && !isLeastValueOf(wanted.element(), *element)) {
     diagnostics.takeSince(mark); // Drop any error about the list as a single row.
-    return operators().reject(e.range, "this list is too short to stand for each element of '" + name + "'",
-                              "write each row in braces of its own, as in `{{1}, {2}}`");
+    return operatorChecker().reject(e.range, "this list is too short to stand for each element of '" + name + "'",
+                                    "write each row in braces of its own, as in `{{1}, {2}}`");
   }
   return element ? ir::make({Op::Fill, wanted, {element}, e.range}) : nullptr;
 }
@@ -201,7 +205,7 @@ static DynamicAPInt parseDigits(StringRef digits, unsigned radix) {
 ExprRef ExprChecker::checkNumeral(StringRef spelling, SMRange range) {
   constexpr size_t MaxDigits = 100000;
   if (spelling.size() > MaxDigits)
-    return operators().reject(range, "this number has more than " + Twine(MaxDigits) + " digits");
+    return operatorChecker().reject(range, "this number has more than " + Twine(MaxDigits) + " digits");
   if (auto [whole, digits] = spelling.split('.'); whole != spelling)
     return ir::literal(
         DataType::real(),
@@ -211,101 +215,105 @@ ExprRef ExprChecker::checkNumeral(StringRef spelling, SMRange range) {
   return ir::number(parseDigits(spelling, radix), range);
 }
 
-ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
+ExprRef ExprChecker::checkContainerLiteral(const ast::ListExpr &e, DataType type) {
   std::vector<ExprRef> members;
   for (const ast::Expr *item : e.items) {
     ExprRef value = members.emplace_back(
         checkAs(*item, type.element(), type.isList() ? "an element of this list" : "a member of this set"));
     if (!value)
       return nullptr;
-    if (value->constant && !type.element().holds(*value->constant) && !checkContext.defersFailures)
-      return operators().reject(item->range, "a " + type.name() + " cannot hold this value");
+    if (value->constant && !type.element().containsValue(*value->constant) && !checkContext.defersFailuresToRunTime)
+      return operatorChecker().reject(item->range, "a " + type.name() + " cannot hold this value");
   }
-  if (type.isSequence() && members.size() > ir::MaxElements)
-    return operators().reject(e.range, "a " + type.name() + " cannot hold so many values");
+  if (type.isSequence() && members.size() > ir::MaxLiteralElements)
+    return operatorChecker().reject(e.range, "a " + type.name() + " cannot hold so many values");
   if (type.isSequence())
     type = type.isList() ? DataType::list(type.element(), members.size())
                          : DataType::sortedSet(type.element(), members.size());
   return ir::make({Op::SetOf, type, std::move(members), e.range});
 }
 
-ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
+ExprRef ExprChecker::checkBraceLiteral(const ast::ListExpr &e, ExpectedType expected) {
   if (expected && e.items.empty()) {
     // With a symbolic N, the expected `int` may be a range in the concrete model, which would give `{}` another value.
     if (analyzer.parametric && expected == DataType() && !checkContext.isInInitializer)
-      analyzer.parametric->declineDependent(e.range, "the type of this `{}`");
-    if (emptyValues)
-      (*emptyValues)[&e] = textOf(*expected, expected->leastValue());
-    return withSourceRange(ir::leastOf(*expected), e.range);
+      analyzer.parametric->declineAsDependentOnN(e.range, "the type of this `{}`");
+    if (valueTextOfEmptyBraces)
+      (*valueTextOfEmptyBraces)[&e] = textOf(*expected, expected->valueNearestZero());
+    return withSourceRange(ir::literalNearestZero(*expected), e.range);
   }
   expected = unwrapOptionType(expected);
   if (expected && expected->isUnion())
-    return operators().reject(e.range, "a value of '" + expected->name() + "' needs its tag",
-                              "write it in front, as in `" + expected->part(0).members().front() + "{…}`");
+    return operatorChecker().reject(e.range, "a value of '" + expected->name() + "' needs its tag",
+                                    "write it in front, as in `" + expected->part(0).memberNames().front() + "{…}`");
   if (!expected || expected->isScalar())
-    return operators().reject(e.range, "values in braces are a record or an array, and " +
-                                           (expected ? "a value of type " + expected->name() : "none") +
-                                           " is expected here");
+    return operatorChecker().reject(e.range, "values in braces are a record or an array, and " +
+                                                 (expected ? "a value of type " + expected->name() : "none") +
+                                                 " is expected here");
   DataType type = *expected;
   if (type.isContainer())
-    return setOf(e, type);
+    return checkContainerLiteral(e, type);
   if (type.isArray() && e.items.size() < type.size() && checkContext.isInInitializer)
     return checkShortInitializer(e, type);
   std::vector<ExprRef> parts;
-  return checkParts(type, e.items, e.range, parts) ? ir::make({Op::Aggregate, type, std::move(parts), e.range})
-                                                   : nullptr;
+  return checkAggregateItems(type, e.items, e.range, parts) ? ir::make({Op::Aggregate, type, std::move(parts), e.range})
+                                                            : nullptr;
 }
 
-/// Checks one item in braces. If the item is a list or a sorted set, its range check happens here, because such a container cannot represent out-of-range values. Numbers are range-checked later, when they are stored.
+/// Checks one item in braces. If the item is a list or a sorted set, its range check happens here, because such a
+/// container cannot represent out-of-range values. Numbers are range-checked later, when they are stored.
 ExprRef ExprChecker::checkItemInBraces(const ast::Expr &e, DataType wanted, const Twine &what) {
   if (!unwrapOptionType(wanted)->isSequence())
     return checkAs(e, wanted, what);
-  ExprRef written = check(e, wanted), value = operators().convert(written, wanted, what);
+  ExprRef written = check(e, wanted), value = operatorChecker().convert(written, wanted, what);
   // A constant initializer is checked as a whole, which gives a better message.
   if (!value || ir::commonType(written->type, wanted) == wanted ||
-      (value->constant && (checkContext.isInInitializer || wanted.holds(*value->constant))))
+      (value->constant && (checkContext.isInInitializer || wanted.containsValue(*value->constant))))
     return value;
   return elementOf(ir::make({Op::SetOf, DataType::list(wanted, 1), {value}, e.range}), ir::number(0));
 }
 
-/// Checks an array initializer with too few elements. As in C, the missing elements are zero, or the value nearest to zero if their range excludes it.
+/// Checks an array initializer with too few elements. As in C, the missing elements are zero, or the value nearest to
+/// zero if their range excludes it.
 ExprRef ExprChecker::checkShortInitializer(const ast::ListExpr &e, DataType array) {
   std::vector<ExprRef> elements;
   for (const ast::Expr *item : e.items)
     if (!elements.emplace_back(checkItemInBraces(*item, array.element(), "an element")))
       return nullptr;
-  ++paddedArrays;
-  elements.resize(array.size(), ir::leastOf(array.element()));
+  ++paddedInitializerCount;
+  elements.resize(array.size(), ir::literalNearestZero(array.element()));
   return ir::make({Op::Aggregate, array, std::move(elements), e.range});
 }
 
-bool ExprChecker::checkParts(DataType type, ArrayRef<const ast::Expr *> items, SMRange range,
-                             std::vector<ExprRef> &parts) {
+bool ExprChecker::checkAggregateItems(DataType type, ArrayRef<const ast::Expr *> items, SMRange range,
+                                      std::vector<ExprRef> &parts) {
   if (type.hasFields() && items.size() < type.partCount())
-    diagnostics.error(range, "the member '" + type.members()[items.size()] + "' of '" + type.name() + "' is missing")
+    diagnostics
+        .error(range, "the member '" + type.memberNames()[items.size()] + "' of '" + type.name() + "' is missing")
         .note("list all members, or write `{}` to set them all to zero");
   else if (items.size() != type.partCount())
-    operators().reject(range,
-                       "'" + type.name() + "' has " + Twine(type.partCount()) +
-                           (type.isArray() ? " elements" : " members") + ", and this has " + Twine(items.size()),
-                       type.isArray() && items.size() == 1 ? "only an initializer can leave elements out" : "");
+    operatorChecker().reject(range,
+                             "'" + type.name() + "' has " + Twine(type.partCount()) +
+                                 (type.isArray() ? " elements" : " members") + ", and this has " + Twine(items.size()),
+                             type.isArray() && items.size() == 1 ? "only an initializer can leave elements out" : "");
   return items.size() == type.partCount() && all_of(seq(type.partCount()), [&](uint32_t i) {
            return parts.emplace_back(checkItemInBraces(
-                      *items[i], type.part(i), type.isArray() ? "an element" : "member '" + type.members()[i] + "'")) !=
-                  nullptr;
+                      *items[i], type.part(i),
+                      type.isArray() ? "an element" : "member '" + type.memberNames()[i] + "'")) != nullptr;
          });
 }
 
 ExprRef ExprChecker::checkConversion(const ast::CallExpr &e) {
   if (e.arguments.size() != 1)
-    return operators().reject(e.callee.range, "the conversion '" + e.callee.name + "' takes one value");
-  Expected wanted = e.width                  ? analyzer.resolveBits(*e.width, *this)
-                    : e.callee.name == "int" ? DataType()
-                                             : DataType::real();
+    return operatorChecker().reject(e.callee.range, "the conversion '" + e.callee.name + "' takes one value");
+  ExpectedType wanted = e.width                  ? analyzer.resolveBitsType(*e.width, *this)
+                        : e.callee.name == "int" ? DataType()
+                                                 : DataType::real();
   const ast::Expr &operand = *e.arguments.front();
-  return wanted ? operators().cast(check(operand, labelOf(operand) ? Expected(DataType()) : std::nullopt), *wanted,
-                                   e.range)
-                : nullptr;
+  return wanted
+             ? operatorChecker().cast(check(operand, labelDenotedBy(operand) ? ExpectedType(DataType()) : std::nullopt),
+                                      *wanted, e.range)
+             : nullptr;
 }
 
 bool ExprChecker::needsExpectedType(const ast::Expr &e) const {
@@ -314,8 +322,8 @@ bool ExprChecker::needsExpectedType(const ast::Expr &e) const {
   if (const auto *arms = dyn_cast<ast::ConditionalExpr>(&e))
     return needsExpectedType(*arms->whenTrue) && needsExpectedType(*arms->whenFalse);
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
-    const DataSymbol *symbol = findValue(name->name);
-    return !isDataOnly(e) && labelOf(e) && !(symbol && symbol->value);
+    const DataSymbol *symbol = findValueSymbol(name->name);
+    return !hasNonFspOperator(e) && labelDenotedBy(e) && !(symbol && symbol->value);
   }
   if (const auto *value = dyn_cast<ast::ContainerExpr>(&e))
     return value->form == ast::ContainerExpr::Form::Tagged;
@@ -332,13 +340,15 @@ static bool hasBraces(const ast::Expr &e) {
 
 /// Checks two operands that must get the same type. `chooses` is the condition of a `?:`, if they are its arms.
 std::pair<ExprRef, ExprRef> ExprChecker::checkOperandPair(const ast::Expr &first, const ast::Expr &second,
-                                                          Expected expected, const ExprRef &chooses) {
-  auto checkArm = [&](const ast::Expr &e, Expected wanted) {
+                                                          ExpectedType expected, const ExprRef &chooses) {
+  auto checkArm = [&](const ast::Expr &e, ExpectedType wanted) {
     ScopeGuard region(*this);
-    checkContext.defersFailures |= chooses && chooses->isConstantBool(&e != &first);
+    checkContext.defersFailuresToRunTime |= chooses && chooses->isConstantBool(&e != &first);
     return check(e, wanted);
   };
-  auto isShared = [&](const ast::Expr &e) { return isa<ast::NameExpr>(e) && findShared(cast<ast::NameExpr>(e).name); };
+  auto isShared = [&](const ast::Expr &e) {
+    return isa<ast::NameExpr>(e) && findSharedVariable(cast<ast::NameExpr>(e).name);
+  };
   bool isNone = isa<ast::NameExpr>(second) && cast<ast::NameExpr>(second).name == "none" && !variableNamed("none");
   bool isReversed = !(expected && chooses) && needsExpectedType(first) && !isNone &&
                     (!needsExpectedType(second) || (isShared(second) && !isShared(first)));
@@ -348,7 +358,7 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkOperandPair(const ast::Expr &first
                   : needsExpectedType(later) ? nullptr
                                              : check(later);
   if (other && one && !expected &&
-      (refusesAmbiguousEmpty(later, earlier, *one) || refusesAmbiguousEmpty(earlier, later, *other)))
+      (refusesBracesBetweenTypes(later, earlier, *one) || refusesBracesBetweenTypes(earlier, later, *other)))
     return {};
   // Check the first operand again, so that the braces in `(s | {k}) == t` get the same capacity as in `t == (s | {k})`.
   if (other && one && !expected && one->type != other->type && one->type.isContainer() && other->type.isContainer() &&
@@ -360,22 +370,22 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkOperandPair(const ast::Expr &first
 /// Checks `&&`, `||` or `==>`. Within a quantifier, an operand that a constant makes unreachable need not be valid, as
 /// in `i == N-1 || t[i+1].x`.
 ExprRef ExprChecker::checkLogicalOperator(const ast::BinaryExpr &e) {
-  ExprRef a = e.premise ? condition(*e.premise, "the left side of `==>`") : asCondition(check(*e.lhs));
+  ExprRef a = e.premise ? checkAsCondition(*e.premise, "the left side of `==>`") : intToCondition(check(*e.lhs));
   if (a && e.premise)
-    a = operators().unary(ast::UnaryOperator::Not, a, a->range);
+    a = operatorChecker().unary(ast::UnaryOperator::Not, a, a->range);
   bool isDecided = a && a->type == DataType::boolean() && a->isConstantBool(e.op == ast::BinaryOperator::Or);
-  if (isDecided && operators().isLazy) {
-    checkUnused([&] { check(*e.rhs); });
+  if (isDecided && operatorChecker().skipsRuledOutOperands) {
+    checkAsUnusedCode([&] { check(*e.rhs); });
     return a;
   }
   ScopeGuard region(*this);
-  checkContext.defersFailures |= alwaysEvaluatesTo(e.op == ast::BinaryOperator::Or, a);
+  checkContext.defersFailuresToRunTime |= alwaysEvaluatesTo(e.op == ast::BinaryOperator::Or, a);
   if (e.premise)
-    return operators().binary(e.op, e.opRange, a, condition(*e.rhs, "the right side of `==>`"));
+    return operatorChecker().binary(e.op, e.opRange, a, checkAsCondition(*e.rhs, "the right side of `==>`"));
   ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type)
               : a || !needsExpectedType(*e.rhs)   ? check(*e.rhs)
                                                   : nullptr;
-  return operators().binary(e.op, e.opRange, a, asCondition(b));
+  return operatorChecker().binary(e.op, e.opRange, a, intToCondition(b));
 }
 
 /// Checks `x in {a, b}` as `x == a || x == b`, which needs no set type.
@@ -388,48 +398,53 @@ ExprRef ExprChecker::checkInLiteralSet(const ast::BinaryExpr &e) {
   if (!value)
     return nullptr;
   ir::VariableRef sought = ir::newVariable("sought", value->type, ir::Storage::Bound);
-  std::vector<ExprRef> tests{ir::truth(false)};
+  std::vector<ExprRef> tests{ir::boolLiteral(false)};
   for (const ast::Expr *item : items) {
     ExprRef listed = check(*item, typeFromNeighbor(*item, *e.lhs, value));
-    if (!listed || refusesAmbiguousEmpty(*item, *e.lhs, *value) || refusesAmbiguousEmpty(*e.lhs, *item, *listed))
+    if (!listed || refusesBracesBetweenTypes(*item, *e.lhs, *value) ||
+        refusesBracesBetweenTypes(*e.lhs, *item, *listed))
       return nullptr;
-    if (ExprRef wider = widenedToInt(*item, listed, analyzer))
+    if (ExprRef wider = bracesWidenedToInt(*item, listed, analyzer))
       listed = wider;
-    if (!tests.emplace_back(operators().binary(ast::BinaryOperator::Equal, item->range, use(sought), listed)))
+    if (!tests.emplace_back(
+            operatorChecker().binary(ast::BinaryOperator::Equal, item->range, variableExpr(sought), listed)))
       return nullptr;
   }
-  return let(sought, value,
-             ir::joinAll(tests, [](const ExprRef &a, const ExprRef &b) { return ir::binary(Op::BitOr, a, b); }));
+  return let(sought, value, ir::joinAsBalancedTree(tests, [](const ExprRef &a, const ExprRef &b) {
+               return ir::binary(Op::BitOr, a, b);
+             }));
 }
 
 ExprRef ExprChecker::checkMembership(const ast::BinaryExpr &e) {
   if (isa<ast::ListExpr>(e.rhs))
     return checkInLiteralSet(e);
-  ExprRef value = needsExpectedType(*e.lhs) ? nullptr : check(*e.lhs), set = operators().asSet(check(*e.rhs), "'in'");
+  ExprRef value = needsExpectedType(*e.lhs) ? nullptr : check(*e.lhs),
+          set = operatorChecker().requireSetOrList(check(*e.rhs), "'in'");
   if (!set || (value && refusesAmbiguousBraces(*e.lhs, std::nullopt, set->type.element())))
     return nullptr;
-  return isMember(needsExpectedType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set);
+  return buildMembershipTest(needsExpectedType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set);
 }
 
-ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
+ExprRef ExprChecker::checkBinary(const ast::BinaryExpr &e, ExpectedType expected) {
   if (e.op == ast::BinaryOperator::And || e.op == ast::BinaryOperator::Or)
     return checkLogicalOperator(e);
   if (e.op == ast::BinaryOperator::In)
     return checkMembership(e);
   if (e.overSets) {
     ExprRef beside;
-    attempt([&] { beside = check(e.besideComparison()); });
+    checkTentatively([&] { beside = check(e.besideComparison()); });
     if (beside ? beside->type.isContainer() : isa<ast::ListExpr>(e.besideComparison()))
-      return binary(*e.overSets, expected);
+      return checkBinary(*e.overSets, expected);
   }
   expected = unwrapOptionType(expected);
   auto [a, b] = checkOperandPair(*e.lhs, *e.rhs, expected && expected->isContainer() ? expected : std::nullopt);
-  // Convert a bool to a number only in arithmetic and in `==` or `!=` with 0 or 1. C would also convert in `0 <= x <= 3` and `x & 1 == 0`, which are nearly always mistakes.
+  // Convert a bool to a number only in arithmetic and in `==` or `!=` with 0 or 1. C would also convert in `0 <= x <=
+  // 3` and `x & 1 == 0`, which are nearly always mistakes.
   auto countsAsNumber = [&](const ExprRef &own, const ExprRef &other) {
     bool isEquality = e.op == ast::BinaryOperator::Equal || e.op == ast::BinaryOperator::NotEqual;
     return e.op >= ast::BinaryOperator::Add ||
-           (other->type == DataType() &&
-            (own->type.isEnum() || (isEquality && other->constant && staysWithin(*other, DataType::positions(2)))));
+           (other->type == DataType() && (own->type.isEnum() || (isEquality && other->constant &&
+                                                                 isKnownToFit(*other, DataType::zeroBasedRange(2)))));
   };
   if (a && b)
     std::tie(a, b) =
@@ -437,35 +452,38 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
   return applyBinary(e, a, b);
 }
 
-ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
-  ExprRef chooses = condition(*e.condition, "what stands before '?'");
+ExprRef ExprChecker::checkConditionalExpr(const ast::ConditionalExpr &e, ExpectedType expected) {
+  ExprRef chooses = checkAsCondition(*e.condition, "what stands before '?'");
   const ast::Expr &chosen = chooses && chooses->isConstantBool(true) ? *e.whenTrue : *e.whenFalse;
-  if (!chooses || !chooses->constant || !operators().isLazy || (!expected && needsExpectedType(chosen))) {
+  if (!chooses || !chooses->constant || !operatorChecker().skipsRuledOutOperands ||
+      (!expected && needsExpectedType(chosen))) {
     auto [whenTrue, whenFalse] = checkOperandPair(*e.whenTrue, *e.whenFalse, expected, chooses);
-    return operators().conditional(chooses, whenTrue, whenFalse, e.range);
+    return operatorChecker().conditional(chooses, whenTrue, whenFalse, e.range);
   }
-  // The condition is constant for this value of a quantifier's index, so the unselected arm need not be valid. If that arm is valid, the result gets the common type of both arms.
+  // The condition is constant for this value of a quantifier's index, so the unselected arm need not be valid. If that
+  // arm is valid, the result gets the common type of both arms.
   ExprRef value = check(chosen, expected), other;
   const ast::Expr &unused = &chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue;
-  checkUnused([&] { other = check(unused, value ? typeFromNeighbor(unused, chosen, value, expected) : expected); });
+  checkAsUnusedCode(
+      [&] { other = check(unused, value ? typeFromNeighbor(unused, chosen, value, expected) : expected); });
   ExprRef both;
-  attempt([&] { both = operators().conditional(ir::truth(true), value, other, e.range); });
+  checkTentatively([&] { both = operatorChecker().conditional(ir::boolLiteral(true), value, other, e.range); });
   return both ? both->operands[1] : value;
 }
 
 /// Whether the braces directly inside an expression are parts of its value, as opposed to operands or arguments.
-static bool isMadeOfItsLists(const ast::Expr &e) {
+static bool bracesArePartsOfValue(const ast::Expr &e) {
   const auto *container = dyn_cast<ast::ContainerExpr>(&e);
   return container ? container->form == ast::ContainerExpr::Form::Tagged
                    : isa<ast::ListExpr, ast::ParenExpr, ast::ConditionalExpr>(e);
 }
 
-ExprRef ExprChecker::check(const ast::Expr &e, Expected expected) {
-  SaveAndRestore mayBeShort(checkContext.isInInitializer, checkContext.isInInitializer && isMadeOfItsLists(e));
-  return analyzer.recorder.expression(e, checkByKind(e, expected));
+ExprRef ExprChecker::check(const ast::Expr &e, ExpectedType expected) {
+  SaveAndRestore mayBeShort(checkContext.isInInitializer, checkContext.isInInitializer && bracesArePartsOfValue(e));
+  return analyzer.recorder.recordExpression(e, checkByKind(e, expected));
 }
 
-ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
+ExprRef ExprChecker::checkByKind(const ast::Expr &e, ExpectedType expected) {
   switch (e.kind()) {
   case ast::Expr::Kind::Integer:
     return checkNumeral(cast<ast::IntegerExpr>(e).spelling, e.range);
@@ -474,38 +492,41 @@ ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
   case ast::Expr::Kind::Paren:
     return check(*cast<ast::ParenExpr>(e).inner, expected);
   case ast::Expr::Kind::Name:
-    return named(cast<ast::NameExpr>(e), expected);
+    return checkNameExpr(cast<ast::NameExpr>(e), expected);
   case ast::Expr::Kind::Path:
-    return path(cast<ast::PathExpr>(e));
+    return checkPathExpr(cast<ast::PathExpr>(e));
   case ast::Expr::Kind::Part:
-    return part(cast<ast::PartExpr>(e));
+    return checkPartExpr(cast<ast::PartExpr>(e));
   case ast::Expr::Kind::Call:
-    return call(cast<ast::CallExpr>(e));
+    return checkCall(cast<ast::CallExpr>(e));
   case ast::Expr::Kind::Unary: {
     const auto &unary = cast<ast::UnaryExpr>(e);
     ExprRef operand = check(*unary.operand);
-    return operators().unary(unary.op, unary.op == ast::UnaryOperator::Not ? asCondition(operand) : operand, e.range);
+    return operatorChecker().unary(unary.op, unary.op == ast::UnaryOperator::Not ? intToCondition(operand) : operand,
+                                   e.range);
   }
   case ast::Expr::Kind::Binary: {
-    ExprRef value = binary(cast<ast::BinaryExpr>(e), expected);
+    ExprRef value = checkBinary(cast<ast::BinaryExpr>(e), expected);
     return value ? withSourceRange(value, e.range) : nullptr;
   }
   case ast::Expr::Kind::Conditional:
-    return choice(cast<ast::ConditionalExpr>(e), expected);
+    return checkConditionalExpr(cast<ast::ConditionalExpr>(e), expected);
   case ast::Expr::Kind::Quantifier:
-    return quantifier(cast<ast::QuantifierExpr>(e), expected);
+    return checkQuantifier(cast<ast::QuantifierExpr>(e), expected);
   case ast::Expr::Kind::Container:
-    return container(cast<ast::ContainerExpr>(e), unwrapOptionType(expected));
+    return checkContainerExpr(cast<ast::ContainerExpr>(e), unwrapOptionType(expected));
   case ast::Expr::Kind::List:
-    return list(cast<ast::ListExpr>(e), expected);
+    return checkBraceLiteral(cast<ast::ListExpr>(e), expected);
   case ast::Expr::Kind::LabelConstant:
-    return member(labelOf(e).value_or(""), e.range, labelOf(e) ? unwrapOptionType(expected) : std::nullopt);
+    return checkEnumMember(labelDenotedBy(e).value_or(""), e.range,
+                           labelDenotedBy(e) ? unwrapOptionType(expected) : std::nullopt);
   case ast::Expr::Kind::SetSize:
     if (const ast::LabelSet *set = cast<ast::SetSizeExpr>(e).set; set->kind == ast::LabelSet::Kind::Named)
-      return refusesAmbiguousName(set->name, /*isSize=*/false) ? nullptr : analyzer.sizeOf(cast<ast::SetSizeExpr>(e));
+      return refusesAmbiguousName(set->name, /*isSize=*/false) ? nullptr
+                                                               : analyzer.checkSetSizeExpr(cast<ast::SetSizeExpr>(e));
     [[fallthrough]];
   case ast::Expr::Kind::SetElement:
-    return operators().reject(e.range, "labels and sets are not data: they can stand in indices and guards only");
+    return operatorChecker().reject(e.range, "labels and sets are not data: they can stand in indices and guards only");
   }
   llvm_unreachable("all kinds of expression are covered");
 }

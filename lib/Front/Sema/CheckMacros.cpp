@@ -41,7 +41,7 @@ ExprRef expandMacro(const Expression &body, ArrayRef<ExprRef> arguments, Diagnos
     return nullptr;
   std::vector<ExprRef> formals;
   for (const ExprRef &argument : arguments)
-    formals.push_back(ir::use(ir::newVariable("argument", storedType(*argument), ir::Storage::Bound)));
+    formals.push_back(ir::variableExpr(ir::newVariable("argument", storedType(*argument), ir::Storage::Bound)));
   ExprRef value = expandMacroPart(body, formals, {diagnostics, /*defersFailures=*/true});
   for (size_t i = formals.size(); value && i-- > 0;)
     value = let(formals[i]->variable, arguments[i], value);

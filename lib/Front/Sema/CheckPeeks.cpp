@@ -19,36 +19,39 @@ bool Analyzer::hasUnsharedBuffer(StringRef name) const {
   });
 }
 
-ir::VariableRef Analyzer::mirrorOf(const ast::Identifier &name) {
+ir::VariableRef Analyzer::bufferMirrorVariableOf(const ast::Identifier &name) {
   BufferedChannel &known = bufferedChannels[name.name];
-  if (!known.mirror && known.labels.size() == 1) {
+  if (!known.mirrorVariable && known.declaredLabels.size() == 1) {
     SaveAndRestore indices(scope, Scope());
     SaveAndRestore values(environment, Environment());
-    SaveAndRestore place(order, known.order);
+    SaveAndRestore place(currentSourceOrder, known.sourceOrder);
     size_t mark = diagnostics.all().size();
-    known.mirror = newQueues(*known.labels.front(), known.queue);
+    known.mirrorVariable = newQueueVariable(*known.declaredLabels.front(), known.queueType);
     diagnostics.takeSince(mark); // The declaration is valid, so report the error at the peek instead.
   }
-  if (!known.mirror)
+  if (!known.mirrorVariable)
     diagnostics.error(name.range, "a component can look into buffers only if they are declared like one array")
         .note("their name has no dots, and each index is an enumeration or a range of small numbers that are not "
               "negative, as in `net[0..2][Kind]`");
-  return known.mirror;
+  return known.mirrorVariable;
 }
 
 ir::ExprRef ComponentChecker::peekIntoBuffer(const ast::PathExpr &path, ExprChecker &checker) {
-  ir::VariableRef mirror = analyzer.mirrorOf(path.root);
+  ir::VariableRef mirror = analyzer.bufferMirrorVariableOf(path.root);
   if (!mirror)
     return nullptr;
   const ast::PathStep *member = find_if(path.steps, [](const ast::PathStep &step) { return !step.index; });
-  if (member == path.steps.end() || !findBuiltin(BuiltinWord::Kind::OfBuffer, member->name.name) ||
+  if (member == path.steps.end() || !findBuiltin(BuiltinWord::Kind::BufferMember, member->name.name) ||
       member->name.name == "clear")
-    return checker.operators().reject(path.range, "a component can read only the `length` and `item` of a buffer");
-  if (checker.checkContext.prefix)
-    return checker.operators().reject(path.range, "a function that is called with a prefix cannot look into a buffer",
-                                      "look in the caller, and pass the value");
-  noteShared(mirror, checker.checkContext);
-  return checker.follow(use(mirror, path.root.range), path.steps, path.root.name, path.range, mirror->indexTypes);
+    return checker.operatorChecker().reject(path.range,
+                                            "a component can read only the `length` and `item` of a buffer");
+  if (checker.checkContext.callPrefix)
+    return checker.operatorChecker().reject(path.range,
+                                            "a function that is called with a prefix cannot look into a buffer",
+                                            "look in the caller, and pass the value");
+  recordSharedVariableUse(mirror, checker.checkContext);
+  return checker.applyPathSteps(variableExpr(mirror, path.root.range), path.steps, path.root.name, path.range,
+                                mirror->indexTypes);
 }
 
 static bool changesBuffer(const ir::Stmt &s, const Model &model) {
@@ -59,41 +62,46 @@ static bool changesBuffer(const ir::Stmt &s, const Model &model) {
          });
 }
 
-/// Sets `hasPeekAfterUse` if the statement may read a buffer's contents after a use of a buffer (`isUse`) in the same step. `followsBufferUse` says whether a use may precede the statement. Returns whether a use may have happened by its end.
-static bool findLatePeek(const ir::Stmt &s, bool isBehind, const ComponentModel &component,
-                         function_ref<bool(const ir::Stmt &)> isUse, bool &late) {
+/// Sets `hasPeekAfterUse` if the statement may read a buffer's contents after a use of a buffer (`isUse`) in the same
+/// step. `followsBufferUse` says whether a use may precede the statement. Returns whether a use may have happened by
+/// its end.
+static bool findPeekAfterBufferUse(const ir::Stmt &s, bool followsBufferUse, const ComponentModel &component,
+                                   function_ref<bool(const ir::Stmt &)> isUse, bool &hasPeekAfterUse) {
   using Kind = ir::Stmt::Kind;
   auto isOfMirror = [&](const ir::Variable &variable) {
-    return variable.storage == ir::Storage::Shared && isMirror(component.variable(variable.number));
+    return variable.storage == ir::Storage::Shared && isBufferMirrorColumn(component.variable(variable.firstColumnId));
   };
   bool changes = isUse(s);
-  if (isBehind || (changes && s.kind == Kind::Receive))
-    late |= any_of(expressionsOf(s), [&](const ir::ExprRef &e) { return mentions(*e, isOfMirror); });
-  bool branches = s.kind == Kind::If || s.kind == Kind::Select || s.kind == Kind::Confined;
-  bool isBehindAll = isBehind || changes;
+  if (followsBufferUse || (changes && s.kind == Kind::Receive))
+    hasPeekAfterUse |= any_of(expressionsOf(s), [&](const ir::ExprRef &e) { return mentionsVariable(*e, isOfMirror); });
+  bool branches = s.kind == Kind::If || s.kind == Kind::Select || s.kind == Kind::ConfinedSelect;
+  bool endsAfterBufferUse = followsBufferUse || changes;
   for (const ir::StmtRef &child : s.children)
-    isBehindAll |= findLatePeek(*child, branches ? isBehind : isBehindAll, component, isUse, late);
-  return isBehindAll;
+    endsAfterBufferUse |= findPeekAfterBufferUse(*child, branches ? followsBufferUse : endsAfterBufferUse, component,
+                                                 isUse, hasPeekAfterUse);
+  return endsAfterBufferUse;
 }
 
-std::vector<SMRange> latePeeksOf(const ComponentModel &component, function_ref<bool(const ir::Stmt &)> isUse) {
+std::vector<SMRange> stepsPeekingAfterBufferUse(const ComponentModel &component,
+                                                function_ref<bool(const ir::Stmt &)> isUse) {
   std::vector<SMRange> steps;
   auto visit = [&](const ir::Stmt &s) {
-    bool late = false;
+    bool hasPeekAfterUse = false;
     if (s.isAtomic())
-      findLatePeek(s, false, component, isUse, late);
-    if (late)
+      findPeekAfterBufferUse(s, false, component, isUse, hasPeekAfterUse);
+    if (hasPeekAfterUse)
       steps.push_back(s.range);
   };
-  if (any_of(component.shared, isMirror))
+  if (any_of(component.shared, isBufferMirrorColumn))
     walk(*component.code, {.statement = visit});
   return steps;
 }
 
-void Analyzer::refuseLatePeeks() {
+void Analyzer::refusePeeksAfterBufferUse() {
   DenseSet<const char *> reported;
   for (const ComponentModel &component : model->components)
-    for (SMRange step : latePeeksOf(component, [&](const ir::Stmt &s) { return changesBuffer(s, *model); }))
+    for (SMRange step :
+         stepsPeekingAfterBufferUse(component, [&](const ir::Stmt &s) { return changesBuffer(s, *model); }))
       if (reported.insert(step.Start.getPointer()).second)
         diagnostics.error(step, "this step looks into a buffer after it has used one")
             .note("look first, or in a step of its own, or declare the channels `shared`");

@@ -11,19 +11,19 @@ using namespace llvm;
 
 namespace tenon {
 
-ir::StmtRef StatementChecker::nameOfStep(const ast::AtomicStatement &written) {
-  if (values.checkContext.isInOperation) {
+ir::StmtRef StatementChecker::checkStepName(const ast::AtomicStatement &written) {
+  if (exprChecker.checkContext.isInOperation) {
     diagnostics.error(written.name->range, "an operation is one step, and has its name already")
         .note("leave `step` and this name out");
     return nullptr;
   }
-  std::shared_ptr<ir::Name> name = values.withPrefix(values.nameOf(*written.name));
+  std::shared_ptr<ir::Name> name = exprChecker.withCallPrefix(exprChecker.resolveLabelName(*written.name));
   std::vector<ir::ExprRef> arguments;
   std::vector<DataType> types;
   for (const ast::Expr *argument : written.arguments) {
-    ir::ExprRef value = values.check(*argument);
+    ir::ExprRef value = exprChecker.check(*argument);
     if (value && !value->effects.isPure())
-      value = values.operators().reject(
+      value = exprChecker.operatorChecker().reject(
           argument->range, "an argument of a step is only shown, so it cannot change, choose or wait for anything",
           "do that in the statement of the step, or in a `choose` before it");
     if (!value)
@@ -39,9 +39,9 @@ ir::StmtRef StatementChecker::nameOfStep(const ast::AtomicStatement &written) {
 
 /// Appends numbers that uniquely identify a place: the source position of its variable, and then its members and
 /// indices.
-static void appendIdentity(const ir::Expr &place, const SourceMgr &sources, std::vector<ir::ExprRef> &numbers) {
+static void appendPlaceIdentifier(const ir::Expr &place, const SourceMgr &sources, std::vector<ir::ExprRef> &numbers) {
   if (place.op != ir::Op::Variable) {
-    appendIdentity(place.operand(0), sources, numbers);
+    appendPlaceIdentifier(place.operand(0), sources, numbers);
     return numbers.push_back(place.op == ir::Op::Member ? ir::number(place.field) : place.operands.back());
   }
   SMLoc declaration = place.variable->range.Start;
@@ -51,32 +51,32 @@ static void appendIdentity(const ir::Expr &place, const SourceMgr &sources, std:
     numbers.push_back(ir::number(declaration.getPointer() - sources.getMemoryBuffer(file)->getBufferStart()));
 }
 
-StatementChecker::Flow StatementChecker::fair(const ast::FairStatement &written) {
+StatementChecker::CheckedStatement StatementChecker::checkFairnessStatement(const ast::FairStatement &written) {
   SMRange word(written.range.Start, SMLoc::getFromPointer(written.range.Start.getPointer() + written.word().size()));
-  if (values.checkContext.isInOperation) {
+  if (exprChecker.checkContext.isInOperation) {
     diagnostics.error(word, "an operation runs when it is called, so it has no fairness of its own")
         .note("write `" + written.word() + "` in front of the call");
     return {};
   }
-  ir::Stmt duty{written.isStrong ? Kind::Strong : Kind::Weak, word};
-  for (const DataSymbol &symbol : values.symbols) {
-    bool isParameter =
-        owner && symbol.kind == DataSymbol::Kind::Variable && any_of(owner->formals, [&](const ast::Formal &formal) {
-          return formal.name.range.Start == symbol.name.range.Start;
-        });
-    if (symbol.variable && (isParameter || symbol.kind == DataSymbol::Kind::Chosen))
-      duty.operands.push_back(symbol.value ? symbol.value : ir::use(symbol.variable));
-    else if (symbol.kind == DataSymbol::Kind::Reference && symbol.value && rootOf(*symbol.value))
-      appendIdentity(*symbol.value, diagnostics.sourceManager(), duty.operands);
+  ir::Stmt duty{written.isStrong ? Kind::StrongFairness : Kind::WeakFairness, word};
+  for (const DataSymbol &symbol : exprChecker.symbolsInScope) {
+    bool isParameter = currentFunction && symbol.kind == DataSymbol::Kind::Variable &&
+                       any_of(currentFunction->formals, [&](const ast::Formal &formal) {
+                         return formal.name.range.Start == symbol.name.range.Start;
+                       });
+    if (symbol.variable && (isParameter || symbol.kind == DataSymbol::Kind::ChooseIndex))
+      duty.operands.push_back(symbol.value ? symbol.value : ir::variableExpr(symbol.variable));
+    else if (symbol.kind == DataSymbol::Kind::Reference && symbol.value && rootVariableOf(*symbol.value))
+      appendPlaceIdentifier(*symbol.value, diagnostics.sourceManager(), duty.operands);
   }
-  Flow body = nested(*written.body);
+  CheckedStatement body = checkInNewScope(*written.body);
   if (body.statement)
-    body.statement =
-        withHeadInFirstStep(written.range, ir::make(std::move(duty)), body.statement, values.checkContext.isWithinStep);
+    body.statement = withHeadInFirstStep(written.range, ir::make(std::move(duty)), body.statement,
+                                         exprChecker.checkContext.isWithinStep);
   return body;
 }
 
-bool callsSteps(const ir::Stmt &simple) {
+bool callsFunctionWithSteps(const ir::Stmt &simple) {
   if (simple.isAtomic())
     return false;
   // A call that is a whole statement runs the function's body as separate steps, even if the function only computes.
@@ -86,11 +86,12 @@ bool callsSteps(const ir::Stmt &simple) {
   return isFound;
 }
 
-/// Whether an expression changes a shared variable or a component's own variable, or synchronizes. ir::Effects is too coarse to tell, because it treats every function with a reference parameter as having effects.
+/// Whether an expression changes a shared variable or a component's own variable, or synchronizes. ir::Effects is too
+/// coarse to tell, because it treats every function with a reference parameter as having effects.
 static bool changesState(const ir::Expr &whole) {
   bool isFound = false;
   auto visit = [&](const ir::Stmt &s) {
-    const ir::Variable *changed = s.target ? rootOf(*s.target) : nullptr;
+    const ir::Variable *changed = s.target ? rootVariableOf(*s.target) : nullptr;
     isFound |= s.name || s.isSynchronization() || s.usesQueue() || s.isFairnessMark() ||
                s.kind == ir::Stmt::Kind::Spawn ||
                (changed && (changed->storage == ir::Storage::Shared || changed->storage == ir::Storage::Own));
@@ -101,7 +102,7 @@ static bool changesState(const ir::Expr &whole) {
 
 /// Returns a call in a guard whose function changes the state and may take several steps, or null. Library functions
 /// that return a value take only one step.
-static const ir::Expr *callWithSteps(const ir::Expr &guard) {
+static const ir::Expr *findMultiStepCallInGuard(const ir::Expr &guard) {
   const ir::Expr *found = nullptr;
   auto visit = [&](const ir::Expr &e) {
     if (found || !e.function || !e.function->hasOwnSteps() || e.function->isLibrary)
@@ -116,7 +117,7 @@ static const ir::Expr *callWithSteps(const ir::Expr &guard) {
 
 ir::StmtRef guardedStatement(SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
                              DiagnosticEngine &diagnostics) {
-  if (const ir::Expr *call = callWithSteps(*guard)) {
+  if (const ir::Expr *call = findMultiStepCallInGuard(*guard)) {
     diagnostics
         .error(call->range,
                "a guard is one step, but '" + call->function->name + "' changes the state in steps of its own")
@@ -133,7 +134,7 @@ ir::StmtRef guardedStatement(SMRange range, const ir::ExprRef &guard, const ir::
   return nullptr;
 }
 
-StatementChecker::Flow StatementChecker::checkWhen(const ast::WhenStatement &written) {
+StatementChecker::CheckedStatement StatementChecker::checkWhen(const ast::WhenStatement &written) {
   const ast::Statement &inner = *written.step;
   if (isa<ast::IdleStatement, ast::DeclareStatement>(inner)) {
     bool isIdle = isa<ast::IdleStatement>(inner);
@@ -143,20 +144,21 @@ StatementChecker::Flow StatementChecker::checkWhen(const ast::WhenStatement &wri
         .note(isIdle ? "`idle` comes first: `idle when (…) …`" : "declare the variable before it");
     return {};
   }
-  ExprChecker::ScopeGuard region(values);
-  bool isWithinStep = std::exchange(values.checkContext.isWithinStep, true);
-  ir::ExprRef guard = values.condition(*written.condition, "the condition of 'when'");
-  // Check the guarded statement as if it were outside a step, to learn whether its calls take steps. If they take none, the resulting code is also valid as a part of the guard's step.
-  values.checkContext.isWithinStep = isWithinStep || isa<ast::JumpStatement>(inner);
-  values.checkContext.defersFailures |= alwaysEvaluatesTo(false, guard);
-  Flow body = statement(inner);
+  ExprChecker::ScopeGuard region(exprChecker);
+  bool isWithinStep = std::exchange(exprChecker.checkContext.isWithinStep, true);
+  ir::ExprRef guard = exprChecker.checkAsCondition(*written.condition, "the condition of 'when'");
+  // Check the guarded statement as if it were outside a step, to learn whether its calls take steps. If they take none,
+  // the resulting code is also valid as a part of the guard's step.
+  exprChecker.checkContext.isWithinStep = isWithinStep || isa<ast::JumpStatement>(inner);
+  exprChecker.checkContext.defersFailuresToRunTime |= alwaysEvaluatesTo(false, guard);
+  CheckedStatement body = checkStatement(inner);
   if (!guard || !body.statement)
-    return {nullptr, body.completes};
+    return {nullptr, body.canFallThrough};
   if (isWithinStep)
-    return {ir::atomic(written.range, {assume(guard), body.statement}), body.completes};
-  bool isOneStep = body.statement->isAtomic() ||
-                   (!isa<ast::WhenStatement>(inner) && written.guardsSimpleStatement() && !callsSteps(*body.statement));
-  return {guardedStatement(written.range, guard, body.statement, isOneStep, diagnostics), body.completes};
+    return {ir::atomic(written.range, {assume(guard), body.statement}), body.canFallThrough};
+  bool isOneStep = body.statement->isAtomic() || (!isa<ast::WhenStatement>(inner) && written.guardsSimpleStatement() &&
+                                                  !callsFunctionWithSteps(*body.statement));
+  return {guardedStatement(written.range, guard, body.statement, isOneStep, diagnostics), body.canFallThrough};
 }
 
 } // namespace tenon

@@ -15,140 +15,143 @@ namespace tenon {
 using ir::ExprRef;
 using ir::StmtRef;
 
-static std::string nameOfPlace(const ExprRef &place) {
+static std::string describePlaceForMessage(const ExprRef &place) {
   return (indicesOf(*place).empty() ? "variable '" : "'") + writtenText(place->range).str() + "'";
 }
 
-StmtRef StatementChecker::step(const ast::SimpleStatement &written, SMRange range) {
+StmtRef StatementChecker::checkSimpleStatement(const ast::SimpleStatement &written, SMRange range) {
   using Syntax = ast::SimpleStatement::Kind;
   StringRef root = written.target->parts.front().name;
   if (written.kind == Syntax::Assign || written.kind == Syntax::Step)
-    return assignment(written);
+    return checkAssignment(written);
   if (root == HoleSpelling) { // Give a hole a dummy statement, so that the code around it still gets its types.
     analyzer.diagnostics.error(written.range, "a hole does nothing");
-    return simple(Kind::Assert, written.range, nullptr, ir::truth(true));
+    return simpleStmt(Kind::Assert, written.range, nullptr, ir::boolLiteral(true));
   }
-  bool callsMutex = written.kind == Syntax::Call && written.target->parts.size() > 1 && values.isMutex(root) &&
+  bool callsMutex = written.kind == Syntax::Call && written.target->parts.size() > 1 && exprChecker.isMutex(root) &&
                     is_contained({"lock", "unlock"}, written.target->parts.back().name);
   if (written.kind == Syntax::Call && !callsMutex) {
-    ExprRef call = values.call(*written.target, written.arguments, range, /*needsValue=*/false);
-    return call ? simple(Kind::Evaluate, written.range, nullptr, call) : nullptr;
+    ExprRef call = exprChecker.checkCall(*written.target, written.arguments, range, /*needsValue=*/false);
+    return call ? simpleStmt(Kind::Evaluate, written.range, nullptr, call) : nullptr;
   }
   if (!unit.ports()) {
-    unit.refuseEffect(written.range);
+    unit.refuseSideEffect(written.range);
     return nullptr;
   }
   if (callsMutex)
-    return callMutex(written, range);
-  if (values.isQueue(root))
-    return useQueue(written);
+    return checkLockOrUnlock(written, range);
+  if (exprChecker.isSharedChannel(root))
+    return checkSharedChannelUse(written);
   if (written.kind == Syntax::Label)
-    return action(written);
-  ir::NameRef name = values.withPrefix(values.nameOf(*written.target));
-  return name ? communication(written, name) : nullptr;
+    return checkActionStatement(written);
+  ir::NameRef name = exprChecker.withCallPrefix(exprChecker.resolveLabelName(*written.target));
+  return name ? checkSendOrReceive(written, name) : nullptr;
 }
 
-StmtRef StatementChecker::action(const ast::SimpleStatement &written) {
+StmtRef StatementChecker::checkActionStatement(const ast::SimpleStatement &written) {
   const ast::LabelElement &label = *written.target;
   StringRef root = analyzer.isInLibrary(label.range) ? StringRef() : label.parts.front().name;
-  if (values.isMutex(root))
-    values.refuseMutex(root, label.range, "it has no actions");
-  else if (const ir::Variable *object = values.variableNamed(root);
-           object && (object->isCond || object->type.innermost() == ir::threadType()))
+  if (exprChecker.isMutex(root))
+    exprChecker.reportMutexMisuse(root, label.range, "it has no actions");
+  else if (const ir::Variable *object = exprChecker.variableNamed(root);
+           object && (object->isCond || object->type.innermostElement() == ir::threadType()))
     diagnostics.error(label.range, "'" + root + "' has calls, and no actions")
         .note(object->isCond ? "a call has parentheses: `c.wait(m);`, `c.signal();` or `c.broadcast();`"
                              : "a call has parentheses: `t.join();`");
-  else if (values.find(root) || values.findShared(root))
+  else if (exprChecker.findSymbol(root) || exprChecker.findSharedVariable(root))
     diagnostics.error(label.range, "a variable is no statement").note("an assignment is written `" + root + " = …;`");
   else if (unit.isInComponentScope() && unit.ownFunction(root))
     diagnostics.error(label.range, "'" + root + "' is a function: call it with its arguments, `" + root + "(…);`");
-  else if (ir::NameRef name = values.withPrefix(values.nameOf(label)); name && unit.ports()->checkAction(*name))
+  else if (ir::NameRef name = exprChecker.withCallPrefix(exprChecker.resolveLabelName(label));
+           name && unit.ports()->checkAction(*name))
     return ir::make(ir::Stmt{.kind = Kind::Action, .range = written.range, .name = name});
   return nullptr;
 }
 
-StmtRef StatementChecker::changeMember(const ast::SimpleStatement &written, const ExprRef &set) {
+StmtRef StatementChecker::checkInsertOrRemove(const ast::SimpleStatement &written, const ExprRef &set) {
   DataType type = set->type.element();
-  OperatorChecker operators = values.operators();
+  OperatorChecker operators = exprChecker.operatorChecker();
   bool isList = set->type.isList();
   ExprRef value = isa<ast::ListExpr>(written.value) && type.isScalar()
                       ? operators.reject(written.value->range, "`+=` and `-=` take one member, without braces",
                                          isList ? "for several, write `l = l + {a, b};`"
                                                 : "for several, write `s = s | {a, b};` or `s = s - {a, b};`")
-                      : values.check(*written.value, type);
+                      : exprChecker.check(*written.value, type);
   if (value && ir::commonType(value->type, set->type))
     value = operators.reject(written.value->range,
                              Twine("`+=` and `-=` take one member, and this is a whole ") + (isList ? "list" : "set"),
                              isList ? "write `l = l + m;`" : "write `s = s | t;` or `s = s - t;`");
-  value = operators.convert(value, type, "a member of " + nameOfPlace(set));
+  value = operators.convert(value, type, "a member of " + describePlaceForMessage(set));
   bool adds = written.op == ast::BinaryOperator::Add;
   if (adds)
-    values.warnOutside(value, type);
-  return value ? simple(adds ? Kind::Insert : Kind::Remove, written.range, set, value) : nullptr;
+    exprChecker.warnIfOutOfRange(value, type);
+  return value ? simpleStmt(adds ? Kind::Insert : Kind::Remove, written.range, set, value) : nullptr;
 }
 
-StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
-  ExprRef target = values.place(*written.target);
+StmtRef StatementChecker::checkAssignment(const ast::SimpleStatement &written) {
+  ExprRef target = exprChecker.checkAssignmentTarget(*written.target);
   if (!target) {
     if (written.value && !isa<ast::ListExpr>(written.value))
-      values.check(*written.value);
+      exprChecker.check(*written.value);
     return nullptr;
   }
-  target = written.op ? unwrapped(target) : target;
+  target = written.op ? unwrapOption(target) : target;
   DataType type = storedType(*target);
   if (!written.op) {
-    ExprRef value = values.checkAs(*written.value, type, nameOfPlace(target));
-    values.warnOutside(value, type);
+    ExprRef value = exprChecker.checkAs(*written.value, type, describePlaceForMessage(target));
+    exprChecker.warnIfOutOfRange(value, type);
     return value && checkCopiesNoPrimitive(*value, analyzer.diagnostics) ? assign(target, value, written.range)
                                                                          : nullptr;
   }
   if (type.isContainer() && written.value &&
       (written.op == ast::BinaryOperator::Add || written.op == ast::BinaryOperator::Subtract))
-    return changeMember(written, target);
+    return checkInsertOrRemove(written, target);
   ExprRef operand = written.value
-                        ? values.check(*written.value, type.isContainer() ? std::optional(type) : std::nullopt)
+                        ? exprChecker.check(*written.value, type.isContainer() ? std::optional(type) : std::nullopt)
                         : ir::number(DynamicAPInt(1), written.opRange);
   if (written.op >= ast::BinaryOperator::Add)
-    operand = values.promotedToInt(operand);
+    operand = exprChecker.promotedToInt(operand);
   if (operand && written.op == ast::BinaryOperator::BitAnd)
-    if (ExprRef wider = widenedToInt(*written.value, operand, analyzer))
+    if (ExprRef wider = bracesWidenedToInt(*written.value, operand, analyzer))
       operand = wider;
   if (operand && type.isContainer() && !type.isList() && ir::commonType(operand->type, type))
-    operand = values.operators().convert(
-        operand, type.isSet() ? type : DataType::sortedSet(type.element(), operand->type.size()), nameOfPlace(target));
+    operand = exprChecker.operatorChecker().convert(
+        operand, type.isSet() ? type : DataType::sortedSet(type.element(), operand->type.size()),
+        describePlaceForMessage(target));
   if (operand && written.op == ast::BinaryOperator::BitAnd && operand->op == ir::Op::Convert && type.isSet() &&
-      failsByItself(*operand))
-    operand = fittingMembersOf(operand->operands.front(), type);
-  ExprRef value = values.operators().binary(*written.op, written.opRange, target, operand);
+      operatorMayFail(*operand))
+    operand = membersThatFitFlagSet(operand->operands.front(), type);
+  ExprRef value = exprChecker.operatorChecker().binary(*written.op, written.opRange, target, operand);
   if (!type.isSortedSet())
-    value = values.operators().convert(value, type, nameOfPlace(target));
+    value = exprChecker.operatorChecker().convert(value, type, describePlaceForMessage(target));
   return value ? ir::make({Kind::Update, written.range, {}, {value->operands.back()}, target, value->op}) : nullptr;
 }
 
-StmtRef StatementChecker::withMessage(ir::Stmt use, const ast::SimpleStatement &written, const ChannelModel &channel) {
-  analyzer.recorder.channel(*written.target, channel.range);
+StmtRef StatementChecker::withMessageOperand(ir::Stmt use, const ast::SimpleStatement &written,
+                                             const ChannelModel &channel) {
+  analyzer.recorder.recordChannelUse(*written.target, channel.range);
   if (written.value) {
     ExprRef value =
-        use.operands.emplace_back(values.checkAs(*written.value, channel.type, "channel '" + channel.name + "'"));
-    values.warnOutside(value, channel.type);
+        use.operands.emplace_back(exprChecker.checkAs(*written.value, channel.type, "channel '" + channel.name + "'"));
+    exprChecker.warnIfOutOfRange(value, channel.type);
     return value ? ir::make(std::move(use)) : nullptr;
   }
-  use.target = values.place(*written.place, channel.type);
+  use.target = exprChecker.checkAssignmentTarget(*written.place, channel.type);
   if (!use.target)
     return nullptr;
   if (channel.type.valueType() == use.target->type ||
       (channel.type.isScalar() && use.target->type.isScalar() &&
-       converted(ir::temporary({}, channel.type, {}), use.target->type)))
+       converted(ir::newTemporaryExpr({}, channel.type, {}), use.target->type)))
     return ir::make(std::move(use));
   diagnostics
       .error(use.target->range, "channel '" + channel.name + "' carries values of type " + channel.type.name() +
-                                    ", and " + nameOfPlace(use.target) + " is of type " +
+                                    ", and " + describePlaceForMessage(use.target) + " is of type " +
                                     storedType(*use.target).name())
       .note(channel.range, "the channel is declared here");
   return nullptr;
 }
 
-StmtRef StatementChecker::communication(const ast::SimpleStatement &written, const ir::NameRef &name) {
+StmtRef StatementChecker::checkSendOrReceive(const ast::SimpleStatement &written, const ir::NameRef &name) {
   if (any_of(name->parts, [](const ir::Name::Part &part) { return !part.index && part.labels.size() != 1; })) {
     diagnostics.error(name->range, "a statement communicates on one channel")
         .note("`select { … or … }` chooses between several");
@@ -156,7 +159,8 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
   }
   if (SmallVector<const ChannelModel *, 1> meant = unit.ports()->findChannels(*name); !meant.empty()) {
     const ChannelModel *found = meant.front();
-    ChannelModel channel = *found; // Copy the channel, since checking a call in the message can reallocate Model::channels.
+    ChannelModel channel =
+        *found; // Copy the channel, since checking a call in the message can reallocate Model::channels.
     bool isOutlet = channel.buffer && &analyzer.model->channels[channel.buffer->writes.front()] == found;
     SmallVector<DataType, 1> types;
     for (const ChannelModel *other : meant)
@@ -165,34 +169,38 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
     for (DataType type : types)
       if (type.valueType() != channel.type.valueType())
         channel.type = ir::commonType(channel.type, type).value_or(channel.type);
-    if (any_of(types, [&](DataType type) { return values.refusesAmbiguousBraces(*written.value, type, channel.type); }))
+    if (any_of(types,
+               [&](DataType type) { return exprChecker.refusesAmbiguousBraces(*written.value, type, channel.type); }))
       return nullptr;
     if (!written.value || !isOutlet)
-      return withMessage({.kind = written.value ? Kind::Send : Kind::Receive, .range = written.range, .name = name},
-                         written, channel);
+      return withMessageOperand(
+          {.kind = written.value ? Kind::Send : Kind::Receive, .range = written.range, .name = name}, written, channel);
     diagnostics.error(written.range, "only the buffer writes to '" + channel.name + "'; write to '" +
                                          channel.buffer->declaredName + "'");
     return nullptr;
   }
-  // An unknown channel is not always an error. In possibly unreachable code, the statement fails at run time, like an index out of bounds. In a function that is checked without a caller, a call such as `m.f()` may supply a missing prefix.
+  // An unknown channel is not always an error. In possibly unreachable code, the statement fails at run time, like an
+  // index out of bounds. In a function that is checked without a caller, a call such as `m.f()` may supply a missing
+  // prefix.
   StringRef root = written.target->parts.front().name;
   auto mayBeMeant = [&](const ChannelModel &channel) {
     LabelPath path = analyzer.model->labels->path(channel.label);
-    return values.checkContext.defersFailures
+    return exprChecker.checkContext.defersFailuresToRunTime
                ? root.empty() || is_contained(path, PathPart(root))
-               : values.checkContext.lacksCaller && path.front().text() != root && is_contained(path, PathPart(root));
+               : exprChecker.checkContext.isCheckedWithoutCaller && path.front().text() != root &&
+                     is_contained(path, PathPart(root));
   };
   if (any_of(analyzer.model->channels, mayBeMeant))
     return ir::make(ir::Stmt{.kind = Kind::Send, .range = written.range, .operands = {ir::number(0)}, .name = name});
-  unit.ports()->reportNoChannel(*name, values.find(root) || values.findShared(root));
+  unit.ports()->reportUnknownChannel(*name, exprChecker.findSymbol(root) || exprChecker.findSharedVariable(root));
   if (written.place)
-    values.place(*written.place);
+    exprChecker.checkAssignmentTarget(*written.place);
   else if (!isa<ast::ListExpr>(written.value))
-    values.check(*written.value);
+    exprChecker.check(*written.value);
   return nullptr;
 }
 
-StmtRef StatementChecker::useQueue(const ast::SimpleStatement &written) {
+StmtRef StatementChecker::checkSharedChannelUse(const ast::SimpleStatement &written) {
   bool clears = written.kind == ast::SimpleStatement::Kind::Label;
   const ast::LabelPart &root = written.target->parts.front();
   ArrayRef<ast::LabelPart> indices = written.target->parts.drop_front();
@@ -201,7 +209,7 @@ StmtRef StatementChecker::useQueue(const ast::SimpleStatement &written) {
     return nullptr;
   }
   indices = indices.drop_back(clears ? 1 : 0);
-  ExprRef queue = unit.sharedVariable({root.name, root.range}, values.checkContext);
+  ExprRef queue = unit.useSharedVariable({root.name, root.range}, exprChecker.checkContext);
   if (!queue)
     return nullptr;
   const ir::Variable &declared = *queue->variable;
@@ -213,16 +221,16 @@ StmtRef StatementChecker::useQueue(const ast::SimpleStatement &written) {
     return nullptr;
   }
   for (auto [part, type] : zip(indices, declared.indexTypes)) {
-    ExprRef index = values.checkAs(*part.index.low, type, "this index of '" + root.name + "'");
+    ExprRef index = exprChecker.checkAs(*part.index.low, type, "this index of '" + root.name + "'");
     if (!index)
       return nullptr;
-    values.warnOutside(index, type);
+    exprChecker.warnIfOutOfRange(index, type);
     queue = elementOf(queue, ordinalOf(index));
   }
   ir::Stmt use{clears ? Kind::Clear : written.value ? Kind::Enqueue : Kind::Dequeue, written.range, {}, {queue}};
   return clears ? ir::make(std::move(use))
-                : withMessage(std::move(use), written,
-                              {LabelTable::Tau, declared.name, queue->type.element(), declared.range});
+                : withMessageOperand(std::move(use), written,
+                                     {LabelTable::Tau, declared.name, queue->type.element(), declared.range});
 }
 
 } // namespace tenon

@@ -6,15 +6,16 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the condition of each case, or an empty vector after an error. If the `switch` has no `default`, the condition that no case matches is appended.
+/// Returns the condition of each case, or an empty vector after an error. If the `switch` has no `default`, the
+/// condition that no case matches is appended.
 std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchStatement &written,
                                                              const ir::ExprRef &whole, const ir::ExprRef &tested) {
   std::vector<ir::ExprRef> conditions;
-  ir::ExprRef isOther = ir::truth(true);
+  ir::ExprRef isOther = ir::boolLiteral(true);
   auto equals = [&](const ir::Expr &value) {
-    return tested->type.holds(*value.constant)
+    return tested->type.containsValue(*value.constant)
                ? binary(ir::Op::Equal, tested, ir::literal(tested->type, *value.constant, value.range))
-               : ir::truth(false);
+               : ir::boolLiteral(false);
   };
   std::map<std::optional<DynamicAPInt>, SMRange> seen;
   for (const ast::SwitchStatement::Case &one : written.cases) {
@@ -23,15 +24,16 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
       // As in C, a bool counts as 0 or 1 here, so it never matches `case 2`.
       DataType compared = tested->type == DataType::boolean()
                               ? DataType()
-                              : values.typeFromNeighbor(*one.value, *written.value, whole).value_or(tested->type);
-      value = values.checkAs(*one.value, compared, "the value of this `switch`");
+                              : exprChecker.typeFromNeighbor(*one.value, *written.value, whole).value_or(tested->type);
+      value = exprChecker.checkAs(*one.value, compared, "the value of this `switch`");
     }
     if (value && !value->constant)
-      value = values.operators().reject(one.value->range, "a `case` needs a constant",
-                                        "compare with a variable in an `if`");
+      value = exprChecker.operatorChecker().reject(one.value->range, "a `case` needs a constant",
+                                                   "compare with a variable in an `if`");
     if (one.value && !value)
       return {};
-    if (auto [earlier, isNew] = seen.emplace(value ? std::optional(value->number()) : std::nullopt, one.head); !isNew) {
+    if (auto [earlier, isNew] = seen.emplace(value ? std::optional(value->constantInteger()) : std::nullopt, one.head);
+        !isNew) {
       diagnostics.error(one.head, "the `switch` has this case already").note(earlier->second, "it stands here");
       return {};
     }
@@ -81,17 +83,20 @@ static bool refuseNameOfEarlierCase(ArrayRef<ast::Identifier> names, ast::Node c
   return false;
 }
 
-/// Checks the body of each case. A variable's scope ends with its case, unlike in C, and using it in a later case is an error. For that, later cases see the name as an invalid declaration, whose use fails without a message, and refuseNameOfEarlierCase() then reports the use.
-std::vector<StatementChecker::Flow> StatementChecker::bodiesOfCases(const ast::SwitchStatement &written) {
-  std::vector<Flow> bodies;
+/// Checks the body of each case. A variable's scope ends with its case, unlike in C, and using it in a later case is an
+/// error. For that, later cases see the name as an invalid declaration, whose use fails without a message, and
+/// refuseNameOfEarlierCase() then reports the use.
+std::vector<StatementChecker::CheckedStatement> StatementChecker::bodiesOfCases(const ast::SwitchStatement &written) {
+  std::vector<CheckedStatement> bodies;
   std::vector<ast::Identifier> declared;
   for (const ast::SwitchStatement::Case &one : written.cases) {
-    ExprChecker::ScopeGuard region(values);
+    ExprChecker::ScopeGuard region(exprChecker);
     for (const ast::Identifier &name : declared)
-      values.symbols.push_back({name});
+      exprChecker.symbolsInScope.push_back({name});
     unsigned errors = diagnostics.errorCount();
     bool isRefused = one.value && refuseNameOfEarlierCase(declared, one.value, diagnostics);
-    if (!bodies.emplace_back(isRefused ? Flow() : nested(*one.body)).statement && diagnostics.errorCount() == errors)
+    if (!bodies.emplace_back(isRefused ? CheckedStatement() : checkInNewScope(*one.body)).statement &&
+        diagnostics.errorCount() == errors)
       refuseNameOfEarlierCase(declared, one.body, diagnostics);
     for (const ast::Statement *item : one.body->items)
       addDeclaredNames(*item, declared);
@@ -100,21 +105,21 @@ std::vector<StatementChecker::Flow> StatementChecker::bodiesOfCases(const ast::S
 }
 
 /// Checks a `switch`. A case that falls through also gets the statements of the next one.
-StatementChecker::Flow StatementChecker::checkSwitch(const ast::SwitchStatement &written) {
-  ir::ExprRef value = values.check(*written.value);
+StatementChecker::CheckedStatement StatementChecker::checkSwitch(const ast::SwitchStatement &written) {
+  ir::ExprRef value = exprChecker.check(*written.value);
   if (value && (!value->type.isScalar() || value->type == DataType::real()))
-    value = values.operators().reject(value->range,
-                                      "`switch` needs an integer or a member of an enumeration, and this is of type " +
-                                          value->type.name());
-  ir::ExprRef tested = value ? ir::use(ir::newVariable("tested", value->type, ir::Storage::Bound)) : nullptr;
+    value = exprChecker.operatorChecker().reject(
+        value->range,
+        "`switch` needs an integer or a member of an enumeration, and this is of type " + value->type.name());
+  ir::ExprRef tested = value ? ir::variableExpr(ir::newVariable("tested", value->type, ir::Storage::Bound)) : nullptr;
   std::vector<ir::ExprRef> conditions = tested ? conditionsOfCases(written, value, tested) : std::vector<ir::ExprRef>();
 
-  SaveAndRestore deeper(switches, switches + 1);
-  loops.push_back(false);
-  std::vector<Flow> bodies = bodiesOfCases(written);
-  bool isLeft = loops.back();
-  loops.pop_back();
-  if (conditions.empty() || !all_of(bodies, [](const Flow &body) { return body.statement != nullptr; }))
+  SaveAndRestore deeper(enclosingSwitchCount, enclosingSwitchCount + 1);
+  enclosingLoopHasBreak.push_back(false);
+  std::vector<CheckedStatement> bodies = bodiesOfCases(written);
+  bool isLeft = enclosingLoopHasBreak.back();
+  enclosingLoopHasBreak.pop_back();
+  if (conditions.empty() || !all_of(bodies, [](const CheckedStatement &body) { return body.statement != nullptr; }))
     return {};
 
   bool coversAll = storedType(*value).valueCount() == std::ssize(bodies) && !bodies.empty() &&
@@ -127,11 +132,11 @@ StatementChecker::Flow StatementChecker::checkSwitch(const ast::SwitchStatement 
   std::vector<ir::StmtRef> cases(conditions.size());
   ir::StmtRef rest;
   for (size_t i = cases.size(); i-- > 0;) {
-    rest = ir::block(written.head, {bodies[i].statement, bodies[i].completes ? rest : nullptr});
+    rest = ir::block(written.head, {bodies[i].statement, bodies[i].canFallThrough ? rest : nullptr});
     cases[i] = ir::make(ir::Stmt{Kind::Case, written.head, {rest}, {conditions[i]}});
   }
   return {ir::make(ir::Stmt{Kind::Switch, written.head, std::move(cases), {value}, tested}),
-          isLeft || bodies.back().completes};
+          isLeft || bodies.back().canFallThrough};
 }
 
 } // namespace tenon

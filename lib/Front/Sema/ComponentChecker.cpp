@@ -36,36 +36,38 @@ void ComponentChecker::run() {
     isGood &= states.has_value();
   }
   isGood &= checkFunctions();
-  isGood &= !definition.crash.isValid() || addCrash();
+  isGood &= !definition.crash.isValid() || addCrashOrRestartAction();
   std::vector<StmtRef> head;
   for (const ir::VariableRef &parameter : parameters) {
     if (parameter)
-      head.push_back(simple(ir::Stmt::Kind::Declare, parameter->range, use(parameter)));
+      head.push_back(simpleStmt(ir::Stmt::Kind::Declare, parameter->range, variableExpr(parameter)));
     if (parameter && parameter->isAssigned)
       analyzer.model->source.assignedParameters.insert(parameter->range.Start.getPointer());
   }
   if (!head.empty())
     unit.body = ir::block(definition.braces, {ir::block({}, head), unit.body});
   if (component.links)
-    ir::linkToParent(unit, *component.links, parameters, definition.name.range);
+    ir::addStartAndFinishSteps(unit, *component.links, parameters, definition.name.range);
   if (analyzer.parametric && isGood)
-    analyzer.parametric->completeUnit(unit, parameters, definition.name.range);
+    analyzer.parametric->addSpawnLinksAndRestartCode(unit, parameters, definition.name.range);
   if (definition.extension)
     ownPorts.extendAlphabet(*definition.extension);
   if (!isGood || diagnostics.errorCount() != errors)
     return;
-  if (!analyzer.namedByBounds.empty())
-    ir::markStretchedValues(unit, [&](const ir::Variable &one) { return analyzer.namedByBounds.contains(one.name); });
+  if (!analyzer.namesUsedInBounds.empty())
+    ir::markStretchedValues(unit,
+                            [&](const ir::Variable &one) { return analyzer.namesUsedInBounds.contains(one.name); });
   component.checked = std::make_shared<const ir::Unit>(unit);
 }
 
 bool ComponentChecker::compile() {
   Activity activity("analyzing");
   Activity::setSourceLine(definition.name.range.Start);
-  // When Meanings are recorded, the text may have holes (`??`). Stop after any error in the model then, because a hole in a function is reported only for the first component that calls the function.
+  // When Meanings are recorded, the text may have holes (`??`). Stop after any error in the model then, because a hole
+  // in a function is reported only for the first component that calls the function.
   if (!component.checked || (analyzer.options.meanings && diagnostics.hasErrors()))
     return false;
-  if (analyzer.reuseCode(component))
+  if (analyzer.reuseCompiledComponent(component))
     return analyzer.instantiateThreads(component);
   Model &model = *analyzer.model;
   auto show = [&] {
@@ -73,7 +75,7 @@ bool ComponentChecker::compile() {
       analyzer.options.afterPass(unit, model);
   };
   show();
-  auto recorded = unit.shared.empty() ? nullptr : std::make_shared<ir::RecordedPorts>(ownPorts);
+  auto recorded = unit.sharedVariables.empty() ? nullptr : std::make_shared<ir::RecordedPorts>(ownPorts);
   ir::PassContext context{diagnostics, model.labels.get(),
                           recorded ? recorded.get() : static_cast<ir::Ports *>(&ownPorts), model.writesOutDecisions};
   if (analyzer.parametric ? !analyzer.parametric->runPasses(unit, context) : !runPasses(unit, context, show))
@@ -81,14 +83,15 @@ bool ComponentChecker::compile() {
   if (recorded)
     recorded->detach();
   component.ports = std::move(recorded);
-  ownPorts.finish();
-  adoptCode(component, std::move(unit));
-  for (const ir::VariableRef &variable : component.checked->shared)
+  ownPorts.sortCollectedLabels();
+  storeLoweredCode(component, std::move(unit));
+  for (const ir::VariableRef &variable : component.checked->sharedVariables)
     if (auto buffered = analyzer.bufferedChannels.find(variable->name);
-        buffered != analyzer.bufferedChannels.end() && buffered->second.mirror == variable)
-      nameMirror(component, variable->name, *variable, 0);
-  summarize(component, model);
-  // With a symbolic N, it is unknown which array elements a loop sets. So unset locals are checked only in the model with a concrete N.
+        buffered != analyzer.bufferedChannels.end() && buffered->second.mirrorVariable == variable)
+      renameMirrorColumns(component, variable->name, *variable, 0);
+  computeComponentSummary(component, model);
+  // With a symbolic N, it is unknown which array elements a loop sets. So unset locals are checked only in the model
+  // with a concrete N.
   if (!analyzer.parametric && !checkUnsetLocals(*component.checked, diagnostics))
     return false;
   return analyzer.instantiateThreads(component);
@@ -99,22 +102,23 @@ const DataSymbol *ComponentChecker::ownVariable(StringRef name) const {
   return found == variables.end() ? nullptr : &found->second;
 }
 
-void ComponentChecker::noteShared(const ir::VariableRef &variable, const CheckContext &checkContext) {
-  if (variable && !checkContext.isUnused && !checkContext.lacksCaller && !is_contained(unit.shared, variable))
-    unit.shared.push_back(variable);
+void ComponentChecker::recordSharedVariableUse(const ir::VariableRef &variable, const CheckContext &checkContext) {
+  if (variable && !checkContext.isResultDiscarded && !checkContext.isCheckedWithoutCaller &&
+      !is_contained(unit.sharedVariables, variable))
+    unit.sharedVariables.push_back(variable);
 }
 
-ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const CheckContext &checkContext) {
-  const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
-  noteShared(variable, checkContext);
-  return variable ? use(variable, name.range) : nullptr;
+ExprRef ComponentChecker::useSharedVariable(const ast::Identifier &name, const CheckContext &checkContext) {
+  const ir::VariableRef &variable = analyzer.sharedDeclarations->at(name.name).variable;
+  recordSharedVariableUse(variable, checkContext);
+  return variable ? variableExpr(variable, name.range) : nullptr;
 }
 
 /// A file-level function sees a parameter of the component only if no constant has that name.
 void ComponentChecker::declareParameters(const ast::FunctionStatement &function) {
   for (auto [parameter, value] : zip(definition.parameters, component.arguments))
-    if (!parameter.variable &&
-        (!analyzer.functionOrders.contains(&function) || !analyzer.lookup(analyzer.constants, parameter.name.name))) {
+    if (!parameter.variable && (!analyzer.sourceOrderOfFunction.contains(&function) ||
+                                !analyzer.lookupVisible(analyzer.constants, parameter.name.name))) {
       analyzer.scope.declare({parameter.name.name, parameter.name.range, /*isParameter=*/true});
       analyzer.environment.push_back(value);
     }
@@ -128,7 +132,8 @@ void ComponentChecker::declareFunctions() {
             .note(entry->second->name.range, "it is defined here already");
 }
 
-/// Declares the component's parameters that have a type. A parameter with a constant argument becomes a constant, unless the check of the default instance found an assignment to it.
+/// Declares the component's parameters that have a type. A parameter with a constant argument becomes a constant,
+/// unless the check of the default instance found an assignment to it.
 bool ComponentChecker::declareTypedParameters() {
   for (auto [parameter, argument] : zip(definition.parameters, component.arguments)) {
     parameters.emplace_back();
@@ -136,7 +141,7 @@ bool ComponentChecker::declareTypedParameters() {
       continue;
     const ast::Identifier &name = parameter.name;
     std::optional<DataType> type =
-        analyzer.recorder.declaration(name.range, analyzer.parameterType(definition, *parameter.variable));
+        analyzer.recorder.recordDeclarationType(name.range, analyzer.parameterType(definition, *parameter.variable));
     if (!type || !ExprChecker(*this, {}).checkNewName(name, ownVariable(name.name)))
       return false;
     DataSymbol &symbol = variables[name.name] = {name, ir::newVariable(name.name, *type, ir::Storage::Own, name.range)};
@@ -145,7 +150,7 @@ bool ComponentChecker::declareTypedParameters() {
     if (analyzer.parametric && analyzer.parametric->bindParameter(symbol, argument, component)) {
       hasFixedParameter = true;
     } else if (argument != analyzer.unknownArgument()) {
-      ExprRef value = analyzer.asConstantOf(*type, argument, name);
+      ExprRef value = analyzer.toTypedConstant(*type, argument, name);
       if (!value)
         return false;
       symbol.variable->initial = value->constant;
@@ -153,18 +158,19 @@ bool ComponentChecker::declareTypedParameters() {
         component.constants.emplace_back(name.name, symbol.value = value);
       hasFixedParameter = true;
     } else if (component.links) {
-      symbol.variable->initial = ir::leastOf(*type)->constant;
+      symbol.variable->initial = ir::literalNearestZero(*type)->constant;
     } else {
-      symbol.variable->isOpen = true;
+      symbol.variable->hasArbitraryInitialValue = true;
     }
     parameters.back() = symbol.value ? nullptr : symbol.variable;
   }
   return true;
 }
 
-/// A typed parameter is a variable to the model's author, even if this instance gives it a constant. So, as for the variable of a `choose`, that particular value must not cause errors or warnings.
-CheckContext ComponentChecker::within(CheckContext checkContext) const {
-  checkContext.defersFailures = checkContext.isInChoose = hasFixedParameter;
+/// A typed parameter is a variable to the model's author, even if this instance gives it a constant. So, as for the
+/// variable of a `choose`, that particular value must not cause errors or warnings.
+CheckContext ComponentChecker::adjustedForFixedParameters(CheckContext checkContext) const {
+  checkContext.defersFailuresToRunTime = checkContext.mayDependOnChosenValue = hasFixedParameter;
   return checkContext;
 }
 
@@ -179,7 +185,7 @@ StmtRef ComponentChecker::checkBody() {
                                          "' does is said behind the `=`");
   auto first = find_if_not(items, isHead);
   bool isAtBeginning = true;
-  ExprChecker values(*this, within({}));
+  ExprChecker values(*this, adjustedForFixedParameters({}));
   auto declare = [&](const ast::Declaration &declaration) {
     isAtBeginning &= first == items.end() || declaration.range.Start.getPointer() < (*first)->range.Start.getPointer();
     std::vector<StmtRef> all;
@@ -187,10 +193,10 @@ StmtRef ComponentChecker::checkBody() {
       all.push_back(declareOwnVariable(declaration, item, isAtBeginning));
     return is_contained(all, nullptr) ? nullptr : ir::block(declaration.range, std::move(all));
   };
-  return StatementChecker(values).sequence(items, definition.braces, declare).statement;
+  return StatementChecker(values).checkSequence(items, definition.braces, declare).statement;
 }
 
-bool ComponentChecker::checkLateDurable(const ast::Identifier &name) {
+bool ComponentChecker::checkDurableAfterFirstStep(const ast::Identifier &name) {
   if (definition.restarts)
     diagnostics
         .error(name.range, "a restart would run the declaration of the durable variable '" + name.name + "' again")
@@ -203,11 +209,11 @@ bool ComponentChecker::checkLateDurable(const ast::Identifier &name) {
 /// assignment.
 StmtRef ComponentChecker::declareOwnVariable(const ast::Declaration &declaration, const ast::Declarator &item,
                                              bool &isAtBeginning) {
-  ExprChecker values(*this, within({}));
+  ExprChecker values(*this, adjustedForFixedParameters({}));
   StringRef name = item.name.name;
   std::optional<DataType> type = StatementChecker(values).declaredType(declaration, item);
   bool isGood = values.checkNewName(item.name, ownVariable(name));
-  ExprRef value = type && item.initial ? values.initializer(*item.initial, *type, name) : nullptr;
+  ExprRef value = type && item.initial ? values.checkInitializer(*item.initial, *type, name) : nullptr;
   std::shared_ptr<ir::Variable> variable =
       type ? ir::newVariable(name, *type, ir::Storage::Own, item.name.range) : nullptr;
   variables[name] = {item.name, variable};
@@ -220,29 +226,30 @@ StmtRef ComponentChecker::declareOwnVariable(const ast::Declaration &declaration
     component.constants.emplace_back(name, fixed);
     return ir::block({});
   }
-  if (type->innermost() == ir::threadType())
-    variable->initial = ir::leastOf(*type)->constant;
+  if (type->innermostElement() == ir::threadType())
+    variable->initial = ir::literalNearestZero(*type)->constant;
   variable->isDurable = declaration.isDurable;
-  if (value && analyzer.parametric && analyzer.parametric->initializeOwn(variable, value, isAtBeginning))
+  if (value && analyzer.parametric && analyzer.parametric->initializeOwnVariable(variable, value, isAtBeginning))
     return declarationOf(variable, item, isAtBeginning ? nullptr : value);
   isAtBeginning &= !value || value->constant || definition.isAutomaton;
-  if (!isAtBeginning && declaration.isDurable && !checkLateDurable(item.name))
+  if (!isAtBeginning && declaration.isDurable && !checkDurableAfterFirstStep(item.name))
     return nullptr;
   if (value && isAtBeginning) {
-    variable->initial = values.initialValue(value, *type, item, "assign it in an action: `" + name + " := …`");
+    variable->initial = values.constantInitialValue(value, *type, item, "assign it in an action: `" + name + " := …`");
     return variable->initial ? declarationOf(variable, item, nullptr) : nullptr;
   }
-  values.warnOutside(value, *type);
+  values.warnIfOutOfRange(value, *type);
   // Conditions can read the variable from the start, so a constant initializer also becomes its initial value.
   if (value)
-    variable->initial = (value->constant && type->holds(*value->constant) ? value : ir::leastOf(*type))->constant;
+    variable->initial =
+        (value->constant && type->containsValue(*value->constant) ? value : ir::literalNearestZero(*type))->constant;
   return declarationOf(variable, item, value);
 }
 
-bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
+bool ComponentChecker::checkProvidedOperation(const ast::FunctionStatement &operation) {
   using Kind = ir::Stmt::Kind;
   const ast::Identifier &name = operation.name;
-  std::shared_ptr<const MessageType> message = analyzer.operations[name.name].message;
+  std::shared_ptr<const MessageType> message = analyzer.operationSignatures[name.name].messageType;
   std::optional<uint32_t> number =
       message ? ownPorts.operationChannel(analyzer.model->labels->intern(name.name), name.range) : std::nullopt;
   if (!number)
@@ -251,28 +258,28 @@ bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
     diagnostics.error(name.range, "duplicate operation '" + name.name + "'");
   component.reads.push_back(*number);
 
-  ExprChecker values(*this, within({.isWithinStep = true, .isInOperation = true}));
+  ExprChecker values(*this, adjustedForFixedParameters({.isWithinStep = true, .isInOperation = true}));
   ir::Expr parameters{ir::Op::Tuple, {}};
   for (auto [formal, type] : zip(operation.formals, message->parameters)) {
     values.declare({formal.name, ir::newVariable(formal.name.name, type, ir::Storage::Temporary, formal.name.range)});
-    parameters.operands.push_back(ir::use(values.symbols.back().variable, formal.name.range));
+    parameters.operands.push_back(ir::variableExpr(values.symbolsInScope.back().variable, formal.name.range));
     parameters.range = {operation.formals.front().type.range.Start, formal.name.range.End};
   }
-  ExprRef guard = operation.guard ? values.condition(*operation.guard, "the condition of 'when'") : nullptr;
-  ir::FunctionRef body = StatementChecker(values).body(
+  ExprRef guard = operation.guard ? values.checkAsCondition(*operation.guard, "the condition of 'when'") : nullptr;
+  ir::FunctionRef body = StatementChecker(values).checkFunctionBody(
       operation,
-      {.name = name.name, .range = operation.range, .result = message->result, .effects = {ir::Effects::HasSteps}});
+      {.name = name.name, .range = operation.range, .resultType = message->result, .effects = {ir::Effects::HasSteps}});
   if (!body || (operation.guard && !guard))
     return false;
   if (body->effects.has(ir::Effects::HasSideEffects) || (guard && guard->effects.has(ir::Effects::HasSideEffects)))
-    analyzer.changingOperations.insert(name.name);
+    analyzer.stateChangingOperations.insert(name.name);
   ExprRef call = ir::make(ir::Expr{.op = ir::Op::Call, .type = message->result.value_or(DataType()), .function = body});
-  ExprRef result = message->result ? ir::temporary(name.name, *message->result, name.range) : nullptr;
+  ExprRef result = message->result ? ir::newTemporaryExpr(name.name, *message->result, name.range) : nullptr;
   unit.operations.push_back(ir::atomic(
       operation.range,
       {ir::make(ir::Stmt{.kind = Kind::Receive, .target = ir::make(std::move(parameters)), .channel = *number}),
-       guard ? assume(guard) : nullptr, simple(result ? Kind::Assign : Kind::Evaluate, {}, result, call),
-       result ? simple(Kind::Reply, {}, nullptr, result) : nullptr}));
+       guard ? assume(guard) : nullptr, simpleStmt(result ? Kind::Assign : Kind::Evaluate, {}, result, call),
+       result ? simpleStmt(Kind::Reply, {}, nullptr, result) : nullptr}));
   return true;
 }
 
@@ -281,15 +288,18 @@ bool ComponentChecker::checkFunctions() {
   bool isGood = true;
   for (const ast::Statement *item : definition.items)
     if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->body)
-      isGood &=
-          function->isOperation ? offer(*function) : check(*function, {}, within({.lacksCaller = true})) != nullptr;
+      isGood &= function->isOperation
+                    ? checkProvidedOperation(*function)
+                    : checkCalledFunction(*function, {},
+                                          adjustedForFixedParameters({.isCheckedWithoutCaller = true})) != nullptr;
   for (const ast::FunctionStatement *function : calledFileFunctions.takeVector())
-    if (analyzer.checkedFunctions.insert({&definition, function}).second)
-      isGood &= check(*function, {}, within({.lacksCaller = true})) != nullptr;
+    if (analyzer.functionsCheckedAlone.insert({&definition, function}).second)
+      isGood &=
+          checkCalledFunction(*function, {}, adjustedForFixedParameters({.isCheckedWithoutCaller = true})) != nullptr;
   return isGood;
 }
 
-bool ComponentChecker::addCrash() {
+bool ComponentChecker::addCrashOrRestartAction() {
   LabelId label = analyzer.model->labels->intern(definition.restarts ? "restart" : "crash");
   component.crash = {definition.crash, {label}};
   component.restart = definition.restarts;
@@ -297,10 +307,10 @@ bool ComponentChecker::addCrash() {
   component.hasAccept = is_contained(map_range(definition.locals, std::mem_fn(&ast::LocalProcess::mark)),
                                      ast::LocalProcess::Mark::Accept);
   if (definition.restarts)
-    unit.restart =
+    unit.restartStep =
         ir::atomic(definition.crash,
                    {ir::make(ir::Stmt{.kind = ir::Stmt::Kind::Action, .range = definition.crash, .labels = {label}})});
-  return ownPorts.action(label, {{}, definition.crash});
+  return ownPorts.registerAction(label, {{}, definition.crash});
 }
 
 } // namespace tenon

@@ -22,12 +22,12 @@ public:
 
   const DataSymbol *ownVariable(llvm::StringRef name) const override;
   const ast::FunctionStatement *ownFunction(llvm::StringRef name) const override { return functions.lookup(name); }
-  ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &checkContext) override;
+  ir::ExprRef useSharedVariable(const ast::Identifier &name, const CheckContext &checkContext) override;
   ComponentPorts *ports() override { return &ownPorts; }
-  bool checkLateDurable(const ast::Identifier &name) override;
+  bool checkDurableAfterFirstStep(const ast::Identifier &name) override;
 
   // ComponentMistakes.cpp
-  ir::ExprRef valueInComponent(const ast::PathExpr &path, ExprChecker &checker) override;
+  ir::ExprRef checkPathIntoComponent(const ast::PathExpr &path, ExprChecker &checker) override;
   void refuseStoreIntoComponent(llvm::SMRange where, llvm::StringRef owner) override;
   void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker,
                      std::optional<DataType> type) override;
@@ -35,7 +35,7 @@ public:
 
 private:
   void declareParameters(const ast::FunctionStatement &function) override;
-  void noteShared(const ir::VariableRef &variable, const CheckContext &checkContext);
+  void recordSharedVariableUse(const ir::VariableRef &variable, const CheckContext &checkContext);
   /// Returns the value of `c.length` or `c.item[i]` for an unshared buffer (CheckPeeks.cpp).
   ir::ExprRef peekIntoBuffer(const ast::PathExpr &path, ExprChecker &checker);
   /// Returns the names of the unshared variables in scope (ComponentMistakes.cpp).
@@ -45,24 +45,27 @@ private:
   std::string misspelledObjectOf(const ast::LabelElement &callee, const ExprChecker &checker);
   void declareFunctions();
   bool declareTypedParameters();
-  /// Returns the context with the checks for constant values relaxed, if a typed parameter of the component has a constant argument.
-  CheckContext within(CheckContext checkContext) const;
+  /// Returns the context with the checks for constant values relaxed, if a typed parameter of the component has a
+  /// constant argument.
+  CheckContext adjustedForFixedParameters(CheckContext checkContext) const;
   ir::StmtRef checkBody();
-  /// Declares a variable in the component's outermost block. `isAtBeginning` is true while no statement and no non-constant initializer has occurred, and this function updates it.
+  /// Declares a variable in the component's outermost block. `isAtBeginning` is true while no statement and no
+  /// non-constant initializer has occurred, and this function updates it.
   ir::StmtRef declareOwnVariable(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning);
-  bool offer(const ast::FunctionStatement &operation);
+  bool checkProvidedOperation(const ast::FunctionStatement &operation);
   bool checkFunctions();
-  bool addCrash();
+  bool addCrashOrRestartAction();
 
   const ast::ComponentDefinition &definition;
   ComponentModel &component;
   ComponentPorts ownPorts;
   ir::Unit unit{component.name};
   llvm::StringMap<DataSymbol> variables;
-  std::vector<ir::VariableRef> parameters; ///< The variable for each parameter of the component, or null if the parameter is a constant.
+  std::vector<ir::VariableRef>
+      parameters; ///< The variable for each parameter of the component, or null if the parameter is a constant.
   bool hasFixedParameter = false;
   llvm::StringMap<const ast::FunctionStatement *> functions;
-  llvm::StringSet<> undeclared; ///< The unknown names that have already been reported.
+  llvm::StringSet<> reportedUnknownNames; ///< The unknown names that have already been reported.
 };
 
 /// Checks a component that is written as an automaton, and returns its states, or nothing after an error in an action.

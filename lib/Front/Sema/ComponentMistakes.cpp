@@ -11,12 +11,12 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr StringLiteral HowToShare =
+static constexpr StringLiteral AdviceToDeclareShared =
     "declare it `shared`, outside of the components, or send the value over a channel";
 
 /// Returns a suggested declaration for a variable of this type, such as `int a[2];`.
 static std::string suggestedDeclaration(StringRef name, DataType type) {
-  const std::string &base = type.innermost().name();
+  const std::string &base = type.innermostElement().name();
   return "`" + base + " " + name.str() + type.name().substr(base.size()) + ";`";
 }
 
@@ -33,7 +33,7 @@ std::vector<StringRef> ComponentChecker::visibleVariables(const ExprChecker &che
   std::vector<StringRef> visible;
   if (isInComponentScope())
     append_range(visible, variables.keys());
-  for (const DataSymbol &symbol : checker.symbols)
+  for (const DataSymbol &symbol : checker.symbolsInScope)
     visible.push_back(symbol.name.name);
   return visible;
 }
@@ -50,16 +50,16 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
     diagnostics.error(range, "'" + name + "' is a function: its arguments are missing");
     return;
   }
-  if (type && type->isEnum() && type->find(name)) {
+  if (type && type->isEnum() && type->findMember(name)) {
     diagnostics.error(range, "'" + name + "' is a member of '" + type->name() + "', and a variable is needed here")
         .note("`atomic { c?x; assume(x == " + name + "); }` takes only this value");
     return;
   }
-  std::string meant =
-      nearestName(diagnostics, name, visibleVariables(checker),
-                  map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
+  std::string meant = nearestName(diagnostics, name, visibleVariables(checker),
+                                  map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)),
+                                  analyzer.sharedDeclarations->keys());
   // Report a misspelling at each use, but a missing declaration only once.
-  if (meant.empty() && !checker.checkContext.isUnused && !undeclared.insert(name).second)
+  if (meant.empty() && !checker.checkContext.isResultDiscarded && !reportedUnknownNames.insert(name).second)
     return;
   Diagnostic &error = diagnostics.wrongName(
       range, "no " + what + " named '" + name + "' in component '" + definition.name.name + "'", meant);
@@ -69,14 +69,14 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
                                        "'; declare it `shared`, outside of the components, if both are to use it");
       return;
     }
-  if (StringRef advice = foreignAdvice(WordUse::Value, name); !advice.empty())
+  if (StringRef advice = adviceForForeignWord(WordUse::Value, name); !advice.empty())
     error.note(advice);
   else if (meant.empty())
     error.note("declare it: " + (what == "array" ? "`int " + name.str() + "[4];`, with its length"
                                                  : suggestedDeclaration(name, type.value_or(DataType()))));
 }
 
-ir::ExprRef ComponentChecker::valueInComponent(const ast::PathExpr &path, ExprChecker &checker) {
+ir::ExprRef ComponentChecker::checkPathIntoComponent(const ast::PathExpr &path, ExprChecker &checker) {
   const ast::PathStep &first = path.steps.front();
   if (analyzer.hasUnsharedBuffer(path.root.name))
     return peekIntoBuffer(path, checker);
@@ -89,7 +89,7 @@ ir::ExprRef ComponentChecker::valueInComponent(const ast::PathExpr &path, ExprCh
     diagnostics.error(path.range, "a component writes its own variables without its name: `" + first.name.name + "`");
   else
     diagnostics.error(path.range, "component '" + definition.name.name + "' cannot use a variable of another component")
-        .note(HowToShare);
+        .note(AdviceToDeclareShared);
   return nullptr;
 }
 
@@ -98,34 +98,34 @@ void ComponentChecker::refuseStoreIntoComponent(SMRange where, StringRef owner) 
     diagnostics.error(where, "a component writes its own variables without its name");
   else
     diagnostics.error(where, "component '" + definition.name.name + "' cannot change a variable of another component")
-        .note(HowToShare);
+        .note(AdviceToDeclareShared);
 }
 
 /// Whether a variable is a mutex, a condition variable or a thread that has this built-in method.
-static bool hasBuiltinCall(const ir::Variable &variable, StringRef call) {
+static bool hasBuiltinMethod(const ir::Variable &variable, StringRef call) {
   using Kind = BuiltinWord::Kind;
   if (variable.isMutex || variable.isCond)
-    return findBuiltin(variable.isMutex ? Kind::OfMutex : Kind::OfCond, call) != nullptr;
-  return variable.type.innermost() == ir::threadType() && findBuiltin(Kind::OfThread, call) != nullptr;
+    return findBuiltin(variable.isMutex ? Kind::MutexMember : Kind::CondVariableMember, call) != nullptr;
+  return variable.type.innermostElement() == ir::threadType() && findBuiltin(Kind::ThreadMember, call) != nullptr;
 }
 
 std::string ComponentChecker::misspelledObjectOf(const ast::LabelElement &callee, const ExprChecker &checker) {
   StringRef object = callee.parts.front().name;
-  if (callee.parts.size() == 1 || checker.find(object) || checker.findShared(object))
+  if (callee.parts.size() == 1 || checker.findSymbol(object) || checker.findSharedVariable(object))
     return {};
   auto hasCall = [&](StringRef name) {
     const ir::Variable *variable = checker.variableNamed(name);
-    return variable && hasBuiltinCall(*variable, callee.parts.back().name);
+    return variable && hasBuiltinMethod(*variable, callee.parts.back().name);
   };
   const std::vector<StringRef> own = visibleVariables(checker);
-  auto shared = map_range(*analyzer.shared, [](const auto &entry) { return entry.getKey(); });
+  auto shared = map_range(*analyzer.sharedDeclarations, [](const auto &entry) { return entry.getKey(); });
   return nearestName(diagnostics, object, make_filter_range(own, hasCall), make_filter_range(shared, hasCall));
 }
 
 void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee, const ExprChecker &checker) {
   const ast::LabelPart &name = callee.parts.back();
   std::string lack = ("no function named '" + name.name + "' in component '" + definition.name.name + "'").str();
-  StringRef object = callee.parts.front().name, advice = foreignAdvice(WordUse::Call, name.name);
+  StringRef object = callee.parts.front().name, advice = adviceForForeignWord(WordUse::Call, name.name);
   if (callee.parts.size() > 1 && analyzer.findChannel(object) && name.name != "close") {
     diagnostics.error(callee.range, "'" + object + "' is a channel, which has no calls")
         .note("`" + object + "!1;` sends, and `" + object + "?v;` receives into a declared variable");
@@ -140,10 +140,10 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee, co
         .note(name.name.front() == 'm' ? "write `x = " + name.name + "(a, b);`"
                                        : "write `choose [x:" + name.name + "(s)] …`");
   } else {
-    std::string meant =
-        nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys());
+    std::string meant = nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(),
+                                    analyzer.operationSignatures.keys());
     // If the call resembles an operation, the name before the dot is probably its prefix and not a misspelled object.
-    std::string meantObject = nearestName(diagnostics, name.name, analyzer.operations.keys()).empty()
+    std::string meantObject = nearestName(diagnostics, name.name, analyzer.operationSignatures.keys()).empty()
                                   ? misspelledObjectOf(callee, checker)
                                   : "";
     Diagnostic &error =

@@ -41,17 +41,18 @@ bool ComponentPorts::checkAction(LabelId label, SMRange range) {
     return false;
   }
   StringRef text = labels.text(label);
-  // An action may have the name of a library function on a primitive. A call of that function has an argument, so the two cannot be confused.
+  // An action may have the name of a library function on a primitive. A call of that function has an argument, so the
+  // two cannot be confused.
   const ast::FunctionStatement *function = analyzer.functions.lookup(text);
-  if (analyzer.operations.contains(text) ||
-      (function && !isOfPrimitive(*function, analyzer) && !analyzer.isInLibrary(range))) {
+  if (analyzer.operationSignatures.contains(text) ||
+      (function && !isPrimitiveFunction(*function, analyzer) && !analyzer.isInLibrary(range))) {
     diagnostics.error(range, "'" + text + "' is " +
-                                 (analyzer.operations.contains(text) ? "an operation" : "a function") +
+                                 (analyzer.operationSignatures.contains(text) ? "an operation" : "a function") +
                                  ": call it with parentheses, `" + text + "(…)`");
     return false;
   }
   refuseChannelAsAction(labels.path(label), range);
-  return analyzer.checkNotMessage(label, range);
+  return analyzer.checkLabelIsNotMessage(label, range);
 }
 
 bool ComponentPorts::checkAction(const ir::Name &name) {
@@ -60,9 +61,9 @@ bool ComponentPorts::checkAction(const ir::Name &name) {
                 [&](LabelId label) { return checkAction(label, name.range); });
 }
 
-bool ComponentPorts::addStep(LabelId label, const ir::Name &name) {
+bool ComponentPorts::addNamedStep(LabelId label, const ir::Name &name) {
   StringRef word = labels.path(label).back().text();
-  if (analyzer.findChannel(label) || analyzer.operations.contains(word)) {
+  if (analyzer.findChannel(label) || analyzer.operationSignatures.contains(word)) {
     diagnostics
         .error(name.range,
                "'" + word + "' is the name of " + (analyzer.findChannel(label) ? "a channel" : "an operation"))
@@ -87,7 +88,7 @@ bool ComponentPorts::addStep(LabelId label, const ir::Name &name) {
   return true;
 }
 
-bool ComponentPorts::action(LabelId label, const ir::Name &name) {
+bool ComponentPorts::registerAction(LabelId label, const ir::Name &name) {
   if (name.signature ? !component.isStep(label) && is_contained(component.alphabet, label) : component.isStep(label)) {
     diagnostics.error(name.range, "'" + sourceName(labels.path(label)) + "' is the name of a step and of an action")
         .note("an action waits for its partners and a step does not, so give them different names");
@@ -95,12 +96,14 @@ bool ComponentPorts::action(LabelId label, const ir::Name &name) {
   }
   component.alphabet.push_back(label);
   if (name.signature)
-    return addStep(label, name);
+    return addNamedStep(label, name);
   return checkAction(label, name.range);
 }
 
-/// For each position in `label`, which is an expansion of `name`, returns the words that a non-constant index could put there. For `c[b]` with a bool b, position 1 gets `false` and `true`.
-static std::vector<StringSet<>> computedWords(LabelPath label, const ir::Name &name, const LabelTable &labels) {
+/// For each position in `label`, which is an expansion of `name`, returns the words that a non-constant index could put
+/// there. For `c[b]` with a bool b, position 1 gets `false` and `true`.
+static std::vector<StringSet<>> possibleWordsOfDataIndices(LabelPath label, const ir::Name &name,
+                                                           const LabelTable &labels) {
   std::vector<StringSet<>> words(label.size());
   size_t at = 0;
   for (const ir::Name::Part &part : name.parts) {
@@ -125,8 +128,9 @@ bool ComponentPorts::clearsUndeclaredBuffer(LabelId label, const ir::Name &name)
     return false;
   if (std::optional<LabelId> owner = labels.find(path.drop_back()); owner && analyzer.findChannel(*owner))
     return false;
-  // A number in the label may always be an index. A word counts as an index only if it is computed from data, since the constant `c[all]` is just the label `c.all`.
-  std::vector<StringSet<>> computed = computedWords(path, name, labels);
+  // A number in the label may always be an index. A word counts as an index only if it is computed from data, since the
+  // constant `c[all]` is just the label `c.all`.
+  std::vector<StringSet<>> computed = possibleWordsOfDataIndices(path, name, labels);
   return any_of(channels, [&](const ChannelModel &channel) {
     LabelPath declared = channel.buffer ? labels.path(channel.buffer->alphabet.front()) : LabelPath();
     return declared.size() == path.size() && declared.back() == path.back() && all_of(seq(path.size()), [&](size_t at) {
@@ -138,16 +142,16 @@ bool ComponentPorts::clearsUndeclaredBuffer(LabelId label, const ir::Name &name)
 
 const ChannelModel *ComponentPorts::denotedChannel(LabelId label, const ir::Name &name) const {
   LabelPath rest = labels.path(label);
-  for (const ir::Name::Part &part : ArrayRef(name.parts).take_front(name.prefixParts))
+  for (const ir::Name::Part &part : ArrayRef(name.parts).take_front(name.prefixPartCount))
     rest = rest.drop_front(part.index ? 1 : labels.path(part.labels.front()).size());
-  std::optional<LabelId> own = name.prefixParts == 0 ? std::nullopt : labels.find(rest);
+  std::optional<LabelId> own = name.prefixPartCount == 0 ? std::nullopt : labels.find(rest);
   return analyzer.findChannel(own && is_contained(analyzer.model->unprefixed, *own) ? *own : label);
 }
 
 std::optional<PathBuffer> ComponentPorts::matchChannelName(const ChannelModel &channel, LabelId label,
                                                            const ir::Name &name) const {
   size_t first =
-      name.prefixParts != 0 && is_contained(analyzer.model->unprefixed, channel.label) ? name.prefixParts : 0;
+      name.prefixPartCount != 0 && is_contained(analyzer.model->unprefixed, channel.label) ? name.prefixPartCount : 0;
   PathBuffer found(first, PathPart(""));
   LabelPath rest = labels.path(label);
   for (const ir::Name::Part &part : drop_begin(name.parts, first)) {
@@ -185,7 +189,7 @@ SmallVector<const ChannelModel *, 1> ComponentPorts::findChannels(const ir::Name
   return found;
 }
 
-void ComponentPorts::reportNoChannel(const ir::Name &name, bool isVariable) const {
+void ComponentPorts::reportUnknownChannel(const ir::Name &name, bool isVariable) const {
   std::vector<ir::LabelCase> cases = labelCasesOf(name, labels);
   std::string text =
       cases.empty() ? writtenText(name.range).str() : sourceName(labels.path(cases.front().labels.front()));
@@ -205,13 +209,13 @@ void ComponentPorts::reportNoChannel(const ir::Name &name, bool isVariable) cons
     error.note("a channel is declared with the type of its values: `channel " + text + " : int;`");
 }
 
-std::optional<ir::Ports::Channel> ComponentPorts::channel(LabelId label, const ir::Stmt &use) {
+std::optional<ir::Ports::Channel> ComponentPorts::resolveChannel(LabelId label, const ir::Stmt &use) {
   const ChannelModel *found = denotedChannel(label, *use.name);
   if (!found)
     return std::nullopt;
   bool reads = use.kind == ir::Stmt::Kind::Receive;
   uint32_t number =
-      reads && found->buffer ? found->buffer->writes.front() : analyzer.channelNumbers.lookup(found->label);
+      reads && found->buffer ? found->buffer->writes.front() : analyzer.channelIndexOfLabel.lookup(found->label);
   (reads ? component.reads : component.writes).push_back(number);
   return Channel{number, found->type};
 }
@@ -223,34 +227,34 @@ std::optional<uint32_t> ComponentPorts::operationChannel(LabelId label, SMRange 
         .note(channel->range, "the channel is declared here");
     return std::nullopt;
   }
-  auto [entry, isNew] = analyzer.operationNumbers.try_emplace(label, static_cast<uint32_t>(channels.size()));
-  const auto &[declared, message] = analyzer.operations.at(labels.path(label).back().text());
+  auto [entry, isNew] = analyzer.channelIndexOfOperation.try_emplace(label, static_cast<uint32_t>(channels.size()));
+  const auto &[declared, message] = analyzer.operationSignatures.at(labels.path(label).back().text());
   if (isNew)
     channels.push_back({label, text, {}, declared, message});
   return entry->second;
 }
 
 /// A call such as `p[i].f()` may denote several operations. The system needs to provide only one of them.
-bool ComponentPorts::addCall(ir::Name &name, StringRef operation) {
-  name.signature = analyzer.operations.at(operation).message;
-  name.site = static_cast<uint32_t>(sites.size());
-  sites.push_back({{name.range, {}}});
+bool ComponentPorts::addOperationCallSite(ir::Name &name, StringRef operation) {
+  name.signature = analyzer.operationSignatures.at(operation).messageType;
+  name.callSiteId = static_cast<uint32_t>(callSites.size());
+  callSites.push_back({{name.range, {}}});
   for (const ir::LabelCase &one : labelCasesOf(name, labels))
     for (LabelId label : one.labels) {
       std::optional<uint32_t> number = operationChannel(label, name.range);
       if (!number)
         return false;
-      sites.back().call.channels.push_back(*number);
+      callSites.back().call.channels.push_back(*number);
     }
   return true;
 }
 
-std::optional<uint32_t> ComponentPorts::operation(LabelId label, const ir::Name &name) {
+std::optional<uint32_t> ComponentPorts::resolveOperation(LabelId label, const ir::Name &name) {
   std::optional<uint32_t> number = operationChannel(label, name.range);
   if (!number)
     return std::nullopt;
   component.writes.push_back(*number);
-  Site &site = sites[name.site];
+  OperationCallSite &site = callSites[name.callSiteId];
   site.isUsed = true;
   if (!is_contained(site.call.channels, *number))
     site.call.channels.push_back(*number);
@@ -265,17 +269,17 @@ void ComponentPorts::extendAlphabet(const ast::LabelSet &extension) {
     return;
   for (LabelId label : all)
     if (analyzer.findChannel(label))
-      component.writes.push_back(component.reads.emplace_back(analyzer.channelNumbers.lookup(label)));
+      component.writes.push_back(component.reads.emplace_back(analyzer.channelIndexOfLabel.lookup(label)));
     else
       component.alphabet.push_back(label);
 }
 
-void ComponentPorts::finish() {
+void ComponentPorts::sortCollectedLabels() {
   for (std::vector<uint32_t> *numbers : {&component.alphabet, &component.reads, &component.writes}) {
     sort(*numbers);
     numbers->erase(llvm::unique(*numbers), numbers->end());
   }
-  for (Site &site : sites)
+  for (OperationCallSite &site : callSites)
     if (site.isUsed)
       component.calls.push_back(std::move(site.call));
 }

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-void adoptCode(ComponentModel &component, ir::Unit unit) {
+void storeLoweredCode(ComponentModel &component, ir::Unit unit) {
   ir::Columns columns = std::exchange(unit.columns, {});
   component.variables = std::move(columns.own);
   component.shared = std::move(columns.shared);
@@ -18,7 +18,7 @@ void adoptCode(ComponentModel &component, ir::Unit unit) {
   component.code = std::make_shared<const ir::Unit>(std::move(unit));
 }
 
-static void noteSharedTogether(const ir::Stmt &s, ComponentModel &component) {
+static void recordSharedUsedInOneStep(const ir::Stmt &s, ComponentModel &component) {
   using Kind = ir::Stmt::Kind;
   auto join = [&](uint32_t one, uint32_t other) {
     if (one != other && !is_contained(component.sharedTogether, std::pair(one, other)))
@@ -28,21 +28,22 @@ static void noteSharedTogether(const ir::Stmt &s, ComponentModel &component) {
     std::optional<uint32_t> first;
     return walk(s, {.expression = [&](const ir::Expr &e) {
                   if (e.variable && e.variable->storage == ir::Storage::Shared)
-                    join(first.emplace(first.value_or(e.variable->number - FirstShared)),
-                         e.variable->number - FirstShared);
+                    join(first.emplace(first.value_or(e.variable->firstColumnId - FirstSharedId)),
+                         e.variable->firstColumnId - FirstSharedId);
                 }});
   }
-  // The values of a `choose` are read as part of the next step, which may use any shared variable. So record all shared variables as used together.
-  if (s.kind == Kind::Confined && !s.child(0).children.empty())
+  // The values of a `choose` are read as part of the next step, which may use any shared variable. So record all shared
+  // variables as used together.
+  if (s.kind == Kind::ConfinedSelect && !s.child(0).children.empty())
     if (const ir::Stmt &test = s.child(0).child(0);
         test.kind == Kind::Prelude && test.effects.has(ir::Effects::ReadsShared))
       for (uint32_t position = 1; position < component.shared.size(); ++position)
         join(0, position);
   for (const ir::StmtRef &child : s.children)
-    noteSharedTogether(*child, component);
+    recordSharedUsedInOneStep(*child, component);
 }
 
-static void noteReceived(const ir::Stmt &s, ComponentModel &component, const Model &model) {
+static void recordReceivedValues(const ir::Stmt &s, ComponentModel &component, const Model &model) {
   if (s.kind == ir::Stmt::Kind::Invoke && s.signature->result) {
     std::string name = model.labels->path(model.channels[s.channel].label).back().text().str() + "()";
     append_range(component.received,
@@ -52,14 +53,14 @@ static void noteReceived(const ir::Stmt &s, ComponentModel &component, const Mod
     return;
   const ir::Variable *last = nullptr;
   for (const ir::ExprRef &place : s.target->op == ir::Op::Tuple ? ArrayRef(s.target->operands) : ArrayRef(s.target))
-    if (const ir::Variable *root = rootOf(*place);
+    if (const ir::Variable *root = rootVariableOf(*place);
         root->storage == ir::Storage::Temporary && std::exchange(last, root) != root)
-      component.received.push_back(component.variable(root->number));
+      component.received.push_back(component.variable(root->firstColumnId));
 }
 
 /// Whether the component uses only the constructs of the programs in Frenkel et al.'s paper on repair (docs/papers.md),
 /// up to the syntax of its statements.
-static bool isAsInPaper(const ComponentModel &component, const Model &model) {
+static bool usesOnlyFrenkelConstructs(const ComponentModel &component, const Model &model) {
   using Kind = ir::Stmt::Kind;
   bool isPlain = !component.crash && component.shared.empty() &&
                  none_of(component.code->states, std::mem_fn(&ir::State::isIdle)) &&
@@ -89,9 +90,9 @@ static bool isAsInPaper(const ComponentModel &component, const Model &model) {
   return isPlain;
 }
 
-static void notePolling(ComponentModel &component, const Model &model) {
+static void recordWhetherMayPoll(ComponentModel &component, const Model &model) {
   component.mayPoll =
-      any_of(component.shared, [](const VariableModel &column) { return !column.linksThreads && !isLock(column); });
+      any_of(component.shared, [](const VariableModel &column) { return !column.isThreadLink && !isLock(column); });
   std::vector<LabelId> quiet;
   for (const ChannelModel &step : component.steps)
     quiet.push_back(step.label);
@@ -113,7 +114,7 @@ static void notePolling(ComponentModel &component, const Model &model) {
     component.quietLabels = std::move(quiet);
 }
 
-void summarize(ComponentModel &component, Model &model) {
+void computeComponentSummary(ComponentModel &component, Model &model) {
   using Kind = ir::Stmt::Kind;
   const ir::Unit &code = *component.code;
   auto noteMark = [&](const ir::Stmt &s) {
@@ -124,18 +125,18 @@ void summarize(ComponentModel &component, Model &model) {
       component.unfair = s.range;
     if (s.isFairnessMark() && !component.fairness.isValid())
       component.fairness = s.range;
-    component.hasStrongFairness |= s.kind == Kind::Strong;
+    component.hasStrongFairness |= s.kind == Kind::StrongFairness;
   };
   walk(*component.checked, {.statement = noteMark, .entersCalls = true});
-  walk(code, {[&](const ir::Stmt &s) { noteReceived(s, component, model); }});
+  walk(code, {[&](const ir::Stmt &s) { recordReceivedValues(s, component, model); }});
   for (const ir::StmtRef &s : component.shared.empty() ? std::vector<ir::StmtRef>() : statementsOf(code))
-    noteSharedTogether(*s, component);
+    recordSharedUsedInOneStep(*s, component);
   for (const ir::StmtRef &operation : code.operations)
     component.operations.push_back(operation->range);
   component.rejects = component.hasAccept || !all_of(code.states, std::mem_fn(&ir::State::accepting));
-  model.hasIdle |= component.restart || !code.operations.empty() || !code.shared.empty();
-  notePolling(component, model);
-  if (!isAsInPaper(component, model))
+  model.hasIdle |= component.restart || !code.operations.empty() || !code.sharedVariables.empty();
+  recordWhetherMayPoll(component, model);
+  if (!usesOnlyFrenkelConstructs(component, model))
     component.extended = component.range;
 }
 

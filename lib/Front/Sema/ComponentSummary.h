@@ -9,10 +9,11 @@
 namespace tenon {
 
 /// Stores fully lowered code in a component, together with the state layout of its own, shared and temporary variables.
-void adoptCode(ComponentModel &component, ir::Unit unit);
+void storeLoweredCode(ComponentModel &component, ir::Unit unit);
 
-/// Fills in the fields of ComponentModel that summarize its code: which of `accept`, `unfair` and fairness it has, its operations, the values that it receives, and the shared variables that one step uses together.
-void summarize(ComponentModel &component, Model &model);
+/// Fills in the fields of ComponentModel that summarize its code: which of `accept`, `unfair` and fairness it has, its
+/// operations, the values that it receives, and the shared variables that one step uses together.
+void computeComponentSummary(ComponentModel &component, Model &model);
 
 } // namespace tenon
 

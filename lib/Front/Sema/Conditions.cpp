@@ -45,8 +45,9 @@ std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observe
   return bound;
 }
 
-/// A shared variable that the system does not use evaluates to its initial value, so a condition may read it. But the condition is rejected if it reads only such variables.
-bool fitsSystem(const UnboundConstraint &unbound, const SystemModel &system, DiagnosticEngine &diagnostics) {
+/// A shared variable that the system does not use evaluates to its initial value, so a condition may read it. But the
+/// condition is rejected if it reads only such variables.
+bool systemHasVariablesOf(const UnboundConstraint &unbound, const SystemModel &system, DiagnosticEngine &diagnostics) {
   CheckedCondition condition = checkCondition(unbound, system, diagnostics);
   bool readsVariable = false;
   auto note = [&](const ir::Expr &e) { readsVariable |= e.variable && e.variable->storage == ir::Storage::Observed; };
@@ -58,10 +59,11 @@ bool fitsSystem(const UnboundConstraint &unbound, const SystemModel &system, Dia
     if (leaf.component)
       for (const VariableModel &variable : leaf.component->shared)
         used.insert(declaredNameOf(variable));
-  bool usesOne = any_of(condition.sharedUses, [&](const ast::Identifier &use) { return used.contains(use.name); });
-  if (!bound || usesOne || condition.sharedUses.empty() || readsVariable)
+  bool usesOne =
+      any_of(condition.sharedVariableUses, [&](const ast::Identifier &use) { return used.contains(use.name); });
+  if (!bound || usesOne || condition.sharedVariableUses.empty() || readsVariable)
     return bound != nullptr;
-  diagnostics.error(condition.sharedUses.front().range,
+  diagnostics.error(condition.sharedVariableUses.front().range,
                     "no component of '" + system.name + "' uses this shared variable");
   return false;
 }
@@ -69,25 +71,27 @@ bool fitsSystem(const UnboundConstraint &unbound, const SystemModel &system, Dia
 std::vector<const ObserverModel *> invariantsOf(StringRef system, const Model &model, const SourceMgr &sources) {
   std::vector<const ObserverModel *> fitting;
   for (const ObserverModel &observer : model.observers)
-    if (DiagnosticEngine unheard(sources); observer.isInvariant && model.hasData(system) &&
-                                           fitsSystem(*observer.conditions.front(), *model.findSystem(system), unheard))
+    if (DiagnosticEngine unheard(sources);
+        observer.isInvariant && model.hasData(system) &&
+        systemHasVariablesOf(*observer.conditions.front(), *model.findSystem(system), unheard))
       fitting.push_back(&observer);
   return fitting;
 }
 
 /// Counts the paths in a condition, such as `Client.x`, whose first name matches a leaf of the system.
-static size_t ownersIn(const SystemModel &system, const ast::Expr &condition) {
+static size_t countPathsNamingLeaves(const SystemModel &system, const ast::Expr &condition) {
   size_t count = 0;
   anySubexpression(condition, [&](const ast::Expr &part) {
     const auto *path = dyn_cast<ast::PathExpr>(&part);
-    count += path && any_of(system.leaves, [&](const SystemLeaf &leaf) { return isRootOf(leaf, path->root.name); });
+    count += path &&
+             any_of(system.leaves, [&](const SystemLeaf &leaf) { return leafPathStartsWith(leaf, path->root.name); });
     return false;
   });
   return count;
 }
 
-bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, const Model &model,
-                  DiagnosticEngine &diagnostics) {
+bool checkInvariantFitsAnySystem(const ObserverModel &invariant, ArrayRef<StringRef> systems, const Model &model,
+                                 DiagnosticEngine &diagnostics) {
   std::vector<Diagnostic> nearest;
   size_t mostOwners = 0, composites = 0;
   int nearestMention = 0;
@@ -96,13 +100,14 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
     if (!system)
       continue;
     DiagnosticEngine own(diagnostics.sourceManager());
-    if (fitsSystem(*invariant.conditions.front(), *system, own))
+    if (systemHasVariablesOf(*invariant.conditions.front(), *system, own))
       return true;
-    composites += !system->isAlone;
-    // If several systems match equally well, report the errors for one that a goal names, preferably a goal about this invariant.
+    composites += !system->isDefinitionInIsolation;
+    // If several systems match equally well, report the errors for one that a goal names, preferably a goal about this
+    // invariant.
     int mention = !model.goalsAbout(name, invariant.name).empty() ? 2 : !model.goalsAbout(name).empty() ? 1 : 0;
     bool winsTies = nearest.empty() || model.goals.empty() || (mention > 0 && mention >= nearestMention);
-    size_t owners = ownersIn(*system, *invariant.conditions.front()->expression);
+    size_t owners = countPathsNamingLeaves(*system, *invariant.conditions.front()->expression);
     if (owners > mostOwners || (owners == mostOwners && winsTies)) {
       mostOwners = owners;
       nearestMention = mention;
@@ -124,11 +129,12 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
 // Definitions
 //===----------------------------------------------------------------------===//
 
-/// Defines the invariants and the fluents over variables. This runs after the components are checked, because a set becomes an enumeration type there.
-void Analyzer::defineConditions(ArrayRef<const ast::Definition *> definitions) {
-  order = 0;
+/// Defines the invariants and the fluents over variables. This runs after the components are checked, because a set
+/// becomes an enumeration type there.
+void Analyzer::defineConditionsOnVariables(ArrayRef<const ast::Definition *> definitions) {
+  currentSourceOrder = 0;
   for (const ast::Definition *definition : definitions) {
-    ++order;
+    ++currentSourceOrder;
     scope = Scope();
     environment.clear();
     if (const auto *fluent = dyn_cast<ast::FluentDefinition>(definition); fluent && fluent->condition)
@@ -154,8 +160,8 @@ void Analyzer::defineInvariant(const ast::InvariantDefinition &definition) {
     return;
   }
   unsigned errors = diagnostics.errorCount();
-  bool hasOld = anySubexpression(*definition.condition, [&](const ast::Expr &part) { return isOld(part); });
-  auto condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition, hasOld));
+  bool hasOld = anySubexpression(*definition.condition, [&](const ast::Expr &part) { return isOldCall(part); });
+  auto condition = std::make_shared<const UnboundConstraint>(captureCondition(*definition.condition, hasOld));
   if (diagnostics.errorCount() == errors)
     model->observers.push_back(
         {name.str(), definition.name.range, false, nullptr, {condition}, /*isInvariant=*/true, hasOld});
@@ -168,20 +174,21 @@ static std::vector<TextToken> tokensAt(SMRange range) {
   return tokens;
 }
 
-/// The name is the source text on one line. Equal texts can differ in meaning if a constant, range or set that they name is defined between them. The later meanings then get a number, as in `[x < N] (2)`.
-StringRef Analyzer::nameByText(StringRef prefix, SMRange range, bool isCondition) {
+/// The name is the source text on one line. Equal texts can differ in meaning if a constant, range or set that they
+/// name is defined between them. The later meanings then get a number, as in `[x < N] (2)`.
+StringRef Analyzer::nameFromSourceText(StringRef prefix, SMRange range, bool isCondition) {
   std::string name = prefix.str() + (isCondition ? "[" : "");
   size_t lastDefinition = 0;
   const char *end = nullptr;
   for (const TextToken &token : tokensAt(range)) {
     name += (end && end != token.text.begin() ? " " : "") + token.text.str();
     end = token.text.end();
-    for (const Table *table : {&constants, &ranges, &sets})
-      if (const Entry *entry = lookup(*table, token.text))
-        lastDefinition = std::max(lastDefinition, entry->order);
+    for (const EntryTable *table : {&constants, &ranges, &sets})
+      if (const Entry *entry = lookupVisible(*table, token.text))
+        lastDefinition = std::max(lastDefinition, entry->sourceOrder);
   }
   name += isCondition ? "]" : "";
-  std::vector<size_t> &meanings = meaningsOfText[name];
+  std::vector<size_t> &meanings = versionsOfGeneratedName[name];
   if (!is_contained(meanings, lastDefinition))
     meanings.push_back(lastDefinition);
   if (meanings.front() != lastDefinition)
@@ -189,10 +196,10 @@ StringRef Analyzer::nameByText(StringRef prefix, SMRange range, bool isCondition
   return {model->copy(ArrayRef(name.data(), name.size())).data(), name.size()};
 }
 
-void Analyzer::resolveCondition(const ast::Expr &condition, FormulaPattern &pattern) {
+void Analyzer::resolveFormulaCondition(const ast::Expr &condition, FormulaPattern &pattern) {
   pattern.kind = FormulaPattern::Kind::Condition;
   pattern.condition = &condition;
-  pattern.name = {nameByText("", condition.range, /*isCondition=*/true), condition.range};
+  pattern.name = {nameFromSourceText("", condition.range, /*isCondition=*/true), condition.range};
   std::vector<IndexPattern> used;
   auto use = [&](StringRef name, SMRange range) {
     if (Slot slot; scope.find(name, slot) && !is_contained(map_range(used, std::mem_fn(&IndexPattern::slot)), slot))
@@ -209,19 +216,19 @@ void Analyzer::resolveCondition(const ast::Expr &condition, FormulaPattern &patt
     return false;
   });
   pattern.indices = model->copy(ArrayRef(used));
-  conditionOrders[&condition] = order;
+  sourceOrderOfCondition[&condition] = currentSourceOrder;
 }
 
-void Analyzer::defineCondition(const FormulaPattern &pattern, Fluent fluent) {
+void Analyzer::defineConditionFluent(const FormulaPattern &pattern, Fluent fluent) {
   SaveAndRestore ownScope(scope, Scope());
   SaveAndRestore ownValues(environment, Environment());
-  SaveAndRestore ownOrder(order, conditionOrders.lookup(pattern.condition));
+  SaveAndRestore ownOrder(currentSourceOrder, sourceOrderOfCondition.lookup(pattern.condition));
   for (const auto &[name, value] : fluent.indices) {
     scope.declare({name, pattern.range});
     environment.push_back(value);
   }
   unsigned errors = diagnostics.errorCount();
-  fluent.condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*pattern.condition));
+  fluent.condition = std::make_shared<const UnboundConstraint>(captureCondition(*pattern.condition));
   if (diagnostics.errorCount() == errors)
     model->addFluent(std::move(fluent));
 }
@@ -235,7 +242,7 @@ static void collectAtoms(const TemporalFormula &formula, SetVector<uint32_t> &fl
       collectAtoms(*operand, fluents, labels);
 }
 
-void Analyzer::reportNoTarget(const ast::Identifier &name, StringRef system) {
+void Analyzer::reportUnknownReachTarget(const ast::Identifier &name, StringRef system) {
   Diagnostic &error = diagnostics.wrongName(name.range, "no fluent or set named '" + name.name + "'",
                                             nearestName(diagnostics, name.name, fluents.keys(), sets.keys()));
   if (name.name == "ERROR")
@@ -249,16 +256,17 @@ void Analyzer::reportNoTarget(const ast::Identifier &name, StringRef system) {
     error.note("`reaches` takes an action, a fluent, or a condition on variables in brackets: `[Client.x == 1]`");
 }
 
-/// Expands the target of a `reaches` goal into fluents (`targetFluents`) and actions (`labels`). Returns false after an error.
-bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uint32_t> &wanted,
-                            std::vector<LabelId> &labels) {
+/// Expands the target of a `reaches` goal into fluents (`targetFluents`) and actions (`labels`). Returns false after an
+/// error.
+bool Analyzer::expandReachTarget(const ast::GoalDefinition &definition, SetVector<uint32_t> &targetFluents,
+                                 std::vector<LabelId> &labels) {
   const auto *name = dyn_cast<ast::NameFormula>(definition.target);
   if (name && !fluents.contains(name->name.name)) {
-    const Entry *set = name->indices.empty() ? lookup(sets, name->name.name) : nullptr;
+    const Entry *set = name->indices.empty() ? lookupVisible(sets, name->name.name) : nullptr;
     if (set)
-      append_range(labels, set->labels);
+      append_range(labels, set->memberLabels);
     else
-      reportNoTarget(name->name, definition.subject.name);
+      reportUnknownReachTarget(name->name, definition.subject.name);
     return set != nullptr;
   }
   if (name && name->indices.empty() && sets.contains(name->name.name)) {
@@ -273,32 +281,34 @@ bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uin
   declaration.isValid = diagnostics.errorCount() == errors;
   TemporalFormulaRef formula = FormulaExpander(*model, evaluator).expand(declaration, {});
   if (formula)
-    collectAtoms(*formula, wanted, labels);
+    collectAtoms(*formula, targetFluents, labels);
   return formula != nullptr;
 }
 
-/// Returns the messages that end a target fluent and start none, although their channel starts it. For the fluent `<c, c.1>`, that is `c.1`.
-static std::vector<LabelId> sparedValues(ArrayRef<uint32_t> wanted, const Model &model) {
+/// Returns the messages that end a target fluent and start none, although their channel starts it. For the fluent `<c,
+/// c.1>`, that is `c.1`.
+static std::vector<LabelId> valuesThatStartNoFluent(ArrayRef<uint32_t> targetFluents, const Model &model) {
   auto channelStarts = [&](const Fluent &fluent, LabelId value) {
-    return any_of(model.labels->prefixes(value), [&](LabelId name) { return is_contained(fluent.starting, name); });
+    return any_of(model.labels->prefixes(value),
+                  [&](LabelId name) { return is_contained(fluent.initiatingLabels, name); });
   };
   auto startsAny = [&](LabelId value) {
-    return any_of(wanted, [&](uint32_t number) {
+    return any_of(targetFluents, [&](uint32_t number) {
       const Fluent &fluent = model.fluents[number];
-      return is_contained(fluent.starting, value) ||
-             (channelStarts(fluent, value) && !is_contained(fluent.ending, value));
+      return is_contained(fluent.initiatingLabels, value) ||
+             (channelStarts(fluent, value) && !is_contained(fluent.terminatingLabels, value));
     });
   };
   SetVector<LabelId, std::vector<LabelId>> spared;
-  for (uint32_t number : wanted)
-    for (LabelId value : model.fluents[number].ending)
+  for (uint32_t number : targetFluents)
+    for (LabelId value : model.fluents[number].terminatingLabels)
       if (channelStarts(model.fluents[number], value) && !startsAny(value))
         spared.insert(value);
   return spared.takeVector();
 }
 
 /// Makes a process body that performs any one of these labels and then repeats.
-static void loopOn(ArrayRef<LabelId> labels, BodyModel &body, Model &model) {
+static void makeSelfLoopBody(ArrayRef<LabelId> labels, BodyModel &body, Model &model) {
   auto *set = model.create<SetPattern>();
   set->constant = model.copy(labels);
   LabelPattern::Part part;
@@ -316,26 +326,26 @@ static void loopOn(ArrayRef<LabelId> labels, BodyModel &body, Model &model) {
   body.alternatives = model.copy(ArrayRef<const AlternativeModel *>({alternative}));
 }
 
-bool Analyzer::defineTarget(const ast::GoalDefinition &definition, Goal &goal) {
+bool Analyzer::defineReachTarget(const ast::GoalDefinition &definition, Goal &goal) {
   scope = Scope();
   environment.clear();
   SMRange range = definition.condition ? definition.condition->range : definition.target->range;
-  goal.property = {nameByText(TargetPrefix, range, definition.condition != nullptr), range};
+  goal.property = {nameFromSourceText(ReachTargetPrefix, range, definition.condition != nullptr), range};
   ObserverModel observer{goal.property.text.str(), range, false, nullptr};
-  SetVector<uint32_t> wanted;
+  SetVector<uint32_t> targetFluents;
   std::vector<LabelId> labels;
   unsigned errors = diagnostics.errorCount();
   if (definition.condition)
-    observer.conditions = {std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition))};
-  if (definition.condition ? diagnostics.errorCount() != errors : !expandTarget(definition, wanted, labels))
+    observer.conditions = {std::make_shared<const UnboundConstraint>(captureCondition(*definition.condition))};
+  if (definition.condition ? diagnostics.errorCount() != errors : !expandReachTarget(definition, targetFluents, labels))
     return false;
   // A fluent over actions first holds either initially, or after one of its starting actions.
   auto *body = model->create<BodyModel>();
-  for (uint32_t number : wanted) {
+  for (uint32_t number : targetFluents) {
     const Fluent &fluent = model->fluents[number];
     if (fluent.condition)
       observer.conditions.push_back(fluent.condition);
-    append_range(labels, fluent.starting);
+    append_range(labels, fluent.initiatingLabels);
     if (fluent.initially)
       body->target = BodyModel::Target::Error;
   }
@@ -347,9 +357,9 @@ bool Analyzer::defineTarget(const ast::GoalDefinition &definition, Goal &goal) {
   if (body->target != BodyModel::Target::Error)
     forbidden->constant = model->copy(SetVector<LabelId>(labels.begin(), labels.end()).getArrayRef());
   forbidden->range = body->range = range;
-  if (std::vector<LabelId> spared = sparedValues(wanted.getArrayRef(), *model);
+  if (std::vector<LabelId> spared = valuesThatStartNoFluent(targetFluents.getArrayRef(), *model);
       !spared.empty() && !forbidden->constant.empty())
-    loopOn(spared, *body, *model);
+    makeSelfLoopBody(spared, *body, *model);
   ProcessModel &process = model->processes.emplace_back();
   process.name = goal.property;
   process.modifiers.property = true;
@@ -375,7 +385,7 @@ static std::vector<const Fluent *> fluentsOverVariables(const TemporalFormula &f
 }
 
 /// Rejects fluents over variables in a definition that is compiled to a process, which cannot read variables.
-void Analyzer::refuseConditionsIn(const Name &name, StringRef what) {
+void Analyzer::refuseVariableFluentsIn(const Name &name, StringRef what) {
   const ast::FluentDefinition *fluent = fluents.lookup(name.text);
   if (const AssertionModel *formula = model->findAssertion(name.text)) {
     std::vector<const Fluent *> found = fluentsOverVariables(*formula->formula, *model);
@@ -396,12 +406,12 @@ void Analyzer::refuseConditionsIn(const Name &name, StringRef what) {
               "a fluent in brackets");
 }
 
-void Analyzer::checkConditionsOf(const Goal &goal) {
+void Analyzer::checkConditionsOfGoal(const Goal &goal) {
   if (const ContractModel *contract = goal.contract.get())
     for (const auto &clause :
          concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees, contract->followed))
       if (model->findAssertion(clause.name.text))
-        refuseConditionsIn(clause.name, "a formula in a contract");
+        refuseVariableFluentsIn(clause.name, "a formula in a contract");
   const AssertionModel *formula = model->findAssertion(goal.property.text);
   const Name &name = goal.kind == Goal::Kind::Repair ? goal.system : goal.subject;
   if (!formula || formula->constraint || goal.kind == Goal::Kind::Interface)
@@ -419,26 +429,26 @@ void Analyzer::checkConditionsOf(const Goal &goal) {
   }
 }
 
-void Analyzer::checkConditions() {
+void Analyzer::checkConditionsFitSystems() {
   if (invariants.empty() && none_of(model->fluents, [](const Fluent &fluent) { return fluent.condition != nullptr; }))
     return;
   for (const AssertionModel &formula : model->assertions)
     if (formula.constraint)
-      refuseConditionsIn(formula.name, formula.property ? "`ltl_property`" : "`constraint`");
+      refuseVariableFluentsIn(formula.name, formula.property ? "`ltl_property`" : "`constraint`");
   for (const SpecModel &spec : model->specs)
     for (const Name &name : concat<const Name>(spec.safety, spec.assumptions, spec.liveness, spec.failures, spec.buchi))
-      refuseConditionsIn(name, "`controllerSpec`");
+      refuseVariableFluentsIn(name, "`controllerSpec`");
   for (const Goal &goal : model->goals)
-    checkConditionsOf(goal);
+    checkConditionsOfGoal(goal);
   if (diagnostics.hasErrors())
     return;
   std::vector<StringRef> systems;
   for (const SystemModel &system : model->systems)
-    if (!system.name.empty() && !isFallbackDefault(system, *model))
+    if (!system.name.empty() && !isDefaultBesideComposites(system, *model))
       systems.emplace_back(system.name);
   for (const ObserverModel &observer : model->observers)
     if (observer.isInvariant && !invariantsInContracts.contains(observer.name))
-      checkFitsAny(observer, systems, *model, diagnostics);
+      checkInvariantFitsAnySystem(observer, systems, *model, diagnostics);
 }
 
 } // namespace tenon

@@ -11,7 +11,9 @@
 
 namespace tenon {
 
-/// Moves the definitions of an included file to the end, if it has only contracts and properties, and names a constant, an enumerator or a tag that a later file defines. Included files normally come first, but such a file describes the model that includes it.
+/// Moves the definitions of an included file to the end, if it has only contracts and properties, and names a constant,
+/// an enumerator or a tag that a later file defines. Included files normally come first, but such a file describes the
+/// model that includes it.
 void deferContractFiles(std::vector<const ast::Definition *> &definitions, const llvm::SourceMgr &sources);
 
 } // namespace tenon

@@ -16,20 +16,20 @@ SystemModel isolatedLeaf(const SystemLeaf &leaf) {
   SystemModel system{.name = leaf.definition,
                      .range = leaf.range,
                      .leaves = {leaf},
-                     .isAlone = true,
-                     .isPart = true,
+                     .isDefinitionInIsolation = true,
+                     .isPartOfLargerSystem = true,
                      .hasProvidersOrBuffers = true};
   SystemLeaf &only = system.leaves.front();
   only.name = only.shownName = leaf.definition;
   only.prefix.clear();
   only.operations.clear();
-  only.operand = 0;
-  only.parent.reset();
-  addProviders(system);
+  only.topLevelOperandIndex = 0;
+  only.parentLeafIndex.reset();
+  addSharedVariableProviders(system);
   return system;
 }
 
-void addVariablesOf(const ContractModel &contract, SystemModel &system) {
+void addContractSharedVariables(const ContractModel &contract, SystemModel &system) {
   StringSet<> taken, provided;
   for (const SystemLeaf &leaf : system.leaves) {
     taken.insert(leaf.name);
@@ -43,18 +43,18 @@ void addVariablesOf(const ContractModel &contract, SystemModel &system) {
       if (provided.insert(column.name).second)
         missing.push_back(column);
   if (!missing.empty())
-    system.leaves.push_back(providerOf(std::move(missing), taken));
+    system.leaves.push_back(makeSharedVariableProvider(std::move(missing), taken));
 }
 
-bool namesPeers(const ContractModel::Condition &condition) {
-  return condition.unbound->namesPeers;
+bool namesOtherComponents(const ContractModel::Condition &condition) {
+  return condition.unbound->namesOtherComponents;
 }
 
 bool mayReferToLeaf(const ContractModel::Condition &condition, const SystemLeaf &leaf) {
   return leaf.component && !leaf.component->isShared &&
          anySubexpression(*condition.unbound->expression, [&](const ast::Expr &part) {
            const auto *path = dyn_cast<ast::PathExpr>(&part);
-           return path && isRootOf(leaf, path->root.name);
+           return path && leafPathStartsWith(leaf, path->root.name);
          });
 }
 
@@ -70,15 +70,15 @@ static SystemLeaf withoutCode(SystemLeaf leaf) {
       ir::Unit{.name = idle->name, .stage = ir::Stage::Layout, .states = {{.name = "Peer", .isIdle = true}}});
   leaf.component = idle.get();
   leaf.operations.clear();
-  leaf.store = idle;
-  leaf.operand = 0;
-  if (leaf.parent)
-    leaf.parent = 0; // The real parent is absent, but the leaf must still be named as a thread.
+  leaf.operationStorage = idle;
+  leaf.topLevelOperandIndex = 0;
+  if (leaf.parentLeafIndex)
+    leaf.parentLeafIndex = 0; // The real parent is absent, but the leaf must still be named as a thread.
   return leaf;
 }
 
-std::vector<SystemLeaf> peersOf(const SystemLeaf &own, const SystemModel &host,
-                                ArrayRef<ContractModel::Condition> conditions) {
+std::vector<SystemLeaf> otherLeavesNamedBy(const SystemLeaf &own, const SystemModel &host,
+                                           ArrayRef<ContractModel::Condition> conditions) {
   std::vector<SystemLeaf> peers;
   for (const SystemLeaf &leaf : host.leaves)
     if (&leaf != &own &&
@@ -87,30 +87,30 @@ std::vector<SystemLeaf> peersOf(const SystemLeaf &own, const SystemModel &host,
   return peers;
 }
 
-SystemModel renamedAsLeaf(const SystemLeaf &own, SystemModel alone) {
+SystemModel withFirstLeafNamedLike(const SystemLeaf &own, SystemModel alone) {
   SystemLeaf &first = alone.leaves.front();
   first.name = own.name;
   first.prefix = own.prefix;
-  if (own.parent)
-    first.parent = 0;
+  if (own.parentLeafIndex)
+    first.parentLeafIndex = 0;
   return alone;
 }
 
-ir::ExprRef bindClause(const ContractModel::Condition &condition, ArrayRef<Value> arguments, const SystemModel &alone,
-                       DiagnosticEngine &diagnostics) {
+ir::ExprRef bindContractClause(const ContractModel::Condition &condition, ArrayRef<Value> arguments,
+                               const SystemModel &alone, DiagnosticEngine &diagnostics) {
   UnboundConstraint unbound = *condition.unbound;
-  if (unbound.isClause)
+  if (unbound.isContractClause)
     llvm::copy(arguments.take_front(unbound.scope.all().size()), unbound.environment.begin());
   return bindCondition(unbound, alone, diagnostics);
 }
 
-bool isValidAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
-                       const SystemModel &host, DiagnosticEngine &diagnostics) {
-  SystemModel scope = renamedAsLeaf(own, isolatedLeaf(own));
+bool isConditionValidInSystem(const ContractModel::Condition &condition, const ContractModel &contract,
+                              const SystemLeaf &own, const SystemModel &host, DiagnosticEngine &diagnostics) {
+  SystemModel scope = withFirstLeafNamedLike(own, isolatedLeaf(own));
   scope.name = host.name;
-  addVariablesOf(contract, scope);
-  append_range(scope.leaves, peersOf(own, host, condition));
-  return bindClause(condition, own.component->arguments, scope, diagnostics) != nullptr;
+  addContractSharedVariables(contract, scope);
+  append_range(scope.leaves, otherLeavesNamedBy(own, host, condition));
+  return bindContractClause(condition, own.component->arguments, scope, diagnostics) != nullptr;
 }
 
 } // namespace tenon

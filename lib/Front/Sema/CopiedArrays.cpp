@@ -28,7 +28,7 @@ static const ast::SimpleStatement *firstStoreInto(StringRef array, const ast::St
   return isHidden ? nullptr : store;
 }
 
-static void refuseArraysOf(const ast::FunctionStatement &function, DiagnosticEngine &diagnostics) {
+static void refuseStoresToArrayParameters(const ast::FunctionStatement &function, DiagnosticEngine &diagnostics) {
   if (function.isOperation || !function.body || !function.result.sizes.empty())
     return;
   for (const ast::Formal &formal : function.formals) {
@@ -43,12 +43,12 @@ static void refuseArraysOf(const ast::FunctionStatement &function, DiagnosticEng
   }
 }
 
-void refuseCopiedArrays(ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics) {
+void refuseStoresToCopiedArrays(ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics) {
   for (const ast::Definition *definition : definitions)
     if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
       ast::walk(definition, [&](ast::Node node) {
         if (const auto *function = node.as<ast::FunctionStatement>())
-          refuseArraysOf(*function, diagnostics);
+          refuseStoresToArrayParameters(*function, diagnostics);
         return !node.is<ast::Statement>();
       });
 }

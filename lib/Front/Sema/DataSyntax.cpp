@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-bool isDataOnly(const ast::Expr &e) {
+bool hasNonFspOperator(const ast::Expr &e) {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e))
     return name->name == "true" || name->name == "false";
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
@@ -40,59 +40,61 @@ class ConstraintFinder {
 public:
   explicit ConstraintFinder(function_ref<bool(StringRef)> isShared) : isShared(isShared) {}
 
-  bool isIn(const ast::LocalProcess &local) {
-    indices.clear();
+  bool hasConstraint(const ast::LocalProcess &local) {
+    indexVariablesInScope.clear();
     for (const ast::IndexSpec &index : local.indices)
-      declare(index);
-    return isIn(local.body);
+      declareIndexVariable(index);
+    return hasConstraint(local.body);
   }
 
 private:
-  void declare(const ast::IndexSpec &index) {
+  void declareIndexVariable(const ast::IndexSpec &index) {
     if (index.variable)
-      indices.insert(index.variable->name);
+      indexVariablesInScope.insert(index.variable->name);
   }
 
-  bool isIn(const ast::Expr &e) const {
+  bool hasConstraint(const ast::Expr &e) const {
     return anySubexpression(e, [&](const ast::Expr &part) {
       const auto *name = dyn_cast<ast::NameExpr>(&part);
-      return isDataOnly(part) || (name && isShared(name->name) && !indices.contains(name->name));
+      return hasNonFspOperator(part) || (name && isShared(name->name) && !indexVariablesInScope.contains(name->name));
     });
   }
 
-  bool isIn(const ast::Action &action) {
+  bool hasConstraint(const ast::Action &action) {
     if (action.kind != ast::Action::Kind::Label)
       return action.kind == ast::Action::Kind::Else;
     for (const ast::LabelPart &part : action.label->parts)
-      declare(part.index);
+      declareIndexVariable(part.index);
     const ast::LabelPart &part = action.label->parts.front();
     return action.label->parts.size() == 1 && part.kind == ast::LabelPart::Kind::Index &&
-           part.index.kind == ast::IndexSpec::Kind::Expression && !part.index.variable && isIn(*part.index.low);
+           part.index.kind == ast::IndexSpec::Kind::Expression && !part.index.variable &&
+           hasConstraint(*part.index.low);
   }
 
-  bool isIn(const ast::ProcessBody *body) {
+  bool hasConstraint(const ast::ProcessBody *body) {
     if (const auto *conditional = dyn_cast_or_null<ast::IfBody>(body))
-      return isIn(conditional->otherwise) ||
-             any_of(conditional->branches, [&](const ast::IfBody::Branch &branch) { return isIn(branch.body); });
+      return hasConstraint(conditional->otherwise) ||
+             any_of(conditional->branches,
+                    [&](const ast::IfBody::Branch &branch) { return hasConstraint(branch.body); });
     const auto *choice = dyn_cast_or_null<ast::ChoiceBody>(body);
     return choice && any_of(choice->alternatives, [&](const ast::Alternative *alternative) {
-             SaveAndRestore outer(indices);
-             return (alternative->guard && isIn(*alternative->guard)) ||
-                    any_of(alternative->actions, [&](const ast::Action *action) { return isIn(*action); }) ||
-                    isIn(alternative->body);
+             SaveAndRestore outer(indexVariablesInScope);
+             return (alternative->guard && hasConstraint(*alternative->guard)) ||
+                    any_of(alternative->actions, [&](const ast::Action *action) { return hasConstraint(*action); }) ||
+                    hasConstraint(alternative->body);
            });
   }
 
   function_ref<bool(StringRef)> isShared;
-  StringSet<> indices; ///< The index variables in scope, which hide shared variables.
+  StringSet<> indexVariablesInScope; ///< The index variables in scope, which hide shared variables.
 };
 
 } // namespace
 
-bool hasData(const ast::ProcessDefinition &process, function_ref<bool(StringRef)> isShared) {
+bool usesNonFspFeatures(const ast::ProcessDefinition &process, function_ref<bool(StringRef)> isShared) {
   ConstraintFinder constraints(isShared);
   return any_of(process.locals, [&](const ast::LocalProcess &local) {
-    return local.mark != ast::LocalProcess::Mark::None || constraints.isIn(local);
+    return local.mark != ast::LocalProcess::Mark::None || constraints.hasConstraint(local);
   });
 }
 

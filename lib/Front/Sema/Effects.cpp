@@ -52,7 +52,7 @@ public:
   explicit Walk(const EffectFinder &finder) : finder(finder) {}
 
   void visit(ast::Node node) {
-    found.statements += node.is<ast::Statement>();
+    effects.statementCount += node.is<ast::Statement>();
     if (node.is<ast::FunctionStatement, ast::TypeName>())
       return;
     if (const auto *loop = node.as<ast::LoopStatement>())
@@ -60,58 +60,60 @@ public:
     SaveAndRestore looping(isInLoop, isInLoop || node.is<ast::ForEachStatement>());
     SaveAndRestore inside(isInSwitch, isInSwitch || node.is<ast::SwitchStatement>());
     if (const auto *locked = node.as<ast::SynchronizedStatement>())
-      return visitLocked(*locked);
+      return visitSynchronized(*locked);
     const auto *claim = node.as<ast::ClaimStatement>();
     bool awaits = claim ? !claim->isAssert : node.is<ast::WhenStatement, ast::ChooseStatement>();
-    forEachChild(node,
-                 [&](ast::Node child) { found.waits |= visitsShared(child) && awaits && !child.is<ast::Statement>(); });
-    found.asserts |= claim && claim->isAssert;
-    found.waits |= node.is<ast::IdleStatement>();
-    found.mayJumpOut |= node.is<ast::ReturnStatement>() && callers.empty();
-    exits += node.is<ast::JumpStatement, ast::ReturnStatement>();
+    forEachChild(node, [&](ast::Node child) {
+      effects.mayWait |= visitAndTestIfShared(child) && awaits && !child.is<ast::Statement>();
+    });
+    effects.hasAssertion |= claim && claim->isAssert;
+    effects.mayWait |= node.is<ast::IdleStatement>();
+    effects.mayJumpOut |= node.is<ast::ReturnStatement>() && callStack.empty();
+    jumpAndReturnCount += node.is<ast::JumpStatement, ast::ReturnStatement>();
     if (node.is<ast::NameExpr, ast::PathExpr>())
-      access(node.as<ast::Expr>()->range, /*writes=*/false);
+      recordAccess(node.as<ast::Expr>()->range, /*writes=*/false);
     else if (const auto *called = node.as<ast::CallExpr>(); called && called->label)
-      call(*called->label, called->arguments);
+      recordCall(*called->label, called->arguments);
     else if (const auto *item = node.as<ast::Declarator>())
-      found.writes.insert(item->name.name);
+      effects.writes.insert(item->name.name);
     else if (const auto *step = node.as<ast::SimpleStatement>())
-      perform(*step);
+      visitSimpleStatement(*step);
     else if (const auto *jump = node.as<ast::JumpStatement>())
-      found.mayJumpOut |= jump->word != ast::JumpStatement::Word::Accept && !isInLoop &&
-                          !(isInSwitch && jump->word == ast::JumpStatement::Word::Break);
+      effects.mayJumpOut |= jump->word != ast::JumpStatement::Word::Accept && !isInLoop &&
+                            !(isInSwitch && jump->word == ast::JumpStatement::Word::Break);
   }
 
-  Effects found;
+  Effects effects;
 
 private:
   /// Visits a condition, and returns whether another thread can change its value.
-  bool visitsShared(ast::Node condition) {
-    size_t before = sharedReads + found.calls.size();
+  bool visitAndTestIfShared(ast::Node condition) {
+    size_t before = sharedReadCount + effects.calls.size();
     visit(condition);
-    return sharedReads + found.calls.size() > before;
+    return sharedReadCount + effects.calls.size() > before;
   }
 
-  void perform(const ast::SimpleStatement &step) {
+  void visitSimpleStatement(const ast::SimpleStatement &step) {
     using Kind = ast::SimpleStatement::Kind;
     if (step.kind == Kind::Call) {
-      call(*step.target, step.arguments);
+      recordCall(*step.target, step.arguments);
     } else if (step.kind == Kind::Label) {
-      found.acts = true;
+      effects.hasPlainAction = true;
     } else if (step.kind == Kind::Assign || step.kind == Kind::Step) {
-      found.stores.push_back(&step);
+      effects.stores.push_back(&step);
       if (step.op)
-        access(step.target->range, /*writes=*/false);
-      access(step.target->range, /*writes=*/true);
+        recordAccess(step.target->range, /*writes=*/false);
+      recordAccess(step.target->range, /*writes=*/true);
     } else {
       const ast::ChannelDefinition *channel = finder.meanings.channelOf(*step.target);
       bool isBuffered = channel && channel->capacity;
-      found.communicates = true;
-      found.waits |= step.place || !isBuffered;
+      effects.communicates = true;
+      effects.mayWait |= step.place || !isBuffered;
       if (step.place)
-        access(step.place->range, /*writes=*/true);
-      if (isBuffered) // A send or receive on a buffered channel counts as a write, since an expression can read the buffer's length.
-        access(step.target->range, /*writes=*/true);
+        recordAccess(step.place->range, /*writes=*/true);
+      if (isBuffered) // A send or receive on a buffered channel counts as a write, since an expression can read the
+                      // buffer's length.
+        recordAccess(step.target->range, /*writes=*/true);
     }
   }
 
@@ -121,45 +123,48 @@ private:
       visit(&*loop.declaration);
     if (loop.initial)
       visit(&*loop.initial);
-    bool dependsOnOthers = loop.condition && visitsShared(loop.condition);
-    size_t stores = found.stores.size(), earlierExits = exits;
+    bool dependsOnOthers = loop.condition && visitAndTestIfShared(loop.condition);
+    size_t stores = effects.stores.size(), earlierExits = jumpAndReturnCount;
     visit(loop.body);
     if (loop.step)
       visit(&*loop.step);
-    found.isEndless |= exits == earlierExits && isEndlessLoop(loop);
-    // A loop whose condition reads shared state and whose body stores nothing can be ended only by another thread, so it counts as waiting.
-    found.waits |= dependsOnOthers && found.stores.size() == stores;
+    effects.hasEndlessLoop |= jumpAndReturnCount == earlierExits && isEndlessLoop(loop);
+    // A loop whose condition reads shared state and whose body stores nothing can be ended only by another thread, so
+    // it counts as waiting.
+    effects.mayWait |= dependsOnOthers && effects.stores.size() == stores;
   }
 
-  void visitLocked(const ast::SynchronizedStatement &locked) {
+  void visitSynchronized(const ast::SynchronizedStatement &locked) {
     ArrayRef<ast::LabelPart> lock = locked.lock ? locked.lock->parts : ArrayRef<ast::LabelPart>();
     if (locked.lock)
       visit(locked.lock);
-    callOperation(lock, MutexLock);
+    recordOperationCall(lock, MutexLock);
     visit(locked.body);
-    callOperation(lock, MutexUnlock);
+    recordOperationCall(lock, MutexUnlock);
   }
 
-  void access(SMRange name, bool writes) {
+  void recordAccess(SMRange name, bool writes) {
     // The name of a library primitive only selects the object of a call, so it does not count as a read.
     if (const Symbol *symbol = finder.meanings.symbolAt(name);
-        symbol && (writes || !isPrimitive(finder.meanings.typeOf(*symbol).type.innermost())))
-      access(symbol->name, symbol->kind == SymbolKind::SharedVariable, writes);
+        symbol && (writes || !isLibraryPrimitive(finder.meanings.typeOf(*symbol).type.innermostElement())))
+      recordAccess(symbol->name, symbol->kind == SymbolKind::SharedVariable, writes);
   }
 
-  void access(StringRef name, bool isShared, bool writes) {
-    (writes ? found.writes : found.reads).insert(name);
-    (writes ? found.writesShared : found.readsShared) |= isShared;
-    sharedReads += isShared && !writes;
+  void recordAccess(StringRef name, bool isShared, bool writes) {
+    (writes ? effects.writes : effects.reads).insert(name);
+    (writes ? effects.writesShared : effects.readsShared) |= isShared;
+    sharedReadCount += isShared && !writes;
     if (isShared)
-      found.shared.insert(name);
+      effects.sharedVariables.insert(name);
   }
 
   std::string prefixFor(ArrayRef<ast::LabelPart> parts) const {
-    return parts.empty() ? prefix : prefix + withoutSpace({parts.front().range.Start, parts.back().range.End}) + ".";
+    return parts.empty()
+               ? inheritedCallPrefix
+               : inheritedCallPrefix + textWithoutWhitespace({parts.front().range.Start, parts.back().range.End}) + ".";
   }
 
-  static std::string withoutSpace(SMRange code) {
+  static std::string textWithoutWhitespace(SMRange code) {
     std::string whole;
     const char *start = code.Start.getPointer();
     for (const TextToken &token : tokenize({start, static_cast<size_t>(code.End.getPointer() - start)}))
@@ -169,64 +174,66 @@ private:
   }
 
   /// Records a write for an argument that is passed by reference.
-  void passByReference(const ast::Expr &argument) {
+  void recordReferenceArgument(const ast::Expr &argument) {
     const auto *address = dyn_cast<ast::UnaryExpr>(&withoutParentheses(argument));
-    address ? passByReference(*address->operand) : access(withoutParentheses(argument).range, /*writes=*/true);
+    address ? recordReferenceArgument(*address->operand)
+            : recordAccess(withoutParentheses(argument).range, /*writes=*/true);
   }
 
   /// Records a built-in call that has no object. Such a call either changes its first argument or manages threads.
-  void callBuiltin(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
+  void recordBuiltinCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
     StringRef name = callee.parts.back().name;
     if (callee.form == ast::CallForm::Spawn || arguments.empty()) {
-      found.communicates |= name != "any";
-      found.waits |= name == "join" || name == "joinAll";
+      effects.communicates |= name != "any";
+      effects.mayWait |= name == "join" || name == "joinAll";
     } else if (name != "any") {
-      passByReference(*arguments.front());
+      recordReferenceArgument(*arguments.front());
     }
   }
 
-  void call(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
+  void recordCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
     const Symbol *symbol = finder.meanings.symbolAt(callee.parts.back().range);
     const ast::FunctionStatement *function = symbol ? symbol->as<ast::FunctionStatement>() : nullptr;
     if (symbol && symbol->as<ast::MacroDefinition>())
       return;
     if (!function && (callee.parts.size() == 1 || callee.parts.back().name == "join"))
-      return callBuiltin(callee, arguments);
+      return recordBuiltinCall(callee, arguments);
     if (function && !arguments.empty() && finder.meanings.usesPrimitive(*function))
-      return callPrimitive(*function, arguments);
+      return recordPrimitiveCall(*function, arguments);
     for (auto [formal, argument] : zip(function ? function->formals : ArrayRef<ast::Formal>(), arguments))
       if (formal.isReference && !formal.isConst)
-        passByReference(*argument);
-    if (!function || function->isOperation || is_contained(callers, function))
-      return callOperation(callee.parts.drop_back(), callee.parts.back().name);
-    SaveAndRestore inner(prefix, prefixFor(callee.parts.drop_back()));
-    found.callsFunction = true;
-    callers.push_back(function);
+        recordReferenceArgument(*argument);
+    if (!function || function->isOperation || is_contained(callStack, function))
+      return recordOperationCall(callee.parts.drop_back(), callee.parts.back().name);
+    SaveAndRestore inner(inheritedCallPrefix, prefixFor(callee.parts.drop_back()));
+    effects.callsFunction = true;
+    callStack.push_back(function);
     visit(function->body);
-    callers.pop_back();
+    callStack.pop_back();
   }
 
-  /// Records a call on a library primitive as an operation call, and not as reads and writes, since the primitive's members are not data of the model.
-  void callPrimitive(const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
+  /// Records a call on a library primitive as an operation call, and not as reads and writes, since the primitive's
+  /// members are not data of the model.
+  void recordPrimitiveCall(const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
     for (auto [formal, argument] : drop_begin(zip(function.formals, arguments)))
       if (formal.isReference)
-        passByReference(*argument);
-    found.calls.push_back({.prefix = withoutSpace(arguments.front()->range) + ".",
-                           .name = function.name.name,
-                           .primitive = function.formals.front().type.name.name});
+        recordReferenceArgument(*argument);
+    effects.calls.push_back({.prefix = textWithoutWhitespace(arguments.front()->range) + ".",
+                             .name = function.name.name,
+                             .primitiveTypeName = function.formals.front().type.name.name});
     Walk inner(finder);
     inner.visit(function.body);
-    found.communicates |= inner.found.communicates;
-    found.waits |= inner.found.communicates;
+    effects.communicates |= inner.effects.communicates;
+    effects.mayWait |= inner.effects.communicates;
   }
 
-  void callOperation(ArrayRef<ast::LabelPart> parts, StringRef name) {
-    OperationCall &made = found.calls.emplace_back(OperationCall{prefixFor(parts), name});
+  void recordOperationCall(ArrayRef<ast::LabelPart> parts, StringRef name) {
+    OperationCall &made = effects.calls.emplace_back(OperationCall{prefixFor(parts), name});
     const Symbol *root = parts.empty() ? nullptr : finder.meanings.symbolAt(parts.front().range);
     StringRef type = root && root->type ? root->type->name.name : "";
     made.isMutexCall = (root && root->isMutex()) || type == ast::MutexWord;
     made.isCondCall = type == ast::CondWord || (made.isMutexCall && name != MutexLock && name != MutexUnlock);
-    for (const ast::Definition *definition : finder.system)
+    for (const ast::Definition *definition : finder.systemDefinitions)
       if (const auto *provider = dyn_cast<ast::ComponentDefinition>(definition);
           provider && !made.isMutexCall && !made.isCondCall)
         for (const ast::FunctionStatement *operation : operationsOf(*provider))
@@ -242,24 +249,24 @@ private:
     Walk inner(finder);
     inner.isInOperation = true;
     ast::forEachChild(&operation, [&](ast::Node child) { inner.visit(child); });
-    found.communicates |= inner.found.communicates;
-    for (StringRef variable : inner.found.shared)
+    effects.communicates |= inner.effects.communicates;
+    for (StringRef variable : inner.effects.sharedVariables)
       for (bool writes : {false, true})
-        if ((writes ? inner.found.writes : inner.found.reads).contains(variable))
-          access(variable, /*isShared=*/true, writes);
+        if ((writes ? inner.effects.writes : inner.effects.reads).contains(variable))
+          recordAccess(variable, /*isShared=*/true, writes);
   }
 
   const EffectFinder &finder;
-  std::vector<const ast::FunctionStatement *> callers;
-  std::string prefix; ///< The prefix of the current function's call, which the calls inside it inherit.
-  size_t sharedReads = 0, exits = 0;
+  std::vector<const ast::FunctionStatement *> callStack;
+  std::string inheritedCallPrefix; ///< The prefix of the current function's call, which the calls inside it inherit.
+  size_t sharedReadCount = 0, jumpAndReturnCount = 0;
   bool isInLoop = false, isInSwitch = false, isInOperation = false;
 };
 
-Effects EffectFinder::of(ast::Node code) const {
+Effects EffectFinder::effectsOf(ast::Node code) const {
   Walk walk(*this);
   walk.visit(code);
-  return std::move(walk.found);
+  return std::move(walk.effects);
 }
 
 } // namespace tenon

@@ -109,10 +109,10 @@ TemporalFormulaRef FormulaExpander::expandQuantifier(const FormulaPattern &patte
   // Counting is much cheaper than making the instances, so too many of them are refused at once.
   Environment counting = env;
   if (!evaluator.forEachIndex(pattern.indices, counting,
-                              [&](ArrayRef<Value>) { return ++instances <= MaxInstances; })) {
-    if (instances > MaxInstances)
+                              [&](ArrayRef<Value>) { return ++instances <= MaxExpandedInstances; })) {
+    if (instances > MaxExpandedInstances)
       evaluator.diagnosticEngine().error(pattern.range, "the quantifiers of this formula expand to more than " +
-                                                            Twine(MaxInstances) + " instances");
+                                                            Twine(MaxExpandedInstances) + " instances");
     return nullptr;
   }
   std::vector<TemporalFormulaRef> formulas;
@@ -167,8 +167,8 @@ TemporalFormulaRef FormulaExpander::expandFluent(const FormulaPattern &pattern, 
     auto fluent = std::make_shared<TemporalFormula>();
     fluent->op = TemporalFormula::Op::Fluent;
     fluent->fluent = *number;
-    record(model.fluents[*number].starting, pattern.name.range);
-    record(model.fluents[*number].ending, pattern.name.range);
+    record(model.fluents[*number].initiatingLabels, pattern.name.range);
+    record(model.fluents[*number].terminatingLabels, pattern.name.range);
     formulas.push_back(std::move(fluent));
     return true;
   });

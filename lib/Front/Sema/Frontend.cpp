@@ -86,11 +86,11 @@ const MemoryBuffer *Frontend::benchmarkOf(SMLoc place) const {
 /// What a place in a translation was made from.
 SMRange Frontend::originOf(SMLoc place) const {
   unsigned id = sources.FindBufferContainingLoc(place);
-  auto found = find_if(origins, [&](const auto &entry) { return entry.first == id; });
+  auto found = find_if(origins, [&](const auto &entry) { return entry.checkFirstQuantifier == id; });
   if (id == 0 || found == origins.end())
     return {};
   auto offset = static_cast<size_t>(place.getPointer() - sources.getMemoryBuffer(id)->getBufferStart());
-  auto behind = partition_point(found->second, [&](const auto &part) { return part.first <= offset; });
+  auto behind = partition_point(found->second, [&](const auto &part) { return part.checkFirstQuantifier <= offset; });
   return behind == found->second.begin() ? SMRange() : std::prev(behind)->second;
 }
 
@@ -140,7 +140,7 @@ bool Frontend::parseSourceBuffer(std::unique_ptr<MemoryBuffer> buffer) {
       include(*inclusion, id);
   bool empty = file.definitions.empty() && file.comments.empty();
   parsed.push_back(std::move(file));
-  hideLibraryNames(parsed);
+  removeShadowedPrimitives(parsed);
   lastFormat = InputFormat::Source;
   if (empty && diagnostics.errorCount() == errors)
     diagnostics.error(SMRange(),
@@ -217,7 +217,7 @@ const Model *Frontend::analyze(SemaOptions options) {
     list.push_back(&file);
     anything |= !file.definitions.empty();
   }
-  refuseLostText(list, options.language.ltsa, diagnostics);
+  refuseSkippedOrMisreadText(list, options.language.ltsa, diagnostics);
   if (diagnostics.hasErrors())
     return nullptr;
   if (!anything) {

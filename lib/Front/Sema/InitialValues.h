@@ -8,7 +8,9 @@
 
 namespace tenon {
 
-/// Adds an implicit `initially` condition for each uninitialized variable whose type has variants (as in a union) or gaps (as in a numbered `enum`). Engines choose each scalar of such a variable freely, but only some combinations are values of the type.
+/// Adds an implicit `initially` condition for each uninitialized variable whose type has variants (as in a union) or
+/// gaps (as in a numbered `enum`). Engines choose each scalar of such a variable freely, but only some combinations are
+/// values of the type.
 void restrictInitialValues(SystemModel &system, DiagnosticEngine &diagnostics);
 
 } // namespace tenon

@@ -15,19 +15,19 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the type name of a function's first parameter if that is a reference, and otherwise that of its result.
-static StringRef subjectTypeOf(const ast::FunctionStatement &function) {
+static StringRef receiverOrResultTypeName(const ast::FunctionStatement &function) {
   bool takesOne = !function.formals.empty() && function.formals.front().isReference;
   return (takesOne ? function.formals.front().type : function.result).name.name;
 }
 
 /// Returns the name of the primitive that a library definition declares or operates on, or an empty string.
-static StringRef primitiveOf(const ast::Definition &definition) {
+static StringRef primitiveNameOf(const ast::Definition &definition) {
   if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition))
-    return subjectTypeOf(*global->function);
+    return receiverOrResultTypeName(*global->function);
   return isa<ast::StructDefinition>(definition) ? definition.name.name : StringRef();
 }
 
-void hideLibraryNames(std::deque<ast::SourceFile> &files) {
+void removeShadowedPrimitives(std::deque<ast::SourceFile> &files) {
   StringSet<> types, calls;
   for (const ast::SourceFile &file : files)
     for (const ast::Definition *definition : file.definitions) {
@@ -36,7 +36,7 @@ void hideLibraryNames(std::deque<ast::SourceFile> &files) {
           calls.insert(operation->name.name);
       // Variables and channels do not hide a function, because the syntax distinguishes them from a call.
       if (isa<ast::FunctionDefinition, ast::MacroDefinition, ast::ComponentDefinition>(definition) &&
-          (!file.isLibrary || primitiveOf(*definition).empty()))
+          (!file.isLibrary || primitiveNameOf(*definition).empty()))
         calls.insert(definition->name.name);
       else if (isa<ast::StructDefinition, ast::TypedefDefinition, ast::RangeDefinition, ast::SetDefinition>(
                    definition) &&
@@ -45,21 +45,21 @@ void hideLibraryNames(std::deque<ast::SourceFile> &files) {
     }
   for (ast::SourceFile &file : make_filter_range(files, std::mem_fn(&ast::SourceFile::isLibrary)))
     erase_if(file.definitions, [&](const ast::Definition *definition) {
-      StringRef primitive = primitiveOf(*definition);
+      StringRef primitive = primitiveNameOf(*definition);
       bool isHiddenCall = isa<ast::FunctionDefinition>(definition) && calls.contains(definition->name.name);
       return !primitive.empty() && (isHiddenCall || types.contains(primitive));
     });
 }
 
-bool isOfPrimitive(const ast::FunctionStatement &function, const Analyzer &analyzer) {
-  return analyzer.isInLibrary(function.range) && !subjectTypeOf(function).empty();
+bool isPrimitiveFunction(const ast::FunctionStatement &function, const Analyzer &analyzer) {
+  return analyzer.isInLibrary(function.range) && !receiverOrResultTypeName(function).empty();
 }
 
 bool checkReferenceArguments(const ast::FunctionStatement &function, ArrayRef<ir::ExprRef> places,
                              DiagnosticEngine &diagnostics) {
   unsigned errors = diagnostics.errorCount();
   for (auto [position, place] : enumerate(places))
-    if (position == 0 && isPrimitive(place->type) && !isSharedPlace(*place))
+    if (position == 0 && isLibraryPrimitive(place->type) && !isSharedPlace(*place))
       diagnostics.error(place->range, "this " + place->type.name() + " is not shared, so no other thread can see it")
           .note("declare it with `shared`, outside of components; a function takes it by reference, with `&`");
     else if (position > 0 && isSharedPlace(*place)) // The store would be atomic, and so could hide a race.
@@ -69,9 +69,9 @@ bool checkReferenceArguments(const ast::FunctionStatement &function, ArrayRef<ir
 }
 
 bool checkCopiesNoPrimitive(const ir::Expr &value, DiagnosticEngine &diagnostics) {
-  if (!holdsPrimitive(value.type))
+  if (!containsLibraryPrimitive(value.type))
     return true;
-  if (!rootOf(value))
+  if (!rootVariableOf(value))
     return all_of(value.operands,
                   [&](const ir::ExprRef &part) { return !part || checkCopiesNoPrimitive(*part, diagnostics); });
   diagnostics.error(value.range, "a " + value.type.name() + " cannot be copied")
@@ -96,43 +96,45 @@ static StringRef commentAfter(SMRange statement) {
 
 namespace {
 
-class CallPlacer final : public ir::Rewriter {
+class CallSiteRelocator final : public ir::Rewriter {
 public:
-  CallPlacer(SMRange call, bool isPoll, const Analyzer &analyzer) : call(call), isPoll(isPoll), analyzer(analyzer) {}
+  CallSiteRelocator(SMRange call, bool isPoll, const Analyzer &analyzer)
+      : callRange(call), isNonblockingCall(isPoll), analyzer(analyzer) {}
 
-  ir::ExprRef expression(const ir::ExprRef &e) override {
+  ir::ExprRef rewriteExpr(const ir::ExprRef &e) override {
     ir::ExprRef inner = rewriteParts(e);
-    return analyzer.isInLibrary(e->range) ? withSourceRange(inner, call) : inner;
+    return analyzer.isInLibrary(e->range) ? withSourceRange(inner, callRange) : inner;
   }
 
-  ir::StmtRef statement(const ir::StmtRef &s) override {
+  ir::StmtRef rewriteStmt(const ir::StmtRef &s) override {
     ir::Stmt own = *rewriteParts(s);
     if (own.kind == ir::Stmt::Kind::Assert)
-      own.remark = commentAfter(own.range);
-    if (own.kind == ir::Stmt::Kind::Declare && own.target->variable->name == ast::PollFlag)
-      own.operands = {ir::truth(isPoll)};
-    // If the library call takes several steps, mark the first as "begins to wait". A trace shows such a call twice, because other threads can run in between.
+      own.traceRemark = commentAfter(own.range);
+    if (own.kind == ir::Stmt::Kind::Declare && own.target->variable->name == ast::PollVariableName)
+      own.operands = {ir::boolLiteral(isNonblockingCall)};
+    // If the library call takes several steps, mark the first as "begins to wait". A trace shows such a call twice,
+    // because other threads can run in between.
     if (own.kind == ir::Stmt::Kind::Block && !isWithinStep && own.children.size() > 1) {
       ir::Stmt first = own.child(0);
-      first.remark = "begins to wait";
+      first.traceRemark = "begins to wait";
       own.children.front() = ir::make(std::move(first));
     }
     if (own.range.isValid())
-      own.range = call;
+      own.range = callRange;
     return ir::make(std::move(own));
   }
 
 private:
-  ir::NameRef name(const ir::NameRef &written) override {
+  ir::NameRef rewriteName(const ir::NameRef &written) override {
     if (!written)
       return nullptr;
     auto own = std::make_shared<ir::Name>(*written);
-    own->range = call;
+    own->range = callRange;
     return own;
   }
 
-  SMRange call;
-  bool isPoll;
+  SMRange callRange;
+  bool isNonblockingCall;
   const Analyzer &analyzer;
 };
 
@@ -141,7 +143,7 @@ private:
 ir::FunctionRef relocatedToCall(const ir::Function &function, SMRange call, bool isPoll, const Analyzer &analyzer) {
   ir::Function shown = function;
   shown.range = call;
-  shown.body = CallPlacer(call, isPoll, analyzer).statement(function.body);
+  shown.body = CallSiteRelocator(call, isPoll, analyzer).rewriteStmt(function.body);
   return ir::make(std::move(shown));
 }
 

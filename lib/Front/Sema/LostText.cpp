@@ -11,7 +11,7 @@ namespace tenon {
 
 /// Rejects a block comment that contains `/*`. Comments do not nest, so one that lacks its `*/` swallows all code up to
 /// the end of the next one.
-static void refuseJoinedComments(const ast::Comment &comment, DiagnosticEngine &diagnostics) {
+static void refuseNestedCommentStart(const ast::Comment &comment, DiagnosticEngine &diagnostics) {
   StringRef text(comment.range.Start.getPointer(), comment.range.End.getPointer() - comment.range.Start.getPointer());
   auto markAt = [&](size_t offset) {
     return SMRange(SMLoc::getFromPointer(text.data() + offset), SMLoc::getFromPointer(text.data() + offset + 2));
@@ -26,7 +26,7 @@ static void refuseJoinedComments(const ast::Comment &comment, DiagnosticEngine &
 }
 
 /// Whether a file ends in an unclosed block comment that contains `=`, `;` or `{`, and so probably hides definitions.
-static bool mayLoseDefinitions(const ast::SourceFile *file) {
+static bool unclosedCommentMayHideCode(const ast::SourceFile *file) {
   if (file->comments.empty() || !file->comments.back().block)
     return false;
   auto [start, end] = file->comments.back().range;
@@ -34,7 +34,8 @@ static bool mayLoseDefinitions(const ast::SourceFile *file) {
   return !text.drop_front(2).ends_with("*/") && text.find_first_of("=;{") != StringRef::npos;
 }
 
-void refuseLostText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, DiagnosticEngine &diagnostics) {
+void refuseSkippedOrMisreadText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa,
+                                DiagnosticEngine &diagnostics) {
   auto defines = [&](auto isOfKind) {
     return any_of(files, [&](const ast::SourceFile *file) { return any_of(file->definitions, isOfKind); });
   };
@@ -44,7 +45,7 @@ void refuseLostText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, 
   SmallVector<Warning, 3> refused;
   if (!isPlainFsp)
     refused.push_back(Warning::MissingInclude);
-  if (!isPlainFsp || (!imitatesLtsa && any_of(files, mayLoseDefinitions)))
+  if (!isPlainFsp || (!imitatesLtsa && any_of(files, unclosedCommentMayHideCode)))
     refused.push_back(Warning::RunawayComment);
   if (hasComponents)
     refused.push_back(Warning::SuspectSign);
@@ -58,7 +59,7 @@ void refuseLostText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, 
   if (!isPlainFsp)
     for (const ast::SourceFile *file : files)
       for (const ast::Comment &comment : file->comments)
-        refuseJoinedComments(comment, diagnostics);
+        refuseNestedCommentStart(comment, diagnostics);
 }
 
 } // namespace tenon

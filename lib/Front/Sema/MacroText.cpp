@@ -13,10 +13,11 @@ namespace tenon {
 /// Returns the precedence of an expression's outermost operator, if that is an infix operator.
 static std::optional<unsigned> precedenceOf(const ast::Expr &e) {
   // One precedence for each ast::BinaryOperator, in the order of that enumeration.
-  constexpr unsigned Levels[] = {1, 2, 3, 4, 5, 6, 6, 7, 7, 7, 7, 8, 8, 9, 9, 10, 10, 10, PowerPrecedence, 7};
-  static_assert(std::size(Levels) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
+  constexpr unsigned PrecedenceByOperator[] = {1, 2, 3, 4, 5, 6, 6, 7, 7, 7, 7, 8, 8, 9, 9, 10, 10, 10, PowerPrecedence,
+                                               7};
+  static_assert(std::size(PrecedenceByOperator) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e))
-    return Levels[static_cast<size_t>(both->op)];
+    return PrecedenceByOperator[static_cast<size_t>(both->op)];
   return isa<ast::ConditionalExpr>(e) ? std::optional(0U) : std::nullopt;
 }
 
@@ -28,8 +29,9 @@ static bool associatesWith(ast::BinaryOperator op, const ast::BinaryExpr &text) 
          (precedenceOf(*text.lhs) != precedenceOf(text) || associatesWith(op, *cast<ast::BinaryExpr>(text.lhs)));
 }
 
-/// Whether the operators of the expression `user` group differently if its `operand` is replaced by `text` without parentheses, as in `2 * X` with `a + b` for X.
-static bool regroups(const ast::Expr &user, const ast::Expr &operand, const ast::Expr &text) {
+/// Whether the operators of the expression `user` group differently if its `operand` is replaced by `text` without
+/// parentheses, as in `2 * X` with `a + b` for X.
+static bool substitutionChangesGrouping(const ast::Expr &user, const ast::Expr &operand, const ast::Expr &text) {
   std::optional<unsigned> inner = precedenceOf(text);
   if (!inner)
     return false;
@@ -49,28 +51,28 @@ static bool regroups(const ast::Expr &user, const ast::Expr &operand, const ast:
 
 namespace {
 
-class MacroUses {
+class MacroUseChecker {
 public:
-  explicit MacroUses(DiagnosticEngine &diagnostics) : diagnostics(diagnostics) {}
+  explicit MacroUseChecker(DiagnosticEngine &diagnostics) : diagnostics(diagnostics) {}
 
   void run(ArrayRef<const ast::Definition *> definitions) {
     for (const ast::Definition *definition : definitions)
-      collect(*definition);
-    if (directives.empty())
+      indexDefinition(*definition);
+    if (defineDirectives.empty())
       return;
     for (const ast::Definition *definition : definitions)
       visitAll(definition, isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition));
   }
 
 private:
-  void collect(const ast::Definition &definition) {
+  void indexDefinition(const ast::Definition &definition) {
     const auto *constant = dyn_cast<ast::ConstDefinition>(&definition);
     const auto *macro = dyn_cast<ast::MacroDefinition>(&definition);
     if ((constant && constant->isDirective) || (macro && macro->isDirective))
-      directives[definition.name.name] = &definition;
+      defineDirectives[definition.name.name] = &definition;
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(&definition))
       for (const ast::Declarator &item : variables->declaration.items)
-        shared.insert(item.name.name);
+        sharedVariableNames.insert(item.name.name);
     if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition))
       functions[definition.name.name] = global->function;
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition))
@@ -80,11 +82,11 @@ private:
   }
 
   /// Returns the `#define` that an expression names or calls, or null.
-  const ast::Definition *directiveOf(const ast::Expr &e) const {
+  const ast::Definition *defineDirectiveUsedBy(const ast::Expr &e) const {
     if (const auto *call = dyn_cast<ast::CallExpr>(&e))
-      return dyn_cast_or_null<ast::MacroDefinition>(directives.lookup(call->callee.name));
+      return dyn_cast_or_null<ast::MacroDefinition>(defineDirectives.lookup(call->callee.name));
     const auto *name = dyn_cast<ast::NameExpr>(&e);
-    return name ? dyn_cast_or_null<ast::ConstDefinition>(directives.lookup(name->name)) : nullptr;
+    return name ? dyn_cast_or_null<ast::ConstDefinition>(defineDirectives.lookup(name->name)) : nullptr;
   }
 
   static bool isFormal(const ast::Expr &e, const ast::Identifier &formal) {
@@ -92,38 +94,40 @@ private:
   }
 
   /// Returns the expression whose operator would be outermost after C's macro substitution.
-  const ast::Expr &replaced(const ast::Expr &e) const {
-    const ast::Definition *directive = directiveOf(e);
+  const ast::Expr &outermostAfterSubstitution(const ast::Expr &e) const {
+    const ast::Definition *directive = defineDirectiveUsedBy(e);
     const auto *macro = dyn_cast_or_null<ast::MacroDefinition>(directive);
     if (!macro)
-      return directive ? replaced(*cast<ast::ConstDefinition>(directive)->value) : e;
+      return directive ? outermostAfterSubstitution(*cast<ast::ConstDefinition>(directive)->value) : e;
     for (auto [formal, argument] : zip(macro->formals, cast<ast::CallExpr>(e).arguments))
       if (isFormal(*macro->value, formal))
-        return replaced(*argument);
-    return replaced(*macro->value);
+        return outermostAfterSubstitution(*argument);
+    return outermostAfterSubstitution(*macro->value);
   }
 
   /// Whether substituting `text` for this parameter without parentheses changes the grouping in the macro's body, or in
   /// a macro that it calls.
-  bool regroupsArgument(const ast::MacroDefinition &macro, const ast::Identifier &formal, const ast::Expr &text) const {
+  bool argumentChangesGrouping(const ast::MacroDefinition &macro, const ast::Identifier &formal,
+                               const ast::Expr &text) const {
     return ast::anySubexpression(*macro.value, [&](const ast::Expr &user) {
-      if (const auto *inner = dyn_cast_or_null<ast::MacroDefinition>(directiveOf(user)))
+      if (const auto *inner = dyn_cast_or_null<ast::MacroDefinition>(defineDirectiveUsedBy(user)))
         return any_of(zip(inner->formals, cast<ast::CallExpr>(user).arguments), [&](const auto &passed) {
-          return isFormal(*std::get<1>(passed), formal) && regroupsArgument(*inner, std::get<0>(passed), text);
+          return isFormal(*std::get<1>(passed), formal) && argumentChangesGrouping(*inner, std::get<0>(passed), text);
         });
       return any_of(ast::subexpressionsOf(user), [&](const ast::Expr *operand) {
-        return isFormal(*operand, formal) && regroups(user, *operand, text);
+        return isFormal(*operand, formal) && substitutionChangesGrouping(user, *operand, text);
       });
     });
   }
 
   bool readsShared(const ast::Expr &e) const {
     if (const auto *path = dyn_cast<ast::PathExpr>(&e))
-      return shared.contains(path->root.name);
-    return isa<ast::NameExpr>(e) && shared.contains(cast<ast::NameExpr>(e).name);
+      return sharedVariableNames.contains(path->root.name);
+    return isa<ast::NameExpr>(e) && sharedVariableNames.contains(cast<ast::NameExpr>(e).name);
   }
 
-  /// Whether an expression is a call that may change a variable, wait or choose. A call of the model's own function counts as one, unless the function only computes a result from unshared variables.
+  /// Whether an expression is a call that may change a variable, wait or choose. A call of the model's own function
+  /// counts as one, unless the function only computes a result from unshared variables.
   bool hasEffect(const ast::Expr &e) const {
     const auto *call = dyn_cast<ast::CallExpr>(&e);
     if (!call)
@@ -132,7 +136,7 @@ private:
       return true;
     const ast::FunctionStatement *function = functions.lookup(call->callee.name);
     if (!function)
-      return findBuiltin(BuiltinWord::Kind::Effect, call->callee.name) != nullptr;
+      return findBuiltin(BuiltinWord::Kind::FunctionWithEffect, call->callee.name) != nullptr;
     bool mayAct = function->isOperation;
     ast::walk(function, [&](ast::Node node) {
       const auto *part = node.as<ast::Expr>();
@@ -143,21 +147,22 @@ private:
   }
 
   /// The least and greatest number of times that C evaluates a macro's argument. Both saturate at 2.
-  struct Evaluations {
-    unsigned least = 0, most = 0;
+  struct EvaluationCountRange {
+    unsigned minCount = 0, maxCount = 0;
   };
 
-  Evaluations evaluationsOf(const ast::Identifier &formal, const ast::Expr &text) const {
+  EvaluationCountRange countEvaluations(const ast::Identifier &formal, const ast::Expr &text) const {
     if (isFormal(text, formal))
       return {1, 1};
-    Evaluations total;
-    auto add = [&](const ast::Expr &part, Evaluations times) {
-      Evaluations each = evaluationsOf(formal, part);
-      total = {std::min(total.least + times.least * each.least, 2U), std::min(total.most + times.most * each.most, 2U)};
+    EvaluationCountRange total;
+    auto add = [&](const ast::Expr &part, EvaluationCountRange times) {
+      EvaluationCountRange each = countEvaluations(formal, part);
+      total = {std::min(total.minCount + times.minCount * each.minCount, 2U),
+               std::min(total.maxCount + times.maxCount * each.maxCount, 2U)};
     };
-    if (const auto *inner = dyn_cast_or_null<ast::MacroDefinition>(directiveOf(text))) {
+    if (const auto *inner = dyn_cast_or_null<ast::MacroDefinition>(defineDirectiveUsedBy(text))) {
       for (auto [passed, argument] : zip(inner->formals, cast<ast::CallExpr>(text).arguments))
-        add(*argument, evaluationsOf(passed, *inner->value));
+        add(*argument, countEvaluations(passed, *inner->value));
       return total;
     }
     const auto *both = dyn_cast<ast::BinaryExpr>(&text);
@@ -167,11 +172,12 @@ private:
     return total;
   }
 
-  /// Whether C's repeated or skipped evaluation of a macro argument (`times`) behaves differently from evaluating it once. `interleaves` says whether other threads can run between two reads.
-  bool takesOtherSteps(const ast::Expr &argument, Evaluations times, bool interleaves) const {
+  /// Whether C's repeated or skipped evaluation of a macro argument (`times`) behaves differently from evaluating it
+  /// once. `interleaves` says whether other threads can run between two reads.
+  bool reevaluationChangesSteps(const ast::Expr &argument, EvaluationCountRange times, bool interleaves) const {
     return ast::anySubexpression(argument, [&](const ast::Expr &part) {
-      return (interleaves && times.most > 1 && readsShared(part)) ||
-             ((times.least != 1 || times.most != 1) && hasEffect(part));
+      return (interleaves && times.maxCount > 1 && readsShared(part)) ||
+             ((times.minCount != 1 || times.maxCount != 1) && hasEffect(part));
     });
   }
 
@@ -189,25 +195,29 @@ private:
 
   void visit(const ast::Expr &e, bool interleaves) {
     for (const ast::Expr *operand : ast::subexpressionsOf(e))
-      if (const ast::Definition *directive = directiveOf(*operand);
-          directive && regroups(e, *operand, replaced(*operand)))
-        refuse(*directive, *operand, "puts its text in place, where the operators around it take it apart",
-               "put the text in parentheses, so that both read it alike");
-    const auto *macro = dyn_cast_or_null<ast::MacroDefinition>(directiveOf(e));
+      if (const ast::Definition *directive = defineDirectiveUsedBy(*operand);
+          directive && substitutionChangesGrouping(e, *operand, outermostAfterSubstitution(*operand)))
+        reportDifferenceFromC(*directive, *operand,
+                              "puts its text in place, where the operators around it take it apart",
+                              "put the text in parentheses, so that both read it alike");
+    const auto *macro = dyn_cast_or_null<ast::MacroDefinition>(defineDirectiveUsedBy(e));
     if (!macro)
       return;
     for (auto [formal, argument] : zip(macro->formals, cast<ast::CallExpr>(e).arguments))
-      if (regroupsArgument(*macro, formal, replaced(*argument)))
-        refuse(*macro, *argument, "puts the text of this argument in place, where operators take it apart",
-               "write `(" + formal.name + ")` in the text, so that both read it alike");
-      else if (takesOtherSteps(*argument, evaluationsOf(formal, *macro->value), interleaves))
-        refuse(*macro, *argument, "evaluates this argument as often as the text uses it",
-               "write the text out to get the steps of C, or define it with `def` to evaluate each argument once");
+      if (argumentChangesGrouping(*macro, formal, outermostAfterSubstitution(*argument)))
+        reportDifferenceFromC(*macro, *argument,
+                              "puts the text of this argument in place, where operators take it apart",
+                              "write `(" + formal.name + ")` in the text, so that both read it alike");
+      else if (reevaluationChangesSteps(*argument, countEvaluations(formal, *macro->value), interleaves))
+        reportDifferenceFromC(
+            *macro, *argument, "evaluates this argument as often as the text uses it",
+            "write the text out to get the steps of C, or define it with `def` to evaluate each argument once");
   }
 
-  void refuse(const ast::Definition &directive, const ast::Expr &use, StringRef difference, const Twine &advice) {
+  void reportDifferenceFromC(const ast::Definition &directive, const ast::Expr &use, StringRef difference,
+                             const Twine &advice) {
     if (!diagnostics.allows(Warning::MacroText, use.range) &&
-        !diagnostics.allows(Warning::MacroText, directive.range) && refused.insert(&directive).second)
+        !diagnostics.allows(Warning::MacroText, directive.range) && reportedDirectives.insert(&directive).second)
       diagnostics
           .refuse(Warning::MacroText, use.range,
                   "'" + directive.name.name + "' is a " +
@@ -216,16 +226,16 @@ private:
   }
 
   DiagnosticEngine &diagnostics;
-  StringMap<const ast::Definition *> directives;
+  StringMap<const ast::Definition *> defineDirectives;
   StringMap<const ast::FunctionStatement *> functions;
-  StringSet<> shared;
-  DenseSet<const ast::Definition *> refused;
+  StringSet<> sharedVariableNames;
+  DenseSet<const ast::Definition *> reportedDirectives;
 };
 
 } // namespace
 
-void refuseMacroText(ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics) {
-  MacroUses(diagnostics).run(definitions);
+void refuseMacrosThatDifferFromC(ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics) {
+  MacroUseChecker(diagnostics).run(definitions);
 }
 
 } // namespace tenon

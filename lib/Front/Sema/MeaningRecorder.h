@@ -10,27 +10,30 @@ namespace tenon {
 
 class Analyzer;
 
-/// Records the types and resolved names that the checkers find in a Meanings object, and does nothing if there is none. If code is checked several times, its first type is kept. Functions that are given a checked value or type return it unchanged.
+/// Records the types and resolved names that the checkers find in a Meanings object, and does nothing if there is none.
+/// If code is checked several times, its first type is kept. Functions that are given a checked value or type return it
+/// unchanged.
 class MeaningRecorder {
 public:
   explicit MeaningRecorder(Meanings *meanings) : meanings(meanings) {}
 
-  ir::ExprRef expression(const ast::Expr &e, ir::ExprRef value) const;
+  ir::ExprRef recordExpression(const ast::Expr &e, ir::ExprRef value) const;
   /// Records the expected type of a hole, and returns an unknown value of that type.
-  ir::ExprRef hole(const ast::Expr &e, std::optional<DataType> expected) const;
-  std::optional<DataType> type(const ast::TypeName &written, std::optional<DataType> found) const;
-  std::optional<DataType> declaration(llvm::SMRange name, std::optional<DataType> found) const;
-  void domain(const ast::IndexSpec &index, const ir::ExprRef &values) const;
+  ir::ExprRef recordHole(const ast::Expr &e, std::optional<DataType> expected) const;
+  std::optional<DataType> recordTypeName(const ast::TypeName &written, std::optional<DataType> found) const;
+  std::optional<DataType> recordDeclarationType(llvm::SMRange name, std::optional<DataType> found) const;
+  void recordIndexDomain(const ast::IndexSpec &index, const ir::ExprRef &values) const;
   /// Records a use of a name. `declared` is the range of the name in its declaration.
-  void use(llvm::SMRange name, llvm::SMRange declared) const;
-  void member(const ast::Identifier &name, DataType record) const;
-  void channel(const ast::LabelElement &label, llvm::SMRange declared) const;
-  /// Records the types that the analyzer keeps in its tables: those of ranges, sets, records, shared variables, and FSP's parameters and indices.
-  void finish(Analyzer &analyzer) const;
+  void recordUse(llvm::SMRange name, llvm::SMRange declared) const;
+  void recordMemberUse(const ast::Identifier &name, DataType record) const;
+  void recordChannelUse(const ast::LabelElement &label, llvm::SMRange declared) const;
+  /// Records the types that the analyzer keeps in its tables: those of ranges, sets, records, shared variables, and
+  /// FSP's parameters and indices.
+  void recordTopLevelTypes(Analyzer &analyzer) const;
 
 private:
-  std::optional<DataType> note(const void *key, std::optional<DataType> found) const;
-  std::optional<DataType> typeOfValues(const Symbol &symbol, Analyzer &analyzer) const;
+  std::optional<DataType> recordTypeIfNew(const void *key, std::optional<DataType> found) const;
+  std::optional<DataType> typeOfFspSymbol(const Symbol &symbol, Analyzer &analyzer) const;
 
   Meanings *meanings;
 };

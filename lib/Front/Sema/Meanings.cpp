@@ -32,16 +32,16 @@ void Meanings::check(const SourceMgr &sources, SemaOptions options) {
   DiagnosticEngine unheard(sources);
   findHoles();
   analyze(files, options, unheard);
-  typeHoles();
+  inferHoleTypes();
 }
 
-SymbolTable Meanings::table() const {
+SymbolTable Meanings::symbolTable() const {
   IntEqClasses same(symbols.size());
-  for (auto [one, other] : namesakes)
+  for (auto [one, other] : symbolPairsSharingName)
     same.join(one, other);
   SymbolTable result;
   result.all = symbols;
-  for (const Occurrence &use : make_second_range(uses))
+  for (const Occurrence &use : make_second_range(occurrenceByPosition))
     if (!symbols[use.symbol].name.empty()) // The parser inserts an empty name where one is missing, as after a dot.
       result.uses.push_back({use.range, same.findLeader(use.symbol), use.isDefinition});
   result.sort();
@@ -49,12 +49,12 @@ SymbolTable Meanings::table() const {
 }
 
 const Symbol *Meanings::symbolAt(SMRange name) const {
-  auto use = uses.find(name.Start.getPointer());
-  return use == uses.end() ? nullptr : &symbols[use->second.symbol];
+  auto use = occurrenceByPosition.find(name.Start.getPointer());
+  return use == occurrenceByPosition.end() ? nullptr : &symbols[use->second.symbol];
 }
 
 const Symbol *Meanings::find(StringRef name, ArrayRef<SymbolKind> kinds, SymbolId owner) const {
-  if (auto found = declared.find({owner, name}); found != declared.end())
+  if (auto found = symbolsByOwnerAndName.find({owner, name}); found != symbolsByOwnerAndName.end())
     for (SymbolKind kind : kinds)
       for (SymbolId id : found->second)
         if (symbols[id].kind == kind)
@@ -62,17 +62,17 @@ const Symbol *Meanings::find(StringRef name, ArrayRef<SymbolKind> kinds, SymbolI
   return nullptr;
 }
 
-const Symbol *Meanings::refer(SMRange name, const Symbol *symbol) {
+const Symbol *Meanings::recordUse(SMRange name, const Symbol *symbol) {
   if (symbol && name.isValid())
-    uses.try_emplace(name.Start.getPointer(), Occurrence{name}).first->second.symbol = idOf(*symbol);
+    occurrenceByPosition.try_emplace(name.Start.getPointer(), Occurrence{name}).first->second.symbol = idOf(*symbol);
   return symbol;
 }
 
 std::vector<const Symbol *> Meanings::variablesAt(SMLoc place, const ast::Definition &definition) const {
   std::vector<SymbolId> candidates;
   if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
-    candidates = variables.lookup(nullptr);
-  append_range(candidates, variables.lookup(&definition));
+    candidates = variablesByDefinition.lookup(nullptr);
+  append_range(candidates, variablesByDefinition.lookup(&definition));
   std::vector<const Symbol *> found;
   StringSet<> seen;
   for (SymbolId id : reverse(candidates)) {
@@ -96,8 +96,8 @@ bool Meanings::isConstant(const ast::Expr &e) const {
 std::vector<const Symbol *> Meanings::membersOf(const SourceType &type) const {
   std::vector<const Symbol *> members;
   if (DataType held = type.type.isOption() ? type.type.element() : type.type;
-      type.record && !isPrimitive(held) && (held.is(DataType::Kind::Record) || held.isUnion()))
-    for (const std::string &name : held.members())
+      type.record && !isLibraryPrimitive(held) && (held.is(DataType::Kind::Record) || held.isUnion()))
+    for (const std::string &name : held.memberNames())
       members.push_back(find(name, SymbolKind::Member, idOf(*type.record)));
   llvm::erase(members, nullptr);
   return members;
@@ -114,8 +114,8 @@ bool Meanings::usesPrimitive(const ast::FunctionStatement &function) const {
          });
 }
 
-SourceType Meanings::withType(SourceType words, const void *key) const {
-  words.type = types.contains(key) ? types.at(key) : words.type;
+SourceType Meanings::withRecordedType(SourceType words, const void *key) const {
+  words.type = typeByNodeOrSymbol.contains(key) ? typeByNodeOrSymbol.at(key) : words.type;
   return words;
 }
 
@@ -136,35 +136,36 @@ SourceType Meanings::typeOf(const Symbol &symbol) const {
     words = {.type = labelType(), .labels = set->value};
   else if (symbol.kind == SymbolKind::Record)
     words.record = &symbol;
-  // Follow a `typedef` only to an earlier type, to avoid a cycle. In a text with errors, it can name itself or a later `typedef`.
+  // Follow a `typedef` only to an earlier type, to avoid a cycle. In a text with errors, it can name itself or a later
+  // `typedef`.
   if (const auto *named = symbol.as<ast::TypedefDefinition>())
     if (const Symbol *used = find(innermostName(*named->type), SymbolKind::Type); !used || idOf(*used) < idOf(symbol))
       words = typeOf(*named->type);
-  return withType(words, &symbol);
+  return withRecordedType(words, &symbol);
 }
 
 SourceType Meanings::typeOf(const ast::TypeName &type) const {
   const Symbol *named =
       find(type.name.name, {SymbolKind::Range, SymbolKind::Record, SymbolKind::Set, SymbolKind::Type});
-  return withType(named         ? typeOf(*named)
-                  : type.member ? typeOf(*type.member)
-                                : SourceType{.low = type.low, .high = type.high},
-                  &type);
+  return withRecordedType(named         ? typeOf(*named)
+                          : type.member ? typeOf(*type.member)
+                                        : SourceType{.low = type.low, .high = type.high},
+                          &type);
 }
 
 SourceType Meanings::typeOf(const ast::IndexSpec &index) const {
   if (index.set)
     return {.type = labelType(), .labels = index.set};
   if (index.high || !index.low)
-    return withType({.low = index.low, .high = index.high}, &index);
+    return withRecordedType({.low = index.low, .high = index.high}, &index);
   const Symbol *named = symbolAt(index.low->range);
   bool hasValues =
       index.variable || (named && is_contained({SymbolKind::Range, SymbolKind::Set, SymbolKind::Type}, named->kind));
-  return withType(hasValues ? typeOf(*index.low) : SourceType(), &index);
+  return withRecordedType(hasValues ? typeOf(*index.low) : SourceType(), &index);
 }
 
 /// Returns the range of the name whose declaration gives an expression its type, or an invalid range.
-static SMRange nameOfOrigin(const ast::Expr &e) {
+static SMRange nameThatDeterminesType(const ast::Expr &e) {
   const auto *path = dyn_cast<ast::PathExpr>(&e);
   const auto *part = dyn_cast<ast::PartExpr>(&e);
   for (ArrayRef<ast::PathStep> steps = path   ? path->steps
@@ -176,19 +177,19 @@ static SMRange nameOfOrigin(const ast::Expr &e) {
   if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->label)
     return call->label->parts.back().range;
   if (part || isa<ast::ParenExpr>(e))
-    return nameOfOrigin(*subexpressionsOf(e).front());
+    return nameThatDeterminesType(*subexpressionsOf(e).front());
   return path || isa<ast::NameExpr>(e) ? e.range : SMRange();
 }
 
 SourceType Meanings::typeOf(const ast::Expr &e) const {
-  const Symbol *origin = symbolAt(nameOfOrigin(e));
-  SourceType found = withType(origin ? typeOf(*origin) : SourceType(), &e);
+  const Symbol *origin = symbolAt(nameThatDeterminesType(e));
+  SourceType found = withRecordedType(origin ? typeOf(*origin) : SourceType(), &e);
   DataType inner = found.type;
   while (inner.isArray() || inner.isContainer() || inner.isOption())
     inner = inner.element();
   const Symbol *named = find(inner.name(), {SymbolKind::Record, SymbolKind::Set});
   if (named && !found.record && !found.labels)
-    return withType(typeOf(*named), &e);
+    return withRecordedType(typeOf(*named), &e);
   return found;
 }
 

@@ -6,19 +6,21 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::optional<int64_t> scalarNamed(const PathPart &part, const DataType &type) {
+static std::optional<int64_t> parseScalarFromLabelPart(const PathPart &part, const DataType &type) {
   static const DataType Truth = DataType::enumeration("bool", {"false", "true"});
-  DataType names = type.innermost() == DataType::boolean() ? Truth : type;
+  DataType names = type.innermostElement() == DataType::boolean() ? Truth : type;
   if (!names.isEnum())
     return part.number();
-  return names.find(part.text());
+  return names.findMember(part.text());
 }
 
-/// Parses the parts of a label, such as `1.red` in `c.1.red`, as the first scalars of a message on the channel. Returns nothing if a part does not match its scalar's type.
-static std::optional<std::vector<int64_t>> firstValuesNamed(LabelPath parts, const ChannelModel &channel) {
+/// Parses the parts of a label, such as `1.red` in `c.1.red`, as the first scalars of a message on the channel. Returns
+/// nothing if a part does not match its scalar's type.
+static std::optional<std::vector<int64_t>> parseLeadingMessageValues(LabelPath parts, const ChannelModel &channel) {
   std::vector<int64_t> values;
   for (auto [i, part] : enumerate(parts)) {
-    std::optional<int64_t> value = scalarNamed(part, channel.message ? channel.message->scalars[i] : channel.type);
+    std::optional<int64_t> value =
+        parseScalarFromLabelPart(part, channel.message ? channel.message->scalarTypes[i] : channel.type);
     if (!value)
       return std::nullopt;
     values.push_back(*value);
@@ -27,20 +29,20 @@ static std::optional<std::vector<int64_t>> firstValuesNamed(LabelPath parts, con
 }
 
 std::optional<std::vector<int64_t>> ChannelModel::valuesNamed(LabelPath suffix) const {
-  if (suffix.empty() || suffix.size() != (message ? message->scalars.size() : std::max(type.size(), 1U)))
+  if (suffix.empty() || suffix.size() != (message ? message->scalarTypes.size() : std::max(type.size(), 1U)))
     return std::nullopt;
-  return firstValuesNamed(suffix, *this);
+  return parseLeadingMessageValues(suffix, *this);
 }
 
 std::optional<NamedMessage> ChannelModel::messageNamed(LabelPath suffix) const {
   if (std::optional<std::vector<int64_t>> values = valuesNamed(suffix))
     return NamedMessage{std::move(*values)};
-  if (suffix.size() == 1 && suffix.back().text() == failureName(message.get(), Delivery::Undefined))
-    return NamedMessage{{}, Delivery::Undefined};
-  if (isOperation() && message->result && suffix.size() == message->argumentScalars + 1 &&
-      suffix.back().text() == failureName(message.get(), Delivery::Failed))
-    if (std::optional<std::vector<int64_t>> arguments = firstValuesNamed(suffix.drop_back(), *this))
-      return NamedMessage{std::move(*arguments), Delivery::Failed};
+  if (suffix.size() == 1 && suffix.back().text() == failedValuePlaceholder(message.get(), Delivery::ArgumentsFailed))
+    return NamedMessage{{}, Delivery::ArgumentsFailed};
+  if (isOperation() && message->result && suffix.size() == message->argumentScalarCount + 1 &&
+      suffix.back().text() == failedValuePlaceholder(message.get(), Delivery::ResultFailed))
+    if (std::optional<std::vector<int64_t>> arguments = parseLeadingMessageValues(suffix.drop_back(), *this))
+      return NamedMessage{std::move(*arguments), Delivery::ResultFailed};
   return std::nullopt;
 }
 
@@ -52,7 +54,7 @@ std::string ChannelModel::bufferWord(std::string word) const {
 
 DynamicAPInt ChannelModel::messageCount() const {
   DynamicAPInt count(1);
-  for (const DataType &scalar : message ? message->scalars : type.scalars())
+  for (const DataType &scalar : message ? message->scalarTypes : type.scalarTypes())
     count *= scalar.isFinite() ? scalar.valueCount() : DynamicAPInt(0);
   return count;
 }
@@ -61,7 +63,7 @@ bool ChannelModel::carries(ArrayRef<int64_t> values) const {
   auto fits = [](int64_t value, const DataType &scalar) {
     return scalar.isFinite() && scalar.low() <= value && scalar.high() >= value;
   };
-  return llvm::equal(values, message ? message->scalars : type.scalars(), fits);
+  return llvm::equal(values, message ? message->scalarTypes : type.scalarTypes(), fits);
 }
 
 } // namespace tenon

@@ -143,11 +143,11 @@ const ComponentModel *Model::findComponent(llvm::StringRef name, llvm::ArrayRef<
 }
 const SystemModel *Model::findSystem(llvm::StringRef name) const {
   const SystemModel *system = findByName(systems, systemNumbers, name);
-  return system && system->isPending ? systemOf(*findComposite(name)) : system;
+  return system && system->isFlatteningPending ? systemOf(*findComposite(name)) : system;
 }
 const SystemModel *Model::systemOf(const CompositeModel &composite) const {
   SystemModel *system = composite.system ? &systems[*composite.system] : nullptr;
-  if (system && std::exchange(system->isPending, false))
+  if (system && std::exchange(system->isFlatteningPending, false))
     takeApart(composite, *system);
   return system;
 }

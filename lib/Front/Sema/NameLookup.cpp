@@ -29,26 +29,26 @@ public:
     for (const ast::Definition *next : meanings.definitions())
       if (const auto *set = dyn_cast<ast::SetDefinition>(next))
         for (const ast::LabelPart *member : plainMembersOf(*set))
-          members.insert(member->name);
+          setMemberNames.insert(member->name);
       else if (isa<ast::CompositeDefinition>(next))
-        notePrefixes(next, {});
+        recordComponentPrefixes(next, {});
     for (const ast::Definition *next : meanings.definitions()) {
       definition = next;
       const Symbol *own = meanings.symbolAt(definition->name.range);
-      owner = own ? meanings.idOf(*own) : Meanings::File;
-      variables.clear();
-      for (SymbolId id : meanings.variables.lookup(definition))
-        variables[meanings.symbols[id].name].push_back(id);
+      ownerSymbol = own ? meanings.idOf(*own) : Meanings::FileScopeOwner;
+      variablesByName.clear();
+      for (SymbolId id : meanings.variablesByDefinition.lookup(definition))
+        variablesByName[meanings.symbols[id].name].push_back(id);
       visit(definition, definition);
-      lookUpHead();
+      lookUpNamesInDefinitionHead();
     }
   }
 
 private:
   using enum SymbolKind;
-  static constexpr SymbolKind Systems[] = {Process, Component, Import, Property, Composite, Assertion};
-  static constexpr SymbolKind Properties[] = {Process,   Component, Import,    Property,
-                                              Composite, Assertion, Invariant, Progress};
+  static constexpr SymbolKind SystemSymbolKinds[] = {Process, Component, Import, Property, Composite, Assertion};
+  static constexpr SymbolKind PropertySymbolKinds[] = {Process,   Component, Import,    Property,
+                                                       Composite, Assertion, Invariant, Progress};
 
   static std::vector<const ast::LabelPart *> plainMembersOf(const ast::SetDefinition &set) {
     std::vector<const ast::LabelPart *> names;
@@ -64,7 +64,8 @@ private:
         words.push_back({part.name, part.range});
   }
 
-  static SmallVector<ast::Identifier> withNamesOf(ArrayRef<ast::PathStep> steps, SmallVector<ast::Identifier> names) {
+  static SmallVector<ast::Identifier> withMemberNamesAppended(ArrayRef<ast::PathStep> steps,
+                                                              SmallVector<ast::Identifier> names) {
     for (const ast::PathStep &step : steps)
       if (!step.index)
         names.push_back(step.name);
@@ -72,10 +73,10 @@ private:
   }
 
   /// Records the prefixes of each component in a composition. For `a:(b:C || D)`, C gets `a` and `b`, and D gets `a`.
-  void notePrefixes(ast::Node node, SmallVector<ast::Identifier> prefixes) {
+  void recordComponentPrefixes(ast::Node node, SmallVector<ast::Identifier> prefixes) {
     forEachChild(node, [&](ast::Node child) {
       if (child.is<ast::CompositeBody>())
-        notePrefixes(child, prefixes);
+        recordComponentPrefixes(child, prefixes);
       else if (child.is<ast::LabelElement>())
         walk(child, [&](ast::Node inner) {
           if (const auto *label = inner.as<ast::LabelElement>())
@@ -86,36 +87,38 @@ private:
     if (const auto *instance = node.as<ast::CompositeInstance>())
       if (const Symbol *component = meanings.find(instance->name.name, Component))
         for (const ast::Identifier &prefix : prefixes)
-          prefixed[prefix.name].push_back(meanings.idOf(*component));
+          componentsByPrefixWord[prefix.name].push_back(meanings.idOf(*component));
   }
 
-  const Symbol *use(const ast::Identifier &name, ArrayRef<SymbolKind> kinds, SymbolId within = Meanings::File) {
-    return meanings.refer(name.range, meanings.find(name.name, kinds, within));
+  const Symbol *resolveName(const ast::Identifier &name, ArrayRef<SymbolKind> kinds,
+                            SymbolId within = Meanings::FileScopeOwner) {
+    return meanings.recordUse(name.range, meanings.find(name.name, kinds, within));
   }
 
   /// Records a use of a word in a label. An action needs no declaration, so this may add a symbol, which invalidates
   /// pointers to the others.
-  const Symbol *useWord(const ast::Identifier &name) {
-    if (!meanings.findWord(name.name)) {
-      meanings.declared[{Meanings::File, name.name}].push_back(meanings.symbols.size());
+  const Symbol *resolveLabelWord(const ast::Identifier &name) {
+    if (!meanings.findLabelWord(name.name)) {
+      meanings.symbolsByOwnerAndName[{Meanings::FileScopeOwner, name.name}].push_back(meanings.symbols.size());
       meanings.symbols.push_back({Action, name.name, {}, {}, {}});
     }
-    return meanings.refer(name.range, meanings.findWord(name.name));
+    return meanings.recordUse(name.range, meanings.findLabelWord(name.name));
   }
 
   /// Returns the variable with this name in the outermost block of a component, or null.
-  const Symbol *ownVariable(SymbolId component, StringRef name) const {
-    for (SymbolId id : meanings.declared.lookup({component, name}))
+  const Symbol *findComponentVariable(SymbolId component, StringRef name) const {
+    for (SymbolId id : meanings.symbolsByOwnerAndName.lookup({component, name}))
       if (const Symbol &one = meanings.symbols[id];
           one.kind == DataVariable && one.scope.End == meanings.symbols[component].extent.End)
         return &one;
     return nullptr;
   }
 
-  /// Looks up a variable. `isWholeValue` is false if the name is assigned, or followed by an index or a member. A scalar index variable cannot be meant then, so it does not shadow other variables.
+  /// Looks up a variable. `isWholeValue` is false if the name is assigned, or followed by an index or a member. A
+  /// scalar index variable cannot be meant then, so it does not shadow other variables.
   const Symbol *findVariable(const ast::Identifier &name, bool isWholeValue) {
     const char *place = name.range.Start.getPointer();
-    ArrayRef<SymbolId> all = variables[name.name];
+    ArrayRef<SymbolId> all = variablesByName[name.name];
     const SymbolId *end =
         partition_point(all, [&](SymbolId id) { return meanings.symbols[id].scope.Start.getPointer() <= place; });
     for (SymbolId id : reverse(all.take_front(end - all.begin()))) {
@@ -128,17 +131,18 @@ private:
     if (const auto *goal = dyn_cast<ast::GoalDefinition>(definition);
         goal && goal->goal == ast::GoalDefinition::GoalKind::Contract)
       if (const Symbol *component = meanings.find(goal->subject.name, Component))
-        if (const Symbol *own = ownVariable(meanings.idOf(*component), name.name))
+        if (const Symbol *own = findComponentVariable(meanings.idOf(*component), name.name))
           return own;
     if (const Symbol *shared = meanings.find(name.name, SharedVariable))
       return shared;
-    return isa<ast::ComponentDefinition>(definition) ? ownVariable(owner, name.name) : nullptr;
+    return isa<ast::ComponentDefinition>(definition) ? findComponentVariable(ownerSymbol, name.name) : nullptr;
   }
 
-  /// Resolves a chain of member names such as `a.b`, starting in the record type `whole`. Returns whether all were found.
-  bool useMembers(SourceType whole, ArrayRef<ast::Identifier> names) {
+  /// Resolves a chain of member names such as `a.b`, starting in the record type `whole`. Returns whether all were
+  /// found.
+  bool resolveMembers(SourceType whole, ArrayRef<ast::Identifier> names) {
     for (const ast::Identifier &name : names) {
-      const Symbol *member = whole.record ? use(name, Member, meanings.idOf(*whole.record)) : nullptr;
+      const Symbol *member = whole.record ? resolveName(name, Member, meanings.idOf(*whole.record)) : nullptr;
       if (!member)
         return false;
       whole = meanings.typeOf(*member);
@@ -146,63 +150,66 @@ private:
     return true;
   }
 
-  bool useVariable(const Symbol *variable, ArrayRef<ast::Identifier> names) {
-    return meanings.refer(names.front().range, variable) && useMembers(meanings.typeOf(*variable), names.drop_front());
+  bool resolveVariableAndMembers(const Symbol *variable, ArrayRef<ast::Identifier> names) {
+    return meanings.recordUse(names.front().range, variable) &&
+           resolveMembers(meanings.typeOf(*variable), names.drop_front());
   }
 
   /// Resolves a path such as `Client.pw` or `c[1].pw`, whose first names select the variable's component. One condition
   /// can apply to several systems, so every component that has such a prefix anywhere is considered.
-  void useForeignPath(ArrayRef<ast::Identifier> names) {
+  void resolvePathIntoComponent(ArrayRef<ast::Identifier> names) {
     std::vector<SymbolId> components;
     for (; !names.empty(); names = names.drop_front()) {
       const Symbol *found = nullptr;
       for (SymbolId component : components)
-        if (const Symbol *variable = ownVariable(component, names.front().name)) {
+        if (const Symbol *variable = findComponentVariable(component, names.front().name)) {
           found = found ? found : variable;
-          meanings.namesakes.emplace_back(meanings.idOf(*found), meanings.idOf(*variable));
+          meanings.symbolPairsSharingName.emplace_back(meanings.idOf(*found), meanings.idOf(*variable));
         }
-      if (useVariable(found, names) || (found && meanings.typeOf(*found).record) || names.size() == 1)
+      if (resolveVariableAndMembers(found, names) || (found && meanings.typeOf(*found).record) || names.size() == 1)
         return;
-      if (const Symbol *component = use(names.front(), Systems)) {
+      if (const Symbol *component = resolveName(names.front(), SystemSymbolKinds)) {
         components = {meanings.idOf(*component)};
-      } else if (const Symbol *word = useWord(names.front()); word->kind == Channel && names[1].name == "item") {
-        useMembers(meanings.typeOf(*word), names.drop_front(2));
+      } else if (const Symbol *word = resolveLabelWord(names.front());
+                 word->kind == Channel && names[1].name == "item") {
+        resolveMembers(meanings.typeOf(*word), names.drop_front(2));
         return;
       } else if (components.empty()) {
-        components = prefixed.lookup(word->name);
+        components = componentsByPrefixWord.lookup(word->name);
       }
     }
   }
 
-  void usePath(const ast::PathExpr &path) {
-    SmallVector<ast::Identifier> names = withNamesOf(path.steps, {path.root});
+  void resolvePath(const ast::PathExpr &path) {
+    SmallVector<ast::Identifier> names = withMemberNamesAppended(path.steps, {path.root});
     const Symbol *variable = findVariable(path.root, /*isWholeValue=*/false);
-    bool mayBePrefix = !isa<ast::ComponentDefinition>(definition) && prefixed.contains(path.root.name);
-    if (!useVariable(variable, names) && (!variable || mayBePrefix))
-      useForeignPath(names);
+    bool mayBePrefix = !isa<ast::ComponentDefinition>(definition) && componentsByPrefixWord.contains(path.root.name);
+    if (!resolveVariableAndMembers(variable, names) && (!variable || mayBePrefix))
+      resolvePathIntoComponent(names);
   }
 
-  void useName(const ast::Identifier &name) {
+  void resolveNameInExpression(const ast::Identifier &name) {
     const Symbol *variable = findVariable(name, /*isWholeValue=*/true);
     bool isLater =
         variable && variable->scope.isValid() && variable->scope.Start.getPointer() > name.range.Start.getPointer();
-    if (members.contains(name.name) && (!variable || isLater))
-      useWord(name);
-    else if (!meanings.refer(name.range, variable))
-      use(name, {Constant, Range, Set, Record, Type});
+    if (setMemberNames.contains(name.name) && (!variable || isLater))
+      resolveLabelWord(name);
+    else if (!meanings.recordUse(name.range, variable))
+      resolveName(name, {Constant, Range, Set, Record, Type});
   }
 
-  /// Resolves a callee as a function, and returns whether it is one. Inside a function `f`, a call of `f` means the operation `f`, if there is one.
-  bool useFunction(const ast::LabelElement &callee) {
+  /// Resolves a callee as a function, and returns whether it is one. Inside a function `f`, a call of `f` means the
+  /// operation `f`, if there is one.
+  bool resolveCalleeAsFunction(const ast::LabelElement &callee) {
     const ast::LabelPart &name = callee.parts.back();
-    const Symbol *function = callee.parts.size() == 1 ? meanings.find(name.name, Function, owner) : nullptr;
+    const Symbol *function = callee.parts.size() == 1 ? meanings.find(name.name, Function, ownerSymbol) : nullptr;
     function = function ? function : meanings.find(name.name, Function);
     bool isWithin = function && function->extent.Start.getPointer() < name.range.Start.getPointer() &&
                     name.range.Start.getPointer() < function->extent.End.getPointer();
-    return !(isWithin && meanings.find(name.name, Operation)) && meanings.refer(name.range, function);
+    return !(isWithin && meanings.find(name.name, Operation)) && meanings.recordUse(name.range, function);
   }
 
-  void useLabel(const ast::LabelElement &label, ast::Node user) {
+  void resolveLabel(const ast::LabelElement &label, ast::Node user) {
     using Kind = ast::SimpleStatement::Kind;
     SmallVector<ast::Identifier> words;
     addWordsOf(label, words);
@@ -210,7 +217,7 @@ private:
       return;
     if (label.form != ast::CallForm::Plain) {
       if (label.form == ast::CallForm::Spawn)
-        use(words.front(), Component);
+        resolveName(words.front(), Component);
       return;
     }
     const auto *step = user.as<ast::SimpleStatement>();
@@ -225,19 +232,20 @@ private:
         (variable->isMutex() ||
          (variable->type && is_contained({ast::ThreadWord, ast::MutexWord, ast::CondWord}, variable->type->name.name)));
     if (isPlace || isObject)
-      useVariable(variable, words);
+      resolveVariableAndMembers(variable, words);
     else
-      for (const ast::Identifier &word : drop_end(words, isCallee && useFunction(label) ? 1 : 0))
-        if (&word == &words.back() || !use(word, Component)) // A thread's action begins with the thread's name.
-          useWord(word);
+      for (const ast::Identifier &word : drop_end(words, isCallee && resolveCalleeAsFunction(label) ? 1 : 0))
+        if (&word == &words.back() || !resolveName(word, Component)) // A thread's action begins with the thread's name.
+          resolveLabelWord(word);
   }
 
-  /// Resolves the name of a type. If a set is used as a type, each of its members gets its place in the set as its definition.
-  void useType(const ast::TypeName &type) {
-    const Symbol *named = use(type.name, {Range, Record, Set, Type, Constant});
+  /// Resolves the name of a type. If a set is used as a type, each of its members gets its place in the set as its
+  /// definition.
+  void resolveTypeName(const ast::TypeName &type) {
+    const Symbol *named = resolveName(type.name, {Range, Record, Set, Type, Constant});
     if (const auto *set = named ? named->as<ast::SetDefinition>() : nullptr)
       for (const ast::LabelPart *member : plainMembersOf(*set)) {
-        SymbolId id = meanings.idOf(*useWord({member->name, member->range}));
+        SymbolId id = meanings.idOf(*resolveLabelWord({member->name, member->range}));
         if (Symbol &word = meanings.symbols[id]; !word.definition.isValid()) {
           word.definition = member->range;
           word.extent = set->range;
@@ -245,12 +253,12 @@ private:
       }
   }
 
-  void useProcesses(const ast::ReferenceBody &reference) {
+  void resolveProcessReference(const ast::ReferenceBody &reference) {
     for (const ast::SequentialCall &call : reference.calls)
-      if (!use(call.name, Systems))
-        use(call.name, LocalProcess, owner);
-    if (!use(reference.target, LocalProcess, owner))
-      use(reference.target, Systems);
+      if (!resolveName(call.name, SystemSymbolKinds))
+        resolveName(call.name, LocalProcess, ownerSymbol);
+    if (!resolveName(reference.target, LocalProcess, ownerSymbol))
+      resolveName(reference.target, SystemSymbolKinds);
   }
 
   /// Resolves the names in a node. The children come first, since a member depends on the type of the expression before
@@ -258,65 +266,65 @@ private:
   void visit(ast::Node node, ast::Node user) {
     forEachChild(node, [&](ast::Node child) { visit(child, node); });
     if (const auto *name = node.as<ast::NameExpr>()) {
-      useName({name->name, name->range});
+      resolveNameInExpression({name->name, name->range});
     } else if (const auto *index = node.as<ast::IndexSpec>()) {
       bool isOverData = user.is<ast::QuantifierExpr, ast::ChooseStatement, ast::ForEachStatement>();
       if (const auto *domain = dyn_cast_or_null<ast::NameExpr>(index->low); domain && !index->high)
-        use({domain->name, domain->range}, {isOverData ? Range : Set, isOverData ? Set : Range});
+        resolveName({domain->name, domain->range}, {isOverData ? Range : Set, isOverData ? Set : Range});
     } else if (const auto *path = node.as<ast::PathExpr>()) {
-      usePath(*path);
+      resolvePath(*path);
     } else if (const auto *part = node.as<ast::PartExpr>()) {
-      useMembers(meanings.typeOf(*part->whole), withNamesOf(part->steps, {}));
+      resolveMembers(meanings.typeOf(*part->whole), withMemberNamesAppended(part->steps, {}));
     } else if (const auto *label = node.as<ast::LabelElement>()) {
-      useLabel(*label, user);
+      resolveLabel(*label, user);
     } else if (const auto *set = node.as<ast::LabelSet>()) {
-      if (!use(set->name, {Set, Range, Type, Component}) && members.contains(set->name.name))
-        useWord(set->name);
+      if (!resolveName(set->name, {Set, Range, Type, Component}) && setMemberNames.contains(set->name.name))
+        resolveLabelWord(set->name);
     } else if (const auto *type = node.as<ast::TypeName>()) {
-      useType(*type);
+      resolveTypeName(*type);
     } else if (const auto *reference = node.as<ast::ReferenceBody>()) {
-      useProcesses(*reference);
+      resolveProcessReference(*reference);
     } else if (const auto *instance = node.as<ast::CompositeInstance>()) {
-      use(instance->name, Systems);
+      resolveName(instance->name, SystemSymbolKinds);
     } else if (const auto *formula = node.as<ast::NameFormula>()) {
-      use(formula->name, {Fluent, user.is<ast::GoalDefinition>() ? Set : Assertion, Assertion, Invariant});
+      resolveName(formula->name, {Fluent, user.is<ast::GoalDefinition>() ? Set : Assertion, Assertion, Invariant});
     }
   }
 
   /// Looks up the names that are stored in the definition itself and not in its child nodes.
-  void lookUpHead() {
+  void lookUpNamesInDefinitionHead() {
     if (const auto *goal = dyn_cast<ast::GoalDefinition>(definition)) {
-      use(goal->subject, Systems);
-      use(goal->system, Systems);
-      use(goal->property, Properties);
+      resolveName(goal->subject, SystemSymbolKinds);
+      resolveName(goal->system, SystemSymbolKinds);
+      resolveName(goal->property, PropertySymbolKinds);
       if (goal->every)
-        use(*goal->every, Constant);
+        resolveName(*goal->every, Constant);
       for (const auto &clause :
            concat<const ast::GoalDefinition::Clause>(goal->assumptions, goal->guarantees, goal->followed))
-        use(clause.name, Properties);
+        resolveName(clause.name, PropertySymbolKinds);
     } else if (const auto *spec = dyn_cast<ast::SpecDefinition>(definition)) {
       for (const ast::SpecDefinition::Member &member : spec->members)
         for (const ast::Identifier &item : member.items)
-          if (member.word.name != "safety" || !use(item, Systems))
-            use(item, {Assertion, Invariant, Fluent});
+          if (member.word.name != "safety" || !resolveName(item, SystemSymbolKinds))
+            resolveName(item, {Assertion, Invariant, Fluent});
     } else if (const auto *named = dyn_cast<ast::TypedefDefinition>(definition); named && named->repeatsName()) {
-      use(named->name, {Range, Record, Set});
+      resolveName(named->name, {Range, Record, Set});
     } else if (const auto *animation = dyn_cast<ast::AnimationDefinition>(definition)) {
-      use(animation->target.value_or(ast::Identifier()), Systems);
+      resolveName(animation->target.value_or(ast::Identifier()), SystemSymbolKinds);
       for (const ast::AnimationDefinition::Part &part : animation->parts)
-        use(part.name, Menu);
+        resolveName(part.name, Menu);
     } else if (const auto *composite = dyn_cast<ast::CompositeDefinition>(definition); composite && composite->spec) {
-      use(composite->spec->name, Spec);
+      resolveName(composite->spec->name, Spec);
     }
   }
 
   Meanings &meanings;
-  StringSet<> members;                       ///< The members of all sets.
-  StringMap<std::vector<SymbolId>> prefixed; ///< For each word in a prefix, the components that have it.
+  StringSet<> setMemberNames;                              ///< The members of all sets.
+  StringMap<std::vector<SymbolId>> componentsByPrefixWord; ///< For each word in a prefix, the components that have it.
   // The state for the current definition.
   const ast::Definition *definition = nullptr;
-  SymbolId owner = Meanings::File;
-  StringMap<std::vector<SymbolId>> variables;
+  SymbolId ownerSymbol = Meanings::FileScopeOwner;
+  StringMap<std::vector<SymbolId>> variablesByName;
 };
 
 void Meanings::lookUpNames() {

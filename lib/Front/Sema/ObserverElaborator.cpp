@@ -54,12 +54,12 @@ bool ObserverElaborator::isConstraint(const ast::Expr &e) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
     bool isLower = name && !analyzer.mayBeConstant(name->name);
-    return isDataOnly(part) || (isLower && !analyzer.scope.find(name->name, slot));
+    return hasNonFspOperator(part) || (isLower && !analyzer.scope.find(name->name, slot));
   });
 }
 
 size_t ObserverElaborator::constraint(const ast::Expr &e) {
-  result->constraints.push_back(analyzer.unboundConstraint(e));
+  result->constraints.push_back(analyzer.captureCondition(e));
   return result->constraints.size() - 1;
 }
 

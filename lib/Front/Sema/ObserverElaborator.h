@@ -31,7 +31,8 @@ private:
   // Refused by the parser.
   bool communicate(LabelId, const ast::Action &, RawAction &) override { return false; }
   bool isData(const ast::Expr &e) override {
-    return isDataOnly(e) || (llvm::isa<ast::NameExpr>(e) && analyzer.isShared(llvm::cast<ast::NameExpr>(e).name));
+    return hasNonFspOperator(e) ||
+           (llvm::isa<ast::NameExpr>(e) && analyzer.namesSharedVariable(llvm::cast<ast::NameExpr>(e).name));
   }
 
   const ast::ProcessDefinition &definition;

@@ -25,12 +25,14 @@ static bool isNumberType(DataType type) {
   return isIntegerType(type) || type.is(DataType::Kind::Real);
 }
 
-/// Converts a typed file-level constant, such as a bool or bits, to an int if it allows that (ir::Expr::mayFallBackToInt). Other values are unchanged.
-static ExprRef asFileNumber(const ExprRef &e) {
-  return e->mayFallBackToInt ? ir::number(e->number(), e->range) : e;
+/// Converts a typed file-level constant, such as a bool or bits, to an int if it allows that
+/// (ir::Expr::mayFallBackToInt). Other values are unchanged.
+static ExprRef fileConstantAsInt(const ExprRef &e) {
+  return e->mayFallBackToInt ? ir::number(e->constantInteger(), e->range) : e;
 }
 
-/// Whether a type is not numeric but supports `<`: an enumeration, a record or a union. Records and unions compare in the order in which a set sorts them.
+/// Whether a type is not numeric but supports `<`: an enumeration, a record or a union. Records and unions compare in
+/// the order in which a set sorts them.
 static bool isOrderedType(DataType type) {
   return type.isEnum() || type.isUnion() || type.is(DataType::Kind::Record);
 }
@@ -43,11 +45,11 @@ ExprRef OperatorChecker::reject(SMRange where, const Twine &message, const Twine
 }
 
 /// Returns the constant that prevents converting an int to a bits type, if that is the only obstacle.
-static const ir::Expr *misfitNumber(const ExprRef &e, DataType wanted) {
+static const ir::Expr *constantNotFittingBits(const ExprRef &e, DataType wanted) {
   if (e->type != DataType() || !isBitsType(wanted))
     return nullptr;
   if (e->op == Op::Conditional && !e->constant)
-    return misfitNumber(e->operands[converted(e->operands[1], wanted) ? 2 : 1], wanted);
+    return constantNotFittingBits(e->operands[converted(e->operands[1], wanted) ? 2 : 1], wanted);
   return e->constant ? e.get() : nullptr;
 }
 
@@ -58,11 +60,11 @@ ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine 
                   "the type `" + wanted.name() + "?` has it");
   if (ExprRef result = e ? converted(e, wanted) : nullptr; result || !e)
     return result;
-  if (ExprRef result = converted(asFileNumber(e), wanted))
+  if (ExprRef result = converted(fileConstantAsInt(e), wanted))
     return result;
-  if (const ir::Expr *misfit = misfitNumber(e, wanted))
-    return reject(misfit->range, "the value " + printInteger(misfit->number()) + " does not fit into " + wanted.name() +
-                                     (what.isTriviallyEmpty() ? "" : ", the type of " + what.str()));
+  if (const ir::Expr *misfit = constantNotFittingBits(e, wanted))
+    return reject(misfit->range, "the value " + printInteger(misfit->constantInteger()) + " does not fit into " +
+                                     wanted.name() + (what.isTriviallyEmpty() ? "" : ", the type of " + what.str()));
   std::string note;
   if (isBitsType(wanted) && isIntegerType(e->type))
     note = "`" + wanted.name() + "(…)` converts it, modulo 2**" + std::to_string(wanted.width());
@@ -83,7 +85,7 @@ ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine 
 
 ExprRef OperatorChecker::cast(const ExprRef &e, DataType wanted, SMRange range) const {
   if (e && e->type.isOption())
-    return cast(unwrapped(e), wanted, range);
+    return cast(unwrapOption(e), wanted, range);
   if (!e || e->type == wanted)
     return e;
   if (!e->type.isScalar() || e->type.is(DataType::Kind::Real))
@@ -92,9 +94,9 @@ ExprRef OperatorChecker::cast(const ExprRef &e, DataType wanted, SMRange range) 
       isBitsType(wanted) ? ir::make({Op::ToBits, wanted, {ordinalOf(e)}}) : converted(ordinalOf(e), wanted), range);
 }
 
-ExprRef OperatorChecker::asSet(const ExprRef &e, StringRef user) const {
-  if (!e || unwrapped(e)->type.isContainer())
-    return unwrapped(e);
+ExprRef OperatorChecker::requireSetOrList(const ExprRef &e, StringRef user) const {
+  if (!e || unwrapOption(e)->type.isContainer())
+    return unwrapOption(e);
   return reject(e->range, user + " needs a set, and this is of type " + e->type.name(),
                 "a set is declared as in `set<0..3> s = {};`");
 }
@@ -106,10 +108,10 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
   if (type.isOption())
     return unary(op,
                  op == ast::UnaryOperator::Not ? convert(operand, DataType::boolean(), "a condition", /*isNeeded=*/true)
-                                               : unwrapped(operand),
+                                               : unwrapOption(operand),
                  range);
   if (operand->mayFallBackToInt && type == DataType::boolean() && op != ast::UnaryOperator::Not)
-    return unary(op, asFileNumber(operand), range);
+    return unary(op, fileConstantAsInt(operand), range);
   auto needs = [&](StringRef what, StringRef note = {}) {
     return reject({range.Start, SMLoc::getFromPointer(range.Start.getPointer() + 1)},
                   "'" + Twine(*range.Start.getPointer()) + "' needs " + what + ", and this is of type " + type.name(),
@@ -129,13 +131,13 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
     return reject(range, "`&` can stand only before an argument that is passed by reference",
                   "leave it out, or declare the parameter of the function as in `void f(int &x)`");
   case ast::UnaryOperator::Size:
-    return asSet(operand, "'#'") ? ir::make({Op::Size, {}, {operand}, range}) : nullptr;
+    return requireSetOrList(operand, "'#'") ? ir::make({Op::Size, {}, {operand}, range}) : nullptr;
   }
   llvm_unreachable("all operators are covered");
 }
 
 /// Converts both operands to a common type. Returns false after an error.
-bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprRef &b) const {
+bool OperatorChecker::convertToCommonType(SMRange where, StringRef spelling, ExprRef &a, ExprRef &b) const {
   DataType left = a->type, right = b->type;
   if (left != right && (!left.isScalar() || !right.isScalar())) {
     // If one operand is `none`, the common type is the other operand's type, made optional.
@@ -148,13 +150,13 @@ bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprR
       return true;
     }
   }
-  if (converted(a, right) || misfitNumber(a, right))
+  if (converted(a, right) || constantNotFittingBits(a, right))
     return (a = convert(a, right, "")) != nullptr;
-  if (converted(b, left) || misfitNumber(b, left))
+  if (converted(b, left) || constantNotFittingBits(b, left))
     return (b = convert(b, left, "")) != nullptr;
   if (ExprRef &ofFile = a->mayFallBackToInt ? a : b; ofFile->mayFallBackToInt) {
-    ofFile = asFileNumber(ofFile);
-    return unify(where, spelling, a, b);
+    ofFile = fileConstantAsInt(ofFile);
+    return convertToCommonType(where, spelling, a, b);
   }
   std::string note;
   if (isBitsType(left) && isBitsType(right))
@@ -166,10 +168,13 @@ bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprR
 }
 
 ExprRef OperatorChecker::conditional(const ExprRef &condition, ExprRef a, ExprRef b, SMRange range) const {
-  if (!condition || !a || !b || !unify(range, "? :", a, b))
+  if (!condition || !a || !b || !convertToCommonType(range, "? :", a, b))
     return nullptr;
-  return ir::make(ir::Expr{
-      .op = Op::Conditional, .type = a->type, .operands = {condition, a, b}, .range = range, .isLazy = isLazy});
+  return ir::make(ir::Expr{.op = Op::Conditional,
+                           .type = a->type,
+                           .operands = {condition, a, b},
+                           .range = range,
+                           .foldsShortCircuit = skipsRuledOutOperands});
 }
 
 ExprRef OperatorChecker::checkContainerOperator(Op op, SMRange where, ExprRef a, ExprRef b) const {
@@ -209,16 +214,16 @@ ExprRef OperatorChecker::checkShiftOrPower(Op op, SMRange where, const ExprRef &
   ExprRef result = ir::binary(op, a, count);
   if (result->constant || !count->constant)
     return result;
-  if (count->number() < 0 && !defersFailures)
-    return reject(count->range, "the " + noun + " is negative: " + printInteger(count->number()));
-  if (count->number() > ir::MaxConstantExponent && !isBitsType(a->type))
+  if (count->constantInteger() < 0 && !defersFailuresToRunTime)
+    return reject(count->range, "the " + noun + " is negative: " + printInteger(count->constantInteger()));
+  if (count->constantInteger() > ir::MaxConstantExponent && !isBitsType(a->type))
     return reject(count->range,
                   "this " + noun + " is too large: the largest here is " + Twine(ir::MaxConstantExponent));
   return result;
 }
 
 ExprRef OperatorChecker::checkSameTypeOperator(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
-  DataType type = unwrapped(a)->type;
+  DataType type = unwrapOption(a)->type;
   auto refuse = [&](StringRef what) {
     return reject(where, "'" + spellingOf(op) + "' " + what + ", and these are of type " + type.name());
   };
@@ -228,7 +233,7 @@ ExprRef OperatorChecker::checkSameTypeOperator(Op op, SMRange where, const ExprR
     return refuse(isComparison(op) ? "compares numbers" : "needs numbers");
   if (op == Op::Remainder && !isIntegerType(type))
     return reject(where, "'%' needs ints or bits, and these are reals");
-  if ((op == Op::Divide || op == Op::Remainder) && b->isConstantBool(false) && !defersFailures)
+  if ((op == Op::Divide || op == Op::Remainder) && b->isConstantBool(false) && !defersFailuresToRunTime)
     return reject(b->range, "division by zero");
   return ir::binary(op, a, b);
 }
@@ -243,14 +248,14 @@ ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, Expr
   bool isEquality = op == Op::Equal || op == Op::NotEqual;
   for (ExprRef *operand : {&a, &b})
     if (op > Op::NotEqual && (*operand)->type == DataType::boolean())
-      *operand = asFileNumber(*operand);
+      *operand = fileConstantAsInt(*operand);
   if (!isComparison(op))
-    std::tie(a, b) = std::pair(unwrapped(a), unwrapped(b));
-  DataType named = unwrapped(unwrapped(a)->type.innermost().isNumeric() ? b : a)->type;
+    std::tie(a, b) = std::pair(unwrapOption(a), unwrapOption(b));
+  DataType named = unwrapOption(unwrapOption(a)->type.innermostElement().isNumeric() ? b : a)->type;
   ExprRef result;
   if ((a->type.isContainer() || b->type.isContainer()) && !isEquality) {
-    result = checkContainerOperator(op, where, unwrapped(a), unwrapped(b));
-  } else if (!named.innermost().isNumeric() && !isEquality && !(isOrderedType(named) && isComparison(op))) {
+    result = checkContainerOperator(op, where, unwrapOption(a), unwrapOption(b));
+  } else if (!named.innermostElement().isNumeric() && !isEquality && !(isOrderedType(named) && isComparison(op))) {
     reject(where, "values of type " + named.name() + " can only be compared" +
                       (isOrderedType(named) ? "" : ", with `==` and `!=`"));
   } else if (op <= Op::And) {
@@ -258,10 +263,11 @@ ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, Expr
       return reject(wrong->range,
                     "'" + spellingOf(op) + "' needs conditions, and this is of type " + wrong->type.name(),
                     "write `… != 0`");
-    result = ir::make(ir::Expr{.op = op, .type = a->type, .operands = {a, b}, .isLazy = isLazy});
+    result =
+        ir::make(ir::Expr{.op = op, .type = a->type, .operands = {a, b}, .foldsShortCircuit = skipsRuledOutOperands});
   } else if (op == Op::ShiftLeft || op == Op::ShiftRight || op == Op::Power) {
     result = checkShiftOrPower(op, where, a, b);
-  } else if (unify(where, spellingOf(op), a, b)) {
+  } else if (convertToCommonType(where, spellingOf(op), a, b)) {
     result = checkSameTypeOperator(op, where, a, b);
   }
   return result ? withSourceRange(result, range) : nullptr;

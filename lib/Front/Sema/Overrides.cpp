@@ -18,7 +18,7 @@ static ArrayRef<ast::Parameter> overridableParametersOf(const ast::Definition *d
       .Default(ArrayRef<ast::Parameter>());
 }
 
-bool isOverrideNeutral(const Model &model, StringRef constant) {
+bool isSameValueOverrideHarmless(const Model &model, StringRef constant) {
   auto hasNamesake = [&](const ast::Definition *definition) {
     return !model.library.contains(definition->name.name) &&
            any_of(overridableParametersOf(definition),

@@ -1,6 +1,7 @@
 //===- ParametricBuffers.cpp - Steps that may use several buffers ---------===//
 //
-// If a step of any component in the file uses several buffers, their channels become shared. Which statements of a step survive compilation can depend on N, so this check looks at the syntax tree, which is the same for every N.
+// If a step of any component in the file uses several buffers, their channels become shared. Which statements of a step
+// survive compilation can depend on N, so this check looks at the syntax tree, which is the same for every N.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static unsigned communicationsIn(ast::Node code) {
+static unsigned countSendsAndReceives(ast::Node code) {
   using Kind = ast::SimpleStatement::Kind;
   unsigned count = 0;
   ast::walk(code, [&](ast::Node node) {
@@ -24,7 +25,7 @@ static unsigned communicationsIn(ast::Node code) {
 }
 
 /// Returns the range of a call of one of these functions, or an invalid range.
-static SMRange callAmong(const StringSet<> &functions, ast::Node code) {
+static SMRange findCallOfAny(const StringSet<> &functions, ast::Node code) {
   auto namesFunction = [&](const ast::LabelPart &part) { return functions.contains(part.name); };
   SMRange found;
   ast::walk(code, [&](ast::Node node) {
@@ -45,7 +46,7 @@ static StringSet<> communicatingFunctionsIn(ArrayRef<const ast::Definition *> al
     for (const ast::Definition *definition : all)
       ast::walk(definition, [&](ast::Node node) {
         const auto *function = node.as<ast::FunctionStatement>();
-        if (function && (communicationsIn(node) != 0 || callAmong(names, node).isValid()))
+        if (function && (countSendsAndReceives(node) != 0 || findCallOfAny(names, node).isValid()))
           grows |= names.insert(function->name.name).second;
         return function == nullptr;
       });
@@ -53,7 +54,7 @@ static StringSet<> communicatingFunctionsIn(ArrayRef<const ast::Definition *> al
 }
 
 /// Returns the range of a node that combines several statements into one step, or an invalid range for any other node.
-static SMRange placeOfStep(ast::Node node) {
+static SMRange rangeIfAtomicStep(ast::Node node) {
   if (const auto *action = node.as<ast::Action>())
     return action->range;
   const auto *function = node.as<ast::FunctionStatement>();
@@ -61,7 +62,8 @@ static SMRange placeOfStep(ast::Node node) {
   return isStep ? node.as<ast::Statement>()->range : SMRange();
 }
 
-/// One call of a function that sends or receives counts as several messages, because a quantifier may repeat it. In a component written as an automaton, such a call counts anywhere, since each guard is part of a step.
+/// One call of a function that sends or receives counts as several messages, because a quantifier may repeat it. In a
+/// component written as an automaton, such a call counts anywhere, since each guard is part of a step.
 SMRange stepWithSeveralMessages(ArrayRef<const ast::Definition *> all) {
   StringSet<> functions = communicatingFunctionsIn(all);
   SMRange found;
@@ -70,11 +72,11 @@ SMRange stepWithSeveralMessages(ArrayRef<const ast::Definition *> all) {
       if (found.isValid())
         return false;
       const auto *component = node.as<ast::ComponentDefinition>();
-      SMRange step = placeOfStep(node);
-      if (step.isValid() && communicationsIn(node) > 1)
+      SMRange step = rangeIfAtomicStep(node);
+      if (step.isValid() && countSendsAndReceives(node) > 1)
         found = step;
       else if (step.isValid() || (component && component->isAutomaton))
-        found = callAmong(functions, node);
+        found = findCallOfAny(functions, node);
       return true;
     });
   return found;

@@ -9,7 +9,8 @@ namespace tenon {
 PathPart ParametricConstant::pathPartOf(MemberIndex index) {
   std::string range = index.range.name();
   range.replace(range.find(".."), 2, " to ");
-  return PathPart(memberIndices.try_emplace((index.side == 0 ? "(i:" : "(j:") + range + ")", index).first->getKey());
+  return PathPart(memberIndices.try_emplace((index.representativeNumber == 0 ? "(i:" : "(j:") + range + ")", index)
+                      .first->getKey());
 }
 
 std::optional<MemberIndex> ParametricConstant::memberIndexIn(LabelPath path) const {
@@ -19,22 +20,22 @@ std::optional<MemberIndex> ParametricConstant::memberIndexIn(LabelPath path) con
   return std::nullopt;
 }
 
-Value ParametricConstant::packed(const ParametricValue &value, LabelTable &labels) {
+Value ParametricConstant::encodeAsFspValue(const ParametricValue &value, LabelTable &labels) {
   if (!value.symbolic)
-    return value.fixed;
+    return value.concreteValue;
   LabelId label = labels.intern("(value " + std::to_string(symbolicValues.size()) + ")");
   symbolicValues[label] = value.symbolic;
   return Value::ofLabel(label, labels);
 }
 
-ParametricValue ParametricConstant::unpacked(Value value) const {
+ParametricValue ParametricConstant::decodeFspValue(Value value) const {
   return {value, symbolicValues.lookup(value.label())};
 }
 
-ir::ExprRef ParametricConstant::compile(const ir::ExprRef &checked, DiagnosticEngine &diagnostics) {
+ir::ExprRef ParametricConstant::runPassesOnExpression(const ir::ExprRef &checked, DiagnosticEngine &diagnostics) {
   ir::Unit unit{.name = {}, .condition = checked};
   ir::ParametricUnit own;
-  return checked && runParametricPasses(unit, {diagnostics}, code, own) ? unit.condition : nullptr;
+  return checked && runParametricPasses(unit, {diagnostics}, passContext, own) ? unit.condition : nullptr;
 }
 
 } // namespace tenon

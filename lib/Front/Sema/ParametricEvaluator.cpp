@@ -3,6 +3,7 @@
 #include "tenon/Front/Sema/ParametricEvaluator.h"
 
 #include "tenon/IR/Code/Rewriter.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -10,23 +11,22 @@ namespace tenon {
 
 using ir::ExprRef;
 
-static constexpr int64_t MaxParametricCases = 4096;
-
 static ExprRef isNotZero(const ExprRef &number) {
   return number->op == ir::Op::ToInt && number->operand(0).type == DataType::boolean()
              ? number->operands[0]
              : ir::binary(ir::Op::NotEqual, number, ir::number(0));
 }
 
-ExprRef ParametricEvaluator::number(const Expression &e, const ParametricEnvironment &env) {
+ExprRef ParametricEvaluator::evaluateNumber(const Expression &e, const ParametricEnvironment &env) {
   ParametricValue value = evaluate(e, env);
-  if (!value.symbolic && value.fixed.isLabel())
-    parametric.code.decline(e.range, "a label meets a number that depends on " + parametric.code.constant);
-  return value.number();
+  if (!value.symbolic && value.concreteValue.isLabel())
+    parametric.passContext.reportUnsupported(e.range, "a label meets a number that depends on " +
+                                                          parametric.passContext.sizeConstantName);
+  return value.asIntExpression();
 }
 
-ExprRef ParametricEvaluator::condition(const Expression &e, const ParametricEnvironment &env) {
-  return isNotZero(number(e, env));
+ExprRef ParametricEvaluator::evaluateCondition(const Expression &e, const ParametricEnvironment &env) {
+  return isNotZero(evaluateNumber(e, env));
 }
 
 ParametricValue ParametricEvaluator::evaluate(const Expression &e, const ParametricEnvironment &env) {
@@ -34,18 +34,18 @@ ParametricValue ParametricEvaluator::evaluate(const Expression &e, const Paramet
   case ExprOp::Constant:
     if (e.typed && !e.typed->constant)
       return {.symbolic = ordinalOf(ir::make(*e.typed))};
-    return {plain.evaluate(e, {}).value_or(0)};
+    return {concreteEvaluator.evaluate(e, {}).value_or(0)};
   case ExprOp::Variable:
     return env[e.slot];
   case ExprOp::Label:
   case ExprOp::SetSize:
   case ExprOp::SetElement:
-    return evaluateOnLabels(e, env);
+    return evaluateLabelOperator(e, env);
   case ExprOp::Conditional: {
-    ExprRef test = condition(*e.arguments.front(), env);
+    ExprRef test = evaluateCondition(*e.arguments.front(), env);
     if (test->constant)
       return evaluate(test->isConstantBool(true) ? *e.lhs : *e.rhs, env);
-    return {.symbolic = conditionalOf(test, number(*e.lhs, env), number(*e.rhs, env))};
+    return {.symbolic = conditionalOf(test, evaluateNumber(*e.lhs, env), evaluateNumber(*e.rhs, env))};
   }
   case ExprOp::Call: {
     ParametricEnvironment inner(e.slot);
@@ -54,20 +54,22 @@ ParametricValue ParametricEvaluator::evaluate(const Expression &e, const Paramet
     return evaluate(*e.lhs, inner);
   }
   default:
-    return apply(e, env);
+    return evaluateOperator(e, env);
   }
 }
 
-ParametricValue ParametricEvaluator::evaluateOnLabels(const Expression &e, const ParametricEnvironment &env) {
+ParametricValue ParametricEvaluator::evaluateLabelOperator(const Expression &e, const ParametricEnvironment &env) {
   std::vector<GuardedLabel> all = e.label ? expand(*e.label, env) : expand(*e.set, env);
-  ExprRef position = e.op == ExprOp::SetElement ? number(*e.lhs, env) : ir::number(0);
+  ExprRef position = e.op == ExprOp::SetElement ? evaluateNumber(*e.lhs, env) : ir::number(0);
   bool isFixed = none_of(
       all, [&](const GuardedLabel &one) { return parametric.memberIndexIn(labels.path(one.label)).has_value(); });
   if (isFixed && e.op == ExprOp::SetSize)
     return {static_cast<int32_t>(all.size())};
-  if (isFixed && position->constant && position->number() >= 0 && position->number() < std::ssize(all))
-    return {Value::ofLabel(all[int64_t(position->number())].label, labels)};
-  parametric.code.decline(e.range, "this computes with labels that depend on " + parametric.code.constant);
+  if (isFixed && position->constant && position->constantInteger() >= 0 &&
+      position->constantInteger() < std::ssize(all))
+    return {Value::ofLabel(all[int64_t(position->constantInteger())].label, labels)};
+  parametric.passContext.reportUnsupported(e.range, "this computes with labels that depend on " +
+                                                        parametric.passContext.sizeConstantName);
   return {};
 }
 
@@ -88,45 +90,47 @@ static ExprRef symbolicResultOf(ExprOp op, const ExprRef &a, const ExprRef &b, b
   }
 }
 
-ParametricValue ParametricEvaluator::apply(const Expression &e, const ParametricEnvironment &env) {
+ParametricValue ParametricEvaluator::evaluateOperator(const Expression &e, const ParametricEnvironment &env) {
   ParametricValue a = evaluate(*e.lhs, env), b = e.rhs ? evaluate(*e.rhs, env) : ParametricValue();
   if (!a.symbolic && !b.symbolic) {
     Expression left, right, whole = e;
-    left.constant = a.fixed;
-    right.constant = b.fixed;
+    left.constant = a.concreteValue;
+    right.constant = b.concreteValue;
     whole.lhs = &left;
     whole.rhs = &right;
-    return {plain.evaluate(whole, {}).value_or(0)};
+    return {concreteEvaluator.evaluate(whole, {}).value_or(0)};
   }
-  ExprRef result = ordinalOf(symbolicResultOf(e.op, a.symbolic ? a.symbolic : number(*e.lhs, env),
-                                              b.symbolic || !e.rhs ? b.number() : number(*e.rhs, env),
-                                              plain.languageOptions().ltsa));
+  ExprRef result = ordinalOf(symbolicResultOf(e.op, a.symbolic ? a.symbolic : evaluateNumber(*e.lhs, env),
+                                              b.symbolic || !e.rhs ? b.asIntExpression() : evaluateNumber(*e.rhs, env),
+                                              concreteEvaluator.languageOptions().ltsa));
   bool shifts = e.op == ExprOp::ShiftLeft || e.op == ExprOp::ShiftRight;
-  if (!staysIn32Bits(result) || (shifts && !staysWithin(*b.number(), DataType::positions(32))))
-    parametric.code.decline(e.range, "FSP computes this with 32 bits, which a large " + parametric.code.constant +
-                                         " may exceed");
+  if (!staysIn32Bits(result) || (shifts && !isKnownToFit(*b.asIntExpression(), DataType::zeroBasedRange(32))))
+    parametric.passContext.reportUnsupported(e.range, "FSP computes this with 32 bits, which a large " +
+                                                          parametric.passContext.sizeConstantName + " may exceed");
   const DynamicAPInt most(INT32_MAX);
-  ExprRef anySize = use(ir::newVariable({}, DataType::range(DynamicAPInt(0), most), ir::Storage::Bound));
-  if (!staysWithin(*substitute(result, {{ir::sizeSymbol().get(), anySize}}), DataType::range(-most - 1, most)))
-    parametric.code.overflowProneRange = e.range;
+  ExprRef anySize = variableExpr(ir::newVariable({}, DataType::range(DynamicAPInt(0), most), ir::Storage::Bound));
+  if (!isKnownToFit(*substitute(result, {{ir::sizeSymbol().get(), anySize}}), DataType::range(-most - 1, most)))
+    parametric.passContext.overflowProneRange = e.range;
   return {.symbolic = withSourceRange(result, e.range)};
 }
 
-ExprRef ParametricEvaluator::symbolicSpanOf(const IndexPattern &index, const ParametricEnvironment &env) {
+ExprRef ParametricEvaluator::symbolicBoundsOf(const IndexPattern &index, const ParametricEnvironment &env) {
   if (index.kind != IndexPattern::Kind::Range)
     return nullptr;
-  ExprRef span = ir::binary(ir::Op::Span, number(*index.low, env), number(*index.high, env), index.range);
+  ExprRef span =
+      ir::binary(ir::Op::Span, evaluateNumber(*index.low, env), evaluateNumber(*index.high, env), index.range);
   return hasFixedValues(*span) ? nullptr : span;
 }
 
-ParametricValue ParametricEvaluator::numberOf(MemberIndex partner) {
-  return {.symbolic = ir::plusConstant(use(ir::partnerSymbol(partner.side)), int64_t(partner.range.low())),
+ParametricValue ParametricEvaluator::numberOfRepresentative(MemberIndex partner) {
+  return {.symbolic = ir::plusConstant(variableExpr(ir::partnerPositionSymbol(partner.representativeNumber)),
+                                       int64_t(partner.range.low())),
           .range = partner.range};
 }
 
 std::optional<MemberIndex> ParametricEvaluator::representativeOf(const ParametricValue &value) {
   for (unsigned side : {0, 1})
-    if (value.range && offsetFrom(value.symbolic, *ir::partnerSymbol(side)))
+    if (value.range && constantOffsetFrom(value.symbolic, *ir::partnerPositionSymbol(side)))
       return MemberIndex{*value.range, side};
   return std::nullopt;
 }
@@ -139,35 +143,37 @@ std::vector<ParametricValue> ParametricEvaluator::valuesOf(const IndexPattern &i
   if (index.kind == IndexPattern::Kind::Set) {
     for (LabelId label : labelsOf(*index.set, env)) {
       if (parametric.memberIndexIn(labels.path(label)))
-        parametric.code.decline(index.range,
-                                "this index ranges over labels that depend on " + parametric.code.constant);
+        parametric.passContext.reportUnsupported(index.range, "this index ranges over labels that depend on " +
+                                                                  parametric.passContext.sizeConstantName);
       all.push_back({Value::ofLabel(label, labels)});
     }
     return all;
   }
-  ExprRef low = number(*index.low, env), high = number(*index.high, env);
-  if (std::optional<DataType> range = parametricRangeOf(low, high); range && !member)
-    return {numberOf({parametric.code.raiseLeastSizeFor(*range, 2), 0}), numberOf({*range, 1})};
+  ExprRef low = evaluateNumber(*index.low, env), high = evaluateNumber(*index.high, env);
+  if (std::optional<DataType> range = parametricRangeOf(low, high); range && !currentRepresentative)
+    return {numberOfRepresentative({parametric.passContext.raiseMinSizeFor(*range, 2), 0}),
+            numberOfRepresentative({*range, 1})};
   if (!low->constant || !high->constant)
-    parametric.code.decline(index.range, member ? "each copy has this range, whose size is not fixed"
-                                                : "this range does not go from a number to " +
-                                                      parametric.code.constant + " plus a number");
-  else if (high->number() - low->number() >= MaxParametricCases)
-    parametric.code.decline(index.range, "this range has too many values");
+    parametric.passContext.reportUnsupported(
+        index.range, currentRepresentative ? "each copy has this range, whose size is not fixed"
+                                           : "this range does not go from a number to " +
+                                                 parametric.passContext.sizeConstantName + " plus a number");
+  else if (high->constantInteger() - low->constantInteger() >= tuning::MaxParametricLabelExpansion)
+    parametric.passContext.reportUnsupported(index.range, "this range has too many values");
   else
-    for (int64_t value = int64_t(low->number()); value <= high->number(); ++value)
+    for (int64_t value = int64_t(low->constantInteger()); value <= high->constantInteger(); ++value)
       all.push_back({static_cast<int32_t>(value)});
   return all;
 }
 
-std::vector<ParametricEnvironment> ParametricEvaluator::combinationsOf(ArrayRef<IndexPattern> indices,
-                                                                       const ParametricEnvironment &env) {
+std::vector<ParametricEnvironment> ParametricEvaluator::indexCombinationsOf(ArrayRef<IndexPattern> indices,
+                                                                            const ParametricEnvironment &env) {
   std::vector<ParametricEnvironment> all{env};
   for (const IndexPattern &index : indices) {
     std::vector<ParametricValue> values = valuesOf(index, env);
     if (index.slot == NoSlot && any_of(values, [](const ParametricValue &value) { return value.symbolic != nullptr; }))
-      parametric.code.decline(index.range,
-                              "this range depends on " + parametric.code.constant + " and has no variable");
+      parametric.passContext.reportUnsupported(
+          index.range, "this range depends on " + parametric.passContext.sizeConstantName + " and has no variable");
     for (ParametricEnvironment &earlier : std::exchange(all, {}))
       for (const ParametricValue &value : values) {
         if (index.slot != NoSlot)
@@ -180,30 +186,34 @@ std::vector<ParametricEnvironment> ParametricEvaluator::combinationsOf(ArrayRef<
 
 std::vector<GuardedLabel> ParametricEvaluator::expandAsIndex(const ParametricValue &value, SMRange range,
                                                              const ParametricEnvironment &env) {
-  auto named = [&](MemberIndex index, const ExprRef &test = ir::truth(true)) {
+  auto named = [&](MemberIndex index, const ExprRef &test = ir::boolLiteral(true)) {
     return GuardedLabel{labels.intern(LabelPath(parametric.pathPartOf(index))), test, env};
   };
   if (!value.symbolic)
-    return {{value.fixed.isLabel() ? value.fixed.label() : labels.intern(std::to_string(value.fixed.number())),
-             ir::truth(true), env}};
-  if (std::optional<int64_t> first = offsetFrom(value.symbolic, *ir::positionSymbol()); first && member)
-    return {named({DataType::parametricRange(*first, *first + ir::sizeOffsetOf(member->range) - 1), member->side})};
+    return {{value.concreteValue.isLabel() ? value.concreteValue.label()
+                                           : labels.intern(std::to_string(value.concreteValue.number())),
+             ir::boolLiteral(true), env}};
+  if (std::optional<int64_t> first = constantOffsetFrom(value.symbolic, *ir::positionSymbol());
+      first && currentRepresentative)
+    return {named({DataType::parametricRange(*first, *first + ir::sizeOffsetOf(currentRepresentative->range) - 1),
+                   currentRepresentative->representativeNumber})};
   if (std::optional<MemberIndex> partner = representativeOf(value))
     return {named(*partner)};
-  if (!value.range || member) {
-    parametric.code.decline(range, "this index picks one of the copies by a computed number");
+  if (!value.range || currentRepresentative) {
+    parametric.passContext.reportUnsupported(range, "this index picks one of the copies by a computed number");
     return {};
   }
   std::vector<GuardedLabel> both;
-  for (MemberIndex partner : {MemberIndex{parametric.code.raiseLeastSizeFor(*value.range, 2), 0}, {*value.range, 1}})
-    both.push_back(named(partner, ir::binary(ir::Op::Equal, value.symbolic, numberOf(partner).symbolic)));
+  for (MemberIndex partner :
+       {MemberIndex{parametric.passContext.raiseMinSizeFor(*value.range, 2), 0}, {*value.range, 1}})
+    both.push_back(named(partner, ir::binary(ir::Op::Equal, value.symbolic, numberOfRepresentative(partner).symbolic)));
   return both;
 }
 
 std::vector<GuardedLabel> ParametricEvaluator::expand(const LabelPattern::Part &part,
                                                       const ParametricEnvironment &env) {
   if (part.kind == LabelPattern::Part::Kind::Text)
-    return {{labels.intern(LabelPath(PathPart(part.text))), ir::truth(true), env}};
+    return {{labels.intern(LabelPath(PathPart(part.text))), ir::boolLiteral(true), env}};
   if (part.kind == LabelPattern::Part::Kind::Set || (part.index.set && part.index.slot == NoSlot))
     return expand(part.set ? *part.set : *part.index.set, env);
   std::vector<GuardedLabel> all;
@@ -223,8 +233,8 @@ std::vector<GuardedLabel> ParametricEvaluator::expand(const LabelPattern &patter
       for (GuardedLabel &rest : expand(part, front.environment))
         all.push_back({labels.extended(front.label, labels.path(rest.label)), bothOf(front.condition, rest.condition),
                        std::move(rest.environment)});
-      if (std::ssize(all) > MaxParametricCases) {
-        parametric.code.decline(pattern.range, "this stands for too many labels");
+      if (std::ssize(all) > tuning::MaxParametricLabelExpansion) {
+        parametric.passContext.reportUnsupported(pattern.range, "this stands for too many labels");
         return {};
       }
     }
@@ -237,17 +247,18 @@ std::vector<GuardedLabel> ParametricEvaluator::expand(const SetPattern &set, con
   std::vector<GuardedLabel> listed, all;
   std::vector<LabelId> excluded;
   for (LabelId label : set.constant)
-    listed.push_back({label, ir::truth(true), env});
+    listed.push_back({label, ir::boolLiteral(true), env});
   for (const LabelPattern *element : set.elements)
     append_range(listed, expand(*element, env));
   if (set.kind == SetPattern::Kind::Difference) {
     listed = expand(*set.left, env);
     excluded = labelsOf(*set.right, env);
-    // A difference such as `{a[0..N-1]} \ {a[i], a[j]}` can remove both representatives, which would mean all members, although other members remain. Decline such a set.
+    // A difference such as `{a[0..N-1]} \ {a[i], a[j]}` can remove both representatives, which would mean all members,
+    // although other members remain. Decline such a set.
     auto isOfMember = [&](LabelId label) { return parametric.memberIndexIn(labels.path(label)).has_value(); };
     auto isMember = [](const ParametricValue &value) { return value.range.has_value(); };
     if (any_of(excluded, isOfMember) && any_of(env, isMember))
-      parametric.code.decline(set.range, "this set may leave out single copies");
+      parametric.passContext.reportUnsupported(set.range, "this set may leave out single copies");
   }
   for (const GuardedLabel &one : listed) {
     parametric.expandedLabels.try_emplace(one.label, set.range);
@@ -264,27 +275,27 @@ std::vector<LabelId> ParametricEvaluator::labelsOf(const SetPattern &set, const 
   std::vector<LabelId> all;
   for (const GuardedLabel &one : expand(set, env)) {
     if (!one.condition->constant)
-      parametric.code.decline(set.range, "this set singles out one of the copies");
+      parametric.passContext.reportUnsupported(set.range, "this set singles out one of the copies");
     all.push_back(one.label);
   }
   return all;
 }
 
-std::vector<std::pair<LabelId, LabelId>> ParametricEvaluator::pairsOf(ArrayRef<const RelabelPattern *> clauses,
-                                                                      const ParametricEnvironment &env) {
+std::vector<std::pair<LabelId, LabelId>> ParametricEvaluator::relabelPairsOf(ArrayRef<const RelabelPattern *> clauses,
+                                                                             const ParametricEnvironment &env) {
   std::vector<std::pair<LabelId, LabelId>> pairs;
   for (const RelabelPattern *clause : clauses) {
     if (!clause->newLabel) {
-      for (const ParametricEnvironment &inner : combinationsOf(clause->indices, env))
-        append_range(pairs, pairsOf(clause->clauses, inner));
+      for (const ParametricEnvironment &inner : indexCombinationsOf(clause->indices, env))
+        append_range(pairs, relabelPairsOf(clause->clauses, inner));
       continue;
     }
     for (const GuardedLabel &fresh : expand(*clause->newLabel, env))
       for (const GuardedLabel &old : expand(*clause->oldLabel, fresh.environment)) {
         std::optional<MemberIndex> from = parametric.memberIndexIn(labels.path(old.label)),
                                    to = parametric.memberIndexIn(labels.path(fresh.label));
-        if (from && to && from->side != to->side)
-          parametric.code.decline(clause->range, "this gives the actions of one copy to another");
+        if (from && to && from->representativeNumber != to->representativeNumber)
+          parametric.passContext.reportUnsupported(clause->range, "this gives the actions of one copy to another");
         pairs.emplace_back(old.label, fresh.label);
       }
   }

@@ -26,7 +26,7 @@ static void addWordsIn(StringRef text, StringSet<> &words) {
 }
 
 /// Whether one of the words may refer to the definition, or to something that it declares.
-static bool isMeantBy(const ast::Definition &definition, const StringSet<> &words) {
+static bool mayBeReferencedByWords(const ast::Definition &definition, const StringSet<> &words) {
   if (const auto *variables = dyn_cast<ast::SharedDefinition>(&definition))
     return any_of(variables->declaration.items,
                   [&](const ast::Declarator &item) { return words.contains(item.name.name); });
@@ -43,7 +43,8 @@ static bool isMeantBy(const ast::Definition &definition, const StringSet<> &word
       return member->parts.size() == 1 && words.contains(member->parts.front().name);
     });
   if (const auto *record = dyn_cast<ast::StructDefinition>(&definition))
-    return any_of(record->alternatives, [&](const auto &alternative) { return words.contains(alternative.tag.name); });
+    return any_of(record->alternatives,
+                  [&](const auto &alternative) { return words.contains(alternative.requiredUnionTag.name); });
   const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
   return component && any_of(component->items, [&](const ast::Statement *item) {
            const auto *function = dyn_cast<ast::FunctionStatement>(item);
@@ -57,7 +58,7 @@ std::vector<const ast::Definition *> neededDefinitions(ArrayRef<const ast::Defin
   StringSet<> words;
   for (bool grows = true; std::exchange(grows, false);)
     for (const ast::Definition *definition : reverse(all))
-      if (!needed.contains(definition) && (isRoot(*definition) || isMeantBy(*definition, words))) {
+      if (!needed.contains(definition) && (isRoot(*definition) || mayBeReferencedByWords(*definition, words))) {
         needed.insert(definition);
         addWordsIn(writtenText(definition->range), words);
         grows = true;
@@ -68,11 +69,11 @@ std::vector<const ast::Definition *> neededDefinitions(ArrayRef<const ast::Defin
   return kept;
 }
 
-bool ParametricAnalysis::namesSymbol(const ast::Definition &definition) const {
+bool ParametricAnalysis::mayDependOnN(const ast::Definition &definition) const {
   StringSet<> words;
   const auto *constant = dyn_cast<ast::ConstDefinition>(&definition);
   addWordsIn(writtenText(constant ? constant->value->range : definition.range), words);
-  return any_of(words.keys(), [&](StringRef word) { return dependentNames.contains(word); });
+  return any_of(words.keys(), [&](StringRef word) { return namesDependingOnN.contains(word); });
 }
 
 } // namespace tenon

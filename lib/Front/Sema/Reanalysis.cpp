@@ -20,7 +20,7 @@ static bool isProcedure(const ast::Definition *definition) {
 
 /// Whether a change to this definition can affect components that do not name it. For example, a caller depends on
 /// whether an operation changes state.
-static bool concernsOtherCode(const ast::Definition *definition) {
+static bool mayAffectUnrelatedComponents(const ast::Definition *definition) {
   if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
     return !operationsOf(*component).empty();
   return !isa<ast::ProcessDefinition, ast::CompositeDefinition>(definition) && !isProcedure(definition);
@@ -36,8 +36,8 @@ static bool mayCall(const ast::Definition *caller, StringRef function) {
   return isNamed;
 }
 
-void Analyzer::prepareReuse(ArrayRef<const ast::Definition *> definitions) {
-  const ModelSource &old = earlier->source;
+void Analyzer::findReusableComponents(ArrayRef<const ast::Definition *> definitions) {
+  const ModelSource &old = modelBeforeEdit->source;
   DenseSet<const ast::Definition *> added(definitions.begin(), definitions.end());
   SetVector<const ast::Definition *> changed;
   for (const ast::Definition *definition : old.definitions)
@@ -48,7 +48,7 @@ void Analyzer::prepareReuse(ArrayRef<const ast::Definition *> definitions) {
     if (added.contains(definition) && !isa<ast::SharedDefinition>(definition))
       changed.insert(definition);
   for (size_t i = 0; i < changed.size(); ++i) {
-    if (concernsOtherCode(changed[i]))
+    if (mayAffectUnrelatedComponents(changed[i]))
       return;
     if (isProcedure(changed[i]))
       for (const ast::Definition *caller : definitions)
@@ -57,42 +57,42 @@ void Analyzer::prepareReuse(ArrayRef<const ast::Definition *> definitions) {
     changedDefinitions.insert(changed[i]->name.name);
   }
   auto isSpelledAlike = [&](StringRef step) { return model->source.spelledSteps.contains(step); };
-  if (old.queues != model->source.queues || maxWaiters != maxWaitersOf(*earlier) ||
+  if (old.queues != model->source.queues || condWaiterSlots != condWaiterSlotsFor(*modelBeforeEdit) ||
       old.spelledSteps.size() != model->source.spelledSteps.size() || !all_of(old.spelledSteps.keys(), isSpelledAlike))
     return;
-  for (auto [channel, before] : zip(model->channels, earlier->channels))
+  for (auto [channel, before] : zip(model->channels, modelBeforeEdit->channels))
     channel.buffer = before.buffer;
   // Keep the earlier channel numbers of operations. The reused code refers to them, and they are assigned in order of
   // first use.
-  for (const ChannelModel &operation : drop_begin(earlier->channels, model->channels.size())) {
-    operationNumbers[operation.label] = static_cast<uint32_t>(model->channels.size());
+  for (const ChannelModel &operation : drop_begin(modelBeforeEdit->channels, model->channels.size())) {
+    channelIndexOfOperation[operation.label] = static_cast<uint32_t>(model->channels.size());
     model->channels.push_back(operation);
   }
   model->source.spelledSteps = old.spelledSteps;
-  reusesCode = true;
+  canReuseComponents = true;
 }
 
-static bool areLinkedAlike(const ComponentModel &one, const ComponentModel &other) {
+static bool haveEquivalentThreadLinks(const ComponentModel &one, const ComponentModel &other) {
   if (!one.links || !other.links)
     return !one.links && !other.links;
-  const ir::VariableRef &ended = one.links->ended, &otherEnded = other.links->ended;
+  const ir::VariableRef &ended = one.links->endedCounter, &otherEnded = other.links->endedCounter;
   return one.links->isJoined == other.links->isJoined &&
          (ended && otherEnded ? ended->type == otherEnded->type : ended == otherEnded);
 }
 
-bool Analyzer::reuseCode(ComponentModel &component) {
-  if (!reusesCode || changedDefinitions.contains(component.declaredName))
+bool Analyzer::reuseCompiledComponent(ComponentModel &component) {
+  if (!canReuseComponents || changedDefinitions.contains(component.declaredName))
     return false;
-  auto found = find_if(earlier->components, [&](const ComponentModel &old) {
+  auto found = find_if(modelBeforeEdit->components, [&](const ComponentModel &old) {
     return old.code && old.definitionRange.Start == component.definitionRange.Start &&
-           old.arguments == component.arguments && areLinkedAlike(old, component);
+           old.arguments == component.arguments && haveEquivalentThreadLinks(old, component);
   });
-  if (found == earlier->components.end())
+  if (found == modelBeforeEdit->components.end())
     return false;
   component = *found;
   component.threads.clear();
   component.descendants = 0;
-  model->hasIdle |= earlier->hasIdle;
+  model->hasIdle |= modelBeforeEdit->hasIdle;
   return true;
 }
 

@@ -44,7 +44,7 @@ StringRef requirementKind(const ast::Definition &definition) {
 }
 
 /// Whether a definition is a goal that asks a system to satisfy a requirement.
-static bool asksToSatisfy(const ast::Definition &definition) {
+static bool isSatisfiesOrRepairGoal(const ast::Definition &definition) {
   using Kind = ast::GoalDefinition::GoalKind;
   const auto *goal = dyn_cast<ast::GoalDefinition>(&definition);
   return goal && (goal->goal == Kind::Satisfies || goal->goal == Kind::Repair);
@@ -61,7 +61,8 @@ std::vector<const ast::Definition *> standaloneRequirements(ArrayRef<const ast::
     return {};
   DenseSet<StringRef> parts;
   for (const ast::Definition *definition : definitions)
-    for (StringRef name : asksToSatisfy(*definition) ? std::vector<StringRef>() : definitionsNamedBy(*definition))
+    for (StringRef name :
+         isSatisfiesOrRepairGoal(*definition) ? std::vector<StringRef>() : definitionsNamedBy(*definition))
       if (name != definition->name.name)
         parts.insert(name);
   // If a fluent and a formula have the same name, the name means the fluent.
@@ -72,13 +73,13 @@ std::vector<const ast::Definition *> standaloneRequirements(ArrayRef<const ast::
   return standalone;
 }
 
-static bool bindsConditionsOf(const TemporalFormula &formula, const SystemModel *system, const Model &model,
-                              DiagnosticEngine &diagnostics) {
+static bool canBindFormulaConditions(const TemporalFormula &formula, const SystemModel *system, const Model &model,
+                                     DiagnosticEngine &diagnostics) {
   if (formula.op == TemporalFormula::Op::Fluent)
     if (const auto &condition = model.fluents[formula.fluent].condition)
       return system && bindCondition(*condition, *system, diagnostics);
-  return (!formula.lhs || bindsConditionsOf(*formula.lhs, system, model, diagnostics)) &&
-         (!formula.rhs || bindsConditionsOf(*formula.rhs, system, model, diagnostics));
+  return (!formula.lhs || canBindFormulaConditions(*formula.lhs, system, model, diagnostics)) &&
+         (!formula.rhs || canBindFormulaConditions(*formula.rhs, system, model, diagnostics));
 }
 
 bool hasVariablesFor(StringRef requirement, StringRef system, const Model &model, const SourceMgr &sources) {
@@ -87,7 +88,7 @@ bool hasVariablesFor(StringRef requirement, StringRef system, const Model &model
   if (const ObserverModel *observer = model.findObserver(requirement))
     return data && bindObserver(*observer, *data, model, unheard);
   const AssertionModel *assertion = model.findAssertion(requirement);
-  return !assertion || bindsConditionsOf(*assertion->formula, data, model, unheard);
+  return !assertion || canBindFormulaConditions(*assertion->formula, data, model, unheard);
 }
 
 /// A requirement is skipped if an explicit goal already names it for the same system.

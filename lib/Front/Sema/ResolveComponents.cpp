@@ -6,6 +6,7 @@
 #include "SystemFlattener.h"
 
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "Buffers.h"
 #include "ParametricAnalysis.h"
@@ -28,10 +29,10 @@ bool Analyzer::isDefinedProcess(StringRef name, SMRange &where) const {
 }
 
 /// Channels first, then what uses them; each sees the constants that are defined before it.
-void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
+void Analyzer::elaborateComponentsAndData(ArrayRef<const ast::Definition *> definitions) {
   auto each = [&](auto &&visit) {
     for (const ast::Definition *definition : definitions) {
-      order = orders.lookup(definition);
+      currentSourceOrder = sourceOrderOfDefinition.lookup(definition);
       scope = Scope();
       environment.clear();
       visit(definition);
@@ -48,23 +49,23 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
           declareOperation(*function);
   });
   for (const ChannelModel &channel : model->channels)
-    checkNotMessage(channel.label, channel.range);
+    checkLabelIsNotMessage(channel.label, channel.range);
   each([&](const ast::Definition *definition) {
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
-      defineShared(*variables);
+      defineSharedVariables(*variables);
   });
   if (parametric) // It checks only the instances that its system has.
     return;
-  if (earlier)
-    prepareReuse(definitions);
+  if (modelBeforeEdit)
+    findReusableComponents(definitions);
   std::vector<std::unique_ptr<ComponentChecker>> checked;
   each([&](const ast::Definition *definition) {
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
       if (componentDefinitions.lookup(component->name.name) == component)
-        checked.push_back(check(*component, {}, model->components[checked.size()]));
+        checked.push_back(typeCheckComponent(*component, {}, model->components[checked.size()]));
   });
   for (auto [number, checker] : enumerate(checked))
-    compileFirst(*std::exchange(checker, nullptr), model->components[number]);
+    compileDefaultInstance(*std::exchange(checker, nullptr), model->components[number]);
   each([&](const ast::Definition *definition) {
     if (const auto *process = dyn_cast<ast::ProcessDefinition>(definition))
       if (observerDefinitions.lookup(process->name.name) == process)
@@ -76,8 +77,8 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
     flattenSystems(any_of(definitions, IsaPred<ast::GoalDefinition>));
     warnUnusedChannels();
     model->indexNames();
-    checkSharedByUse();
-    refuseLatePeeks();
+    checkImplicitChannelSharing();
+    refusePeeksAfterBufferUse();
   }
   model->indexNames();
 }
@@ -87,8 +88,8 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
 //===----------------------------------------------------------------------===//
 
 const ChannelModel *Analyzer::findChannel(LabelId label) const {
-  auto found = channelNumbers.find(label);
-  return found == channelNumbers.end() ? nullptr : &model->channels[found->second];
+  auto found = channelIndexOfLabel.find(label);
+  return found == channelIndexOfLabel.end() ? nullptr : &model->channels[found->second];
 }
 
 const ChannelModel *Analyzer::findChannel(StringRef name) const {
@@ -103,10 +104,10 @@ void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
   std::vector<DataType> parameters;
   std::optional<DataType> result;
   bool isGood = true;
-  withConstants([&](ExprChecker &checker) {
+  withConstantChecker([&](ExprChecker &checker) {
     auto resolved = [&](const ast::TypeName &name) {
       std::optional<DataType> type = resolveType(name, checker);
-      isGood &= type && checkScalars(type->scalarCount(), name.range);
+      isGood &= type && checkScalarCountLimit(type->scalarCount(), name.range);
       return type.value_or(DataType());
     };
     for (const ast::Formal &formal : operation.formals)
@@ -122,24 +123,25 @@ void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
       diagnostics.error(formal.name.range, "an operation runs in another component, and so takes no reference")
           .note("return the new value, or use a function");
   auto message = isGood ? std::make_shared<const MessageType>(true, parameters, result) : nullptr;
-  const Signature &first =
-      operations.try_emplace(operation.name.name, Signature{operation.name.range, message}).first->second;
-  if (message && first.message && *message != *first.message) {
+  const OperationSignature &first =
+      operationSignatures.try_emplace(operation.name.name, OperationSignature{operation.name.range, message})
+          .first->second;
+  if (message && first.messageType && *message != *first.messageType) {
     diagnostics.error(operation.name.range, "operation '" + operation.name.name + "' has another signature here")
         .note(first.range, "all operations of one name take and return the same types");
-    operations[operation.name.name].message = nullptr;
+    operationSignatures[operation.name.name].messageType = nullptr;
   }
 }
 
-bool Analyzer::checkNotMessage(LabelId label, SMRange range) {
+bool Analyzer::checkLabelIsNotMessage(LabelId label, SMRange range) {
   LabelPath path = model->labels->path(label);
   for (size_t length = 1; length < path.size(); ++length) {
     ChannelModel channel;
     if (length == 1)
-      channel.message = operations.lookup(path.front().text()).message;
+      channel.message = operationSignatures.lookup(path.front().text()).messageType;
     if (std::optional<LabelId> name = model->labels->find(path.take_front(length));
-        name && channelNumbers.contains(*name))
-      channel = model->channels[channelNumbers[*name]];
+        name && channelIndexOfLabel.contains(*name))
+      channel = model->channels[channelIndexOfLabel[*name]];
     if ((channel.message || channel.buffer) && channel.valuesNamed(path.drop_front(length))) {
       Diagnostic &error = diagnostics.error(
           range, "'" + sourceName(path) + "' is also what " + (channel.isOperation() ? "operation '" : "channel '") +
@@ -154,7 +156,7 @@ bool Analyzer::checkNotMessage(LabelId label, SMRange range) {
 }
 
 void Analyzer::addChannel(LabelId label, const DataType &type, SMRange range) {
-  auto [entry, isNew] = channelNumbers.try_emplace(label, static_cast<uint32_t>(model->channels.size()));
+  auto [entry, isNew] = channelIndexOfLabel.try_emplace(label, static_cast<uint32_t>(model->channels.size()));
   std::string text = sourceName(model->labels->path(label));
   if (!isNew)
     diagnostics.error(range, "duplicate channel '" + text + "'")
@@ -168,20 +170,21 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
   constexpr int64_t MaxCapacity = 256;
   DataType type;
   uint32_t capacity = 0;
-  withConstants([&](ExprChecker &checker) {
+  withConstantChecker([&](ExprChecker &checker) {
     type = resolveType(definition.type, checker).value_or(type);
     std::optional<DynamicAPInt> size =
-        definition.capacity ? checker.constant(*definition.capacity, "the size of a buffer") : std::nullopt;
+        definition.capacity ? checker.checkConstantInteger(*definition.capacity, "the size of a buffer") : std::nullopt;
     if (size && (*size < 1 || *size > MaxCapacity))
       diagnostics.error(definition.capacity->range, "the size of a buffer is a number from 1 to " + Twine(MaxCapacity))
           .note("without `buffer`, the writer and the reader meet");
-    else if (size && checkScalars(type.scalarCount() * static_cast<int64_t>(*size), definition.capacity->range))
+    else if (size &&
+             checkScalarCountLimit(type.scalarCount() * static_cast<int64_t>(*size), definition.capacity->range))
       capacity = static_cast<uint32_t>(static_cast<int64_t>(*size));
   });
   DataType queue =
       DataType::queue(type, std::max(capacity, 1U), {definition.lossy, definition.duplicating, definition.reordering});
-  if (hasQueues(definition))
-    return capacity == 0 ? void() : defineQueues(definition, queue);
+  if (isSharedBufferedChannel(definition))
+    return capacity == 0 ? void() : defineSharedChannels(definition, queue);
   for (const ast::LabelElement *name : definition.names) {
     std::vector<LabelId> labels;
     if (parametric ? !parametric->expandChannels(*name, labels)
@@ -189,9 +192,9 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
       continue;
     if (capacity != 0) {
       BufferedChannel &buffered = bufferedChannels[name->parts.front().name];
-      buffered.labels.push_back(name);
-      buffered.queue = queue;
-      buffered.order = order;
+      buffered.declaredLabels.push_back(name);
+      buffered.queueType = queue;
+      buffered.sourceOrder = currentSourceOrder;
     }
     for (LabelId label : labels) {
       auto input = static_cast<uint32_t>(model->channels.size());
@@ -224,11 +227,11 @@ void Analyzer::defineComponent(const ast::ComponentDefinition &definition) {
   model->addComponent(std::move(component));
 }
 
-std::unique_ptr<ComponentChecker> Analyzer::check(const ast::ComponentDefinition &definition, ArrayRef<Value> arguments,
-                                                  ComponentModel &result) {
+std::unique_ptr<ComponentChecker> Analyzer::typeCheckComponent(const ast::ComponentDefinition &definition,
+                                                               ArrayRef<Value> arguments, ComponentModel &result) {
   scope = Scope();
   environment.clear();
-  size_t outerOrder = std::exchange(order, orders.lookup(&definition));
+  size_t outerOrder = std::exchange(currentSourceOrder, sourceOrderOfDefinition.lookup(&definition));
   std::vector<ParameterModel> parameters = resolveParameters(definition.parameters);
   environment.resize(std::max<size_t>(scope.slotCount(), parameters.size()));
   for (size_t i = 0; i < parameters.size(); ++i) {
@@ -237,12 +240,12 @@ std::unique_ptr<ComponentChecker> Analyzer::check(const ast::ComponentDefinition
   }
   auto checker = std::make_unique<ComponentChecker>(*this, definition, result);
   checker->run();
-  order = outerOrder;
+  currentSourceOrder = outerOrder;
   return checker;
 }
 
 /// With actual parameters; made when it is needed first. Null after an error, which says what the parameters are.
-const ComponentModel *Analyzer::componentInstance(const Name &name, ArrayRef<Value> arguments) {
+const ComponentModel *Analyzer::findOrCompileComponent(const Name &name, ArrayRef<Value> arguments) {
   if (const ComponentModel *known = model->findComponent(name.text, arguments))
     return known;
   const ast::ComponentDefinition &definition = *componentDefinitions.lookup(name.text);
@@ -252,7 +255,7 @@ const ComponentModel *Analyzer::componentInstance(const Name &name, ArrayRef<Val
   component.definitionRange = definition.range;
   component.name = instanceName(name.text, arguments, *model->labels);
   size_t mark = diagnostics.all().size();
-  if (!check(definition, arguments, component)->compile()) {
+  if (!typeCheckComponent(definition, arguments, component)->compile()) {
     for (Diagnostic &problem : diagnostics.takeSince(mark))
       diagnostics.add(problem.note(name.range, "this is of '" + component.name + "', which is composed here"));
     return nullptr;
@@ -308,13 +311,12 @@ bool Analyzer::hasComponents(StringRef name) {
 /// inside another is left until somebody asks for it, and its channels are checked only as those of the other.
 /// After many failures, which are errors, it is given up.
 void Analyzer::flattenComposites() {
-  constexpr size_t MuchWork = 100'000, ManyFailures = 20;
   size_t work = 0, failures = 0;
   std::vector<CompositeModel *> left;
   auto flattenNow = [&](CompositeModel &composite) {
     SystemModel &system = model->systems[*composite.system];
-    system.isPending = false;
-    if ((failures >= ManyFailures && !model->usersOf(composite).empty()) ||
+    system.isFlatteningPending = false;
+    if ((failures >= tuning::MaxFailedFlattenings && !model->usersOf(composite).empty()) ||
         !SystemFlattener(*this, system).run(composite)) {
       ++failures;
       system = {};
@@ -329,8 +331,8 @@ void Analyzer::flattenComposites() {
     if (!hasComponents(composite.name.text))
       continue;
     composite.system = model->systems.size();
-    model->systems.push_back({.name = composite.name.text.str(), .isPending = true});
-    if (work < MuchWork || model->usersOf(composite).empty())
+    model->systems.push_back({.name = composite.name.text.str(), .isFlatteningPending = true});
+    if (work < tuning::MaxEagerFlatteningWork || model->usersOf(composite).empty())
       flattenNow(composite);
     else
       left.push_back(&composite);
@@ -360,12 +362,12 @@ void Analyzer::flattenSystems(bool hasGoals) {
   SystemModel &system = model->systems.emplace_back();
   SystemFlattener(*this, system).runDefault();
   // Goals take the place of the default checks, and cannot name DEFAULT.
-  if (!hasGoals && !isFallbackDefault(system, *model))
+  if (!hasGoals && !isDefaultBesideComposites(system, *model))
     checkChannels(system, *model, diagnostics);
 }
 
 /// Formulas are defined after the systems, so DEFAULT, the last one, is taken apart again if some are processes.
-void Analyzer::addConstraintsToDefault() {
+void Analyzer::addConstraintsToDefaultSystem() {
   if (diagnostics.hasErrors() || model->systems.empty() ||
       none_of(model->assertions, std::mem_fn(&AssertionModel::constraint)))
     return;

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-std::pair<size_t, SMRange> Analyzer::parametersOf(StringRef name) const {
+std::pair<size_t, SMRange> Analyzer::parameterCountAndRangeOf(StringRef name) const {
   if (const ast::ProcessDefinition *process = processes.lookup(name))
     return {process->parameters.size(), process->name.range};
   if (const ast::ComponentDefinition *component = componentDefinitions.lookup(name))
@@ -27,11 +27,11 @@ std::pair<size_t, SMRange> Analyzer::parametersOf(StringRef name) const {
   return {composites.at(name)->parameters.size(), composites.at(name)->name.range};
 }
 
-std::vector<ContractModel::Clause> Analyzer::resolveClauses(ArrayRef<ast::GoalDefinition::Clause> clauses) {
+std::vector<ContractModel::Clause> Analyzer::resolveContractClauses(ArrayRef<ast::GoalDefinition::Clause> clauses) {
   std::vector<ContractModel::Clause> resolved;
   for (const ast::GoalDefinition::Clause &clause : clauses) {
     const ast::Identifier &name = clause.name;
-    if (isCondition(clause) || !checkPropertyName(name))
+    if (isConditionClause(clause) || !checkPropertyName(name))
       continue;
     if (observerDefinitions.contains(name.name) || componentDefinitions.contains(name.name)) {
       diagnostics
@@ -43,33 +43,33 @@ std::vector<ContractModel::Clause> Analyzer::resolveClauses(ArrayRef<ast::GoalDe
       diagnostics.error(name.range,
                         "a contract lists properties and safety formulas, but '" + name.name + "' is a progress test");
     } else {
-      auto [count, place] = parametersOf(name.name);
+      auto [count, place] = parameterCountAndRangeOf(name.name);
       resolved.push_back({nameOf(name), resolveArguments(name, clause.arguments, count, place)});
     }
   }
   return resolved;
 }
 
-bool Analyzer::isCondition(const ast::GoalDefinition::Clause &clause) const {
+bool Analyzer::isConditionClause(const ast::GoalDefinition::Clause &clause) const {
   return clause.condition || invariants.contains(clause.name.name);
 }
 
-static std::vector<Value> defaultsOf(const ContractModel &contract) {
+static std::vector<Value> defaultArgumentsOfContract(const ContractModel &contract) {
   std::vector<Value> arguments;
   append_range(arguments, map_range(contract.parameters, std::mem_fn(&ParameterModel::defaultValue)));
   return arguments;
 }
 
-void Analyzer::addConditions(ArrayRef<ast::GoalDefinition::Clause> clauses, bool areGuarantees,
-                             ContractModel &contract) {
+void Analyzer::addContractConditions(ArrayRef<ast::GoalDefinition::Clause> clauses, bool areGuarantees,
+                                     ContractModel &contract) {
   for (const ast::GoalDefinition::Clause &clause : clauses) {
     ContractModel::Condition condition{nameOf(clause.name), nullptr, !clause.condition, areGuarantees};
     if (clause.condition) {
       environment.clear();
-      append_range(environment, defaultsOf(contract));
-      condition.name.text = nameByText("", clause.name.range, /*isCondition=*/false);
-      condition.unbound = std::make_shared<const UnboundConstraint>(
-          unboundClause(*clause.condition, model->findComponent(contract.definition.text, defaultsOf(contract))));
+      append_range(environment, defaultArgumentsOfContract(contract));
+      condition.name.text = nameFromSourceText("", clause.name.range, /*isCondition=*/false);
+      condition.unbound = std::make_shared<const UnboundConstraint>(captureContractClause(
+          *clause.condition, model->findComponent(contract.definition.text, defaultArgumentsOfContract(contract))));
     } else if (const ObserverModel *invariant = model->findObserver(clause.name.name)) {
       (void)resolveArguments(clause.name, clause.arguments, 0, invariant->range); // Rejects any arguments.
       invariantsInContracts.insert(invariant->name);
@@ -78,18 +78,20 @@ void Analyzer::addConditions(ArrayRef<ast::GoalDefinition::Clause> clauses, bool
       continue;
     }
     condition.isAboutSteps =
-        anySubexpression(*condition.unbound->expression, [&](const ast::Expr &e) { return isOld(e); });
+        anySubexpression(*condition.unbound->expression, [&](const ast::Expr &e) { return isOldCall(e); });
     StringSet<> seen;
-    for (const ast::Identifier &use : condition.unbound->sharedUses)
-      if (const ir::VariableRef &variable = shared->at(use.name).variable; variable && seen.insert(use.name).second)
+    for (const ast::Identifier &use : condition.unbound->sharedVariableUses)
+      if (const ir::VariableRef &variable = sharedDeclarations->at(use.name).variable;
+          variable && seen.insert(use.name).second)
         append_range(condition.shared, ir::columnsOf(*variable, variable->name));
     contract.conditions.push_back(std::move(condition));
   }
 }
 
-/// Whether a contract's condition that names other components is valid in some system that contains the contract's component. If not, `errors` gets the errors for the first system with a leaf that the condition names.
-static bool fitsSomeHost(const ContractModel::Condition &condition, const ContractModel &contract, const Model &model,
-                         const SourceMgr &sources, std::vector<Diagnostic> &errors) {
+/// Whether a contract's condition that names other components is valid in some system that contains the contract's
+/// component. If not, `errors` gets the errors for the first system with a leaf that the condition names.
+static bool isValidInSomeSystem(const ContractModel::Condition &condition, const ContractModel &contract,
+                                const Model &model, const SourceMgr &sources, std::vector<Diagnostic> &errors) {
   auto isCopy = [&](const SystemLeaf &leaf) {
     return leaf.definition == contract.definition.text && leaf.component && leaf.component->threads.empty();
   };
@@ -99,27 +101,27 @@ static bool fitsSomeHost(const ContractModel::Condition &condition, const Contra
         none_of(host.leaves, [&](const SystemLeaf &leaf) { return mayReferToLeaf(condition, leaf); }))
       continue;
     DiagnosticEngine attempt(sources);
-    if (isValidAmongPeers(condition, contract, *own, host, attempt))
+    if (isConditionValidInSystem(condition, contract, *own, host, attempt))
       return true;
     errors = attempt.takeSince(0);
   }
   return false;
 }
 
-void Analyzer::checkFitOfConditions(ContractModel &contract) {
+void Analyzer::checkContractConditions(ContractModel &contract) {
   std::optional<SystemModel> alone =
-      flattenIsolated(contract.definition.text, defaultsOf(contract), *model, evaluator, {});
+      flattenIsolated(contract.definition.text, defaultArgumentsOfContract(contract), *model, evaluator, {});
   if (!alone)
     return;
-  addVariablesOf(contract, *alone);
+  addContractSharedVariables(contract, *alone);
   for (ContractModel::Condition &condition : contract.conditions) {
     size_t mark = diagnostics.all().size();
     if (checkCondition(*condition.unbound, *alone, diagnostics).value)
       continue;
     std::vector<Diagnostic> errors = diagnostics.takeSince(mark);
-    if (fitsSomeHost(condition, contract, *model, diagnostics.sourceManager(), errors)) {
+    if (isValidInSomeSystem(condition, contract, *model, diagnostics.sourceManager(), errors)) {
       auto marked = std::make_shared<UnboundConstraint>(*condition.unbound);
-      marked->namesPeers = true;
+      marked->namesOtherComponents = true;
       condition.unbound = marked;
       continue;
     }
@@ -131,16 +133,17 @@ void Analyzer::checkFitOfConditions(ContractModel &contract) {
   }
 }
 
-void Analyzer::instantiate(const ContractModel &contract) {
-  std::vector<Value> arguments = defaultsOf(contract);
+void Analyzer::instantiateContractSubject(const ContractModel &contract) {
+  std::vector<Value> arguments = defaultArgumentsOfContract(contract);
   StringRef name = contract.definition.text;
   if (componentDefinitions.contains(name))
-    componentInstance(contract.definition, arguments);
+    findOrCompileComponent(contract.definition, arguments);
   else if (SystemModel system; hasComponents(name) && model->findDefinition(name)->kind == DefinitionKind::Composite)
     SystemFlattener(*this, system).run(*model->findComposite(name), arguments);
 }
 
-/// Returns the argument lists of the spawned threads that are checked against the contract without their parent. These are the threads that spawn threads themselves, or all threads if the contract has no conditions.
+/// Returns the argument lists of the spawned threads that are checked against the contract without their parent. These
+/// are the threads that spawn threads themselves, or all threads if the contract has no conditions.
 static std::vector<std::vector<Value>> argumentsOfDetachedThreads(const ContractModel &contract, const Model &model) {
   std::vector<std::vector<Value>> all;
   for (const ComponentModel &instance : model.components)
@@ -150,7 +153,7 @@ static std::vector<std::vector<Value>> argumentsOfDetachedThreads(const Contract
   return all;
 }
 
-static std::string guaranteesOf(const ContractModel &contract) {
+static std::string titleFromGuarantees(const ContractModel &contract) {
   SetVector<StringRef> names;
   for (const ContractModel::Clause &clause :
        concat<const ContractModel::Clause>(contract.followed, contract.guarantees))
@@ -166,9 +169,10 @@ static std::string guaranteesOf(const ContractModel &contract) {
 /// Returns a contract's title: its guarantees, plus a number if an earlier contract of the same definition has the same
 /// guarantees.
 static std::string titleOf(const ContractModel &contract, ArrayRef<Goal> earlier) {
-  std::string title = guaranteesOf(contract);
+  std::string title = titleFromGuarantees(contract);
   auto alike = count_if(earlier, [&](const Goal &goal) {
-    return goal.subject.text == contract.definition.text && goal.contract && guaranteesOf(*goal.contract) == title;
+    return goal.subject.text == contract.definition.text && goal.contract &&
+           titleFromGuarantees(*goal.contract) == title;
   });
   return alike == 0 ? title : title + "#" + std::to_string(alike + 1);
 }
@@ -181,32 +185,33 @@ bool Analyzer::defineContract(const ast::GoalDefinition &definition, Goal &goal)
   ContractModel contract;
   contract.definition = goal.subject;
   contract.parameters = resolveParameters(definition.parameters);
-  if (auto [count, place] = parametersOf(name); !contract.parameters.empty() && contract.parameters.size() != count)
+  if (auto [count, place] = parameterCountAndRangeOf(name);
+      !contract.parameters.empty() && contract.parameters.size() != count)
     diagnostics
-        .error(goal.subject.range, "'" + name + "' has " + countOf(count, "parameter") + ", but its contract has " +
-                                       Twine(contract.parameters.size()))
+        .error(goal.subject.range, "'" + name + "' has " + countWithNoun(count, "parameter") +
+                                       ", but its contract has " + Twine(contract.parameters.size()))
         .note(place, "it is defined here; a contract names all parameters or none");
-  contract.assumptions = resolveClauses(definition.assumptions);
-  contract.guarantees = resolveClauses(definition.guarantees);
-  contract.followed = resolveClauses(definition.followed);
+  contract.assumptions = resolveContractClauses(definition.assumptions);
+  contract.guarantees = resolveContractClauses(definition.guarantees);
+  contract.followed = resolveContractClauses(definition.followed);
   for (const ast::GoalDefinition::Clause &clause : definition.followed)
-    if (isCondition(clause))
+    if (isConditionClause(clause))
       diagnostics.error(clause.name.range, "`follows` takes a protocol of messages and calls, and no condition")
           .note("list the condition behind both `assumes` and `guarantees`");
   contract.slotCount = scope.slotCount();
   if (!diagnostics.hasErrors() && !contract.parameters.empty())
-    instantiate(contract);
+    instantiateContractSubject(contract);
   if (!diagnostics.hasErrors()) {
-    addConditions(definition.assumptions, /*areGuarantees=*/false, contract);
-    addConditions(definition.guarantees, /*areGuarantees=*/true, contract);
+    addContractConditions(definition.assumptions, /*areGuarantees=*/false, contract);
+    addContractConditions(definition.guarantees, /*areGuarantees=*/true, contract);
   }
   if (!diagnostics.hasErrors() && !contract.conditions.empty())
-    checkFitOfConditions(contract);
+    checkContractConditions(contract);
   // A thread that is checked without its parent needs an instance that does not wait for a `spawn`. Its diagnostics are
   // dropped, since the spawned instance has already reported them.
   size_t mark = diagnostics.all().size();
   for (const std::vector<Value> &arguments : argumentsOfDetachedThreads(contract, *model))
-    componentInstance(contract.definition, arguments);
+    findOrCompileComponent(contract.definition, arguments);
   diagnostics.takeSince(mark);
   std::string title = titleOf(contract, model->goals);
   ArrayRef<char> kept = model->copy(ArrayRef(title.data(), title.size()));
@@ -216,7 +221,7 @@ bool Analyzer::defineContract(const ast::GoalDefinition &definition, Goal &goal)
   return diagnostics.errorCount() == errors;
 }
 
-void Analyzer::isolate(std::vector<const ast::Definition *> &definitions) {
+void Analyzer::dropIgnoredByIsolation(std::vector<const ast::Definition *> &definitions) {
   if (options.isolated.empty())
     return;
   model->isolated = options.isolated;

@@ -21,7 +21,7 @@ void Analyzer::reportUndefinedProcess(const ast::Identifier &name) {
                                     componentDefinitions.keys()));
 }
 
-bool Analyzer::isAmbiguous(const ast::Identifier &name, bool isProperty) {
+bool Analyzer::reportsAmbiguousGoalName(const ast::Identifier &name, bool isProperty) {
   SmallVector<std::pair<StringRef, SMRange>, 2> meanings;
   auto add = [&](const auto &table, StringRef kind) {
     if (const ast::Definition *definition = table.lookup(name.name))
@@ -48,7 +48,7 @@ bool Analyzer::isAmbiguous(const ast::Identifier &name, bool isProperty) {
 }
 
 bool Analyzer::checkSystemName(const ast::Identifier &name) {
-  if (isAmbiguous(name, /*isProperty=*/false))
+  if (reportsAmbiguousGoalName(name, /*isProperty=*/false))
     return false;
   if (processes.contains(name.name) || composites.contains(name.name) || imports.contains(name.name) ||
       componentDefinitions.contains(name.name))
@@ -67,7 +67,7 @@ bool Analyzer::checkSystemName(const ast::Identifier &name) {
 }
 
 bool Analyzer::checkPropertyName(const ast::Identifier &name) {
-  if (isAmbiguous(name, /*isProperty=*/true))
+  if (reportsAmbiguousGoalName(name, /*isProperty=*/true))
     return false;
   if (observerDefinitions.contains(name.name) || invariants.contains(name.name))
     return true;
@@ -110,7 +110,7 @@ bool Analyzer::checkPropertyName(const ast::Identifier &name) {
 }
 
 /// Refuses what stands behind a goal and can have no meaning for it.
-void Analyzer::checkModifiers(const ast::GoalDefinition &definition) {
+void Analyzer::checkGoalModifiers(const ast::GoalDefinition &definition) {
   using Kind = ast::GoalDefinition::GoalKind;
   StringRef property = definition.property.name;
   if (definition.expectation == ast::GoalDefinition::Expectation::Vacuous &&
@@ -145,7 +145,7 @@ static std::optional<Sizes> sizesOfGoal(const ast::GoalDefinition &definition,
     return std::nullopt;
   }
   const Analyzer::Entry &entry = found->second;
-  if (!entry.constant.isNumber() ||
+  if (!entry.fspValue.isNumber() ||
       !is_contained({DataType::Kind::Int, DataType::Kind::Range, DataType::Kind::Bits}, entry.type.kind())) {
     diagnostics.error(name.range, "`every` needs an integer, and '" + name.name + "' is none")
         .note(entry.range, "it is defined here");
@@ -167,7 +167,7 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   Goal goal;
   goal.kind = static_cast<Goal::Kind>(definition.goal);
   goal.expectation = static_cast<Goal::Expectation>(definition.expectation);
-  checkModifiers(definition);
+  checkGoalModifiers(definition);
   if (definition.fairness)
     goal.fairness = definition.fairness->name == "weak" ? Goal::Fairness::Weak
                     : definition.fairness->name == "on" ? Goal::Fairness::On
@@ -184,9 +184,9 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   bool good = checkSystemName(definition.subject);
   // A contract with conditions takes open arguments from the copies in a system.
   bool hasConditions = any_of(concat<const ast::GoalDefinition::Clause>(definition.assumptions, definition.guarantees),
-                              std::bind_front(&Analyzer::isCondition, this));
+                              std::bind_front(&Analyzer::isConditionClause, this));
   if (goal.kind != Goal::Kind::Repair && definition.parameters.empty() && !hasConditions)
-    good &= checkRunsAlone(definition.subject);
+    good &= checkNeedsNoArguments(definition.subject);
   switch (definition.goal) {
   case ast::GoalDefinition::GoalKind::DeadlockFree:
   case ast::GoalDefinition::GoalKind::ErrorFree:
@@ -197,12 +197,12 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
     good = good && defineContract(definition, goal);
     break;
   case ast::GoalDefinition::GoalKind::Reaches:
-    good &= defineTarget(definition, goal);
+    good &= defineReachTarget(definition, goal);
     break;
   case ast::GoalDefinition::GoalKind::Refines:
   case ast::GoalDefinition::GoalKind::Simulates:
     good &= checkSystemName(definition.property);
-    good = good && (definition.mapping.empty() || defineMapping(definition, goal));
+    good = good && (definition.mapping.empty() || defineRefinementMapping(definition, goal));
     break;
   case ast::GoalDefinition::GoalKind::Repair:
     good &= checkSystemName(definition.system);
@@ -213,21 +213,21 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
     good &= checkPropertyName(definition.property);
     break;
   }
-  if (!good || (!goal.contract && !bindGoal(definition, goal)))
+  if (!good || (!goal.contract && !bindGoalToSystem(definition, goal)))
     return;
   model->goals.push_back(std::move(goal));
   if (definition.asksForAll)
-    addOtherGoals(definition);
+    addGoalsImpliedByCheck(definition);
 }
 
 /// Completes `check S;`, whose first goal is the last one so far.
-void Analyzer::addOtherGoals(const ast::GoalDefinition &definition) {
+void Analyzer::addGoalsImpliedByCheck(const ast::GoalDefinition &definition) {
   const Goal first = model->goals.back();
   for (const ObserverModel *invariant : invariantsOf(first.subject.text, *model, diagnostics.sourceManager())) {
     Goal goal = first;
     goal.kind = Goal::Kind::Satisfies;
     goal.property = {invariants.at(invariant->name)->name.name, first.subject.range};
-    if (bindGoal(definition, goal))
+    if (bindGoalToSystem(definition, goal))
       model->goals.push_back(std::move(goal));
   }
   for (Goal::Kind kind : {Goal::Kind::DeadlockFree, Goal::Kind::StuckFree})
@@ -239,7 +239,7 @@ void Analyzer::addOtherGoals(const ast::GoalDefinition &definition) {
 //===----------------------------------------------------------------------===//
 
 /// Binds the property to the system; false after an error.
-bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
+bool Analyzer::bindGoalToSystem(const ast::GoalDefinition &definition, Goal &goal) {
   bool isRepair = definition.goal == ast::GoalDefinition::GoalKind::Repair;
   const ast::Identifier &name = isRepair ? definition.system : definition.subject;
   const SystemModel *system = model->findSystem(name.name);
@@ -253,8 +253,8 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
         .note(system->range, "'" + name.name + "' is defined here");
     return false;
   }
-  if (system && system->hasProvidersOrBuffers && !system->isAlone && goal.kind != Goal::Kind::Interface &&
-      !checkCalls(*system, *model, diagnostics))
+  if (system && system->hasProvidersOrBuffers && !system->isDefinitionInIsolation &&
+      goal.kind != Goal::Kind::Interface && !checkCalls(*system, *model, diagnostics))
     return false;
   if (goal.kind == Goal::Kind::Refines || goal.kind == Goal::Kind::Simulates)
     return true;

@@ -37,7 +37,7 @@ static std::string shortened(StringRef spelling) {
 }
 
 /// In an index, a guard or a bound of a component or observer.
-const Expression *Analyzer::refuseData(const ast::Expr &expr, StringRef what, SMRange where) {
+const Expression *Analyzer::refuseDataInFspExpr(const ast::Expr &expr, StringRef what, SMRange where) {
   diagnostics.error(where.isValid() ? where : expr.range,
                     what + " cannot be used in an index, a guard or a bound: these are decided when the "
                            "model is compiled");
@@ -83,11 +83,11 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
   case ast::Expr::Kind::Unary: {
     const auto &unary = cast<ast::UnaryExpr>(expr);
     if (unary.op == ast::UnaryOperator::Complement)
-      return refuseData(expr, "'~'");
+      return refuseDataInFspExpr(expr, "'~'");
     if (unary.op == ast::UnaryOperator::Address)
-      return refuseData(expr, "`&`");
+      return refuseDataInFspExpr(expr, "`&`");
     if (unary.op == ast::UnaryOperator::Size)
-      return refuseData(expr, "the size of a variable");
+      return refuseDataInFspExpr(expr, "the size of a variable");
     e->op = unary.op == ast::UnaryOperator::Plus    ? ExprOp::Plus
             : unary.op == ast::UnaryOperator::Minus ? ExprOp::Minus
                                                     : ExprOp::Not;
@@ -97,30 +97,30 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
   case ast::Expr::Kind::Binary: {
     const auto &binary = cast<ast::BinaryExpr>(expr);
     if (binary.op == ast::BinaryOperator::Power)
-      return refuseData(expr, "'**'", binary.opRange);
+      return refuseDataInFspExpr(expr, "'**'", binary.opRange);
     if (binary.op == ast::BinaryOperator::In)
-      return refuseData(expr, "'in'", binary.opRange);
+      return refuseDataInFspExpr(expr, "'in'", binary.opRange);
     e->op = exprOpOf(binary.op);
     e->lhs = resolve(*binary.lhs);
     e->rhs = resolve(*binary.rhs);
     return e;
   }
   case ast::Expr::Kind::Decimal:
-    return refuseData(expr, "a decimal number");
+    return refuseDataInFspExpr(expr, "a decimal number");
   case ast::Expr::Kind::Path:
-    return refuseData(expr, "a variable of a component");
+    return refuseDataInFspExpr(expr, "a variable of a component");
   case ast::Expr::Kind::Part:
-    return refuseData(expr, "a member or an element");
+    return refuseDataInFspExpr(expr, "a member or an element");
   case ast::Expr::Kind::Call:
     if (const auto &call = cast<ast::CallExpr>(expr); isUpper(call.callee.name))
-      return resolveCall(call);
-    return refuseData(expr, "a call");
+      return resolveMacroCall(call);
+    return refuseDataInFspExpr(expr, "a call");
   case ast::Expr::Kind::Container:
-    return refuseData(expr, "a list or a union");
+    return refuseDataInFspExpr(expr, "a list or a union");
   case ast::Expr::Kind::Quantifier:
-    return refuseData(expr, "a quantifier");
+    return refuseDataInFspExpr(expr, "a quantifier");
   case ast::Expr::Kind::List:
-    return refuseData(expr, "a record");
+    return refuseDataInFspExpr(expr, "a record");
   case ast::Expr::Kind::Conditional: {
     const auto &conditional = cast<ast::ConditionalExpr>(expr);
     e->op = ExprOp::Conditional;
@@ -138,70 +138,70 @@ static const Value Recovery = 0;
 
 const Expression *Analyzer::resolveName(const ast::NameExpr &expr) {
   Slot slot;
-  if (const Scope::Variable *variable = hasNoVariables() ? nullptr : scope.find(expr.name, slot)) {
+  if (const Scope::Variable *variable = areVariablesForbidden() ? nullptr : scope.find(expr.name, slot)) {
     if (variable->pending)
       diagnostics
           .error(expr.range, "variable '" + expr.name +
                                  "' cannot be used here: ranges and sets are evaluated before the "
                                  "variables of the same label or index list")
           .note(variable->range, "'" + expr.name + "' is declared here; a later action or a nested forall can use it");
-    if (ir::ExprRef value = parametric ? parametric->valueNamed(expr.name, *this) : nullptr)
-      return parametric->expressionOf(value, expr.range);
+    if (ir::ExprRef value = parametric ? parametric->symbolicValueNamed(expr.name, *this) : nullptr)
+      return parametric->wrapAsFspExpression(value, expr.range);
     auto *e = model->create<Expression>();
     e->op = ExprOp::Variable;
     e->range = expr.range;
     e->slot = slot;
     return e;
   }
-  if (readsTypedValue && !mayBeConstant(expr.name) && (expr.name == "true" || expr.name == "false"))
+  if (acceptsTypedLiterals && !mayBeConstant(expr.name) && (expr.name == "true" || expr.name == "false"))
     return constantExpression(expr.name == "true" ? 1 : 0, expr.range);
-  if (readsTypedValue && !mayBeConstant(expr.name) && isInSomeSet(expr.name))
+  if (acceptsTypedLiterals && !mayBeConstant(expr.name) && isInSomeSet(expr.name))
     return constantExpression(Value::ofLabel(model->labels->intern(expr.name), *model->labels), expr.range);
   if (!mayBeConstant(expr.name)) {
     reportUndefinedVariable(expr.name, expr.range);
     return constantExpression(Recovery, expr.range);
   }
-  if (const Entry *entry = lookup(constants, expr.name)) {
-    Expression *e = constantExpression(entry->constant, expr.range);
-    e->typed = entry->typed.get();
+  if (const Entry *entry = lookupVisible(constants, expr.name)) {
+    Expression *e = constantExpression(entry->fspValue, expr.range);
+    e->typed = entry->typedValue.get();
     return e;
   }
-  if (lookup(ranges, expr.name) || lookup(sets, expr.name))
-    diagnostics.error(expr.range, "'" + expr.name + "' is a " + (lookup(ranges, expr.name) ? "range" : "set") +
+  if (lookupVisible(ranges, expr.name) || lookupVisible(sets, expr.name))
+    diagnostics.error(expr.range, "'" + expr.name + "' is a " + (lookupVisible(ranges, expr.name) ? "range" : "set") +
                                       ", not a value; declare a variable over it: [i:" + expr.name + "]");
   else
-    reportUndefinedUpper(expr.name, expr.range, UpperUse::Value);
+    reportUndefinedUpperCaseName(expr.name, expr.range, UpperCaseNameUse::SingleValue);
   return constantExpression(Recovery, expr.range);
 }
 
 void Analyzer::reportUndefinedVariable(StringRef name, SMRange range) {
-  if (auto declared = shared->find(name); declared != shared->end()) {
+  if (auto declared = sharedDeclarations->find(name); declared != sharedDeclarations->end()) {
     diagnostics.error(range, "'" + name + "' is a shared variable, and only constants and indices can be used here")
         .note(declared->second.range, "it is declared here")
         .note("a `component` can use it, and so can the condition of an invariant, a fluent or a property");
     return;
   }
   SmallVector<StringRef, 8> candidates;
-  if (!hasNoVariables())
+  if (!areVariablesForbidden())
     for (const Scope::Variable &variable : scope.all())
       if (!variable.isHidden)
         candidates.push_back(variable.name);
   Diagnostic &error =
       diagnostics.wrongName(range, "variable '" + name + "' is not defined here", nearestName(name, candidates));
-  if (hasNoVariables())
-    error.note(whyNoVariables);
+  if (areVariablesForbidden())
+    error.note(whyVariablesAreForbidden);
   else if (!candidates.empty() && error.meant.empty())
     error.note("the variables that can be used here: " + join(candidates, ", "));
 }
 
-void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use) {
-  for (const Table *table : {&constants, &ranges, &sets, &records}) {
+void Analyzer::reportUndefinedUpperCaseName(StringRef name, SMRange range, UpperCaseNameUse use) {
+  for (const EntryTable *table : {&constants, &ranges, &sets, &records}) {
     auto later = table->find(name);
     if (later != table->end()) {
-      if (later->second.order > order)
+      if (later->second.sourceOrder > currentSourceOrder)
         diagnostics.error(range, "'" + name + "' is used before it is defined")
             .note(later->second.range, "it is defined here; constants, ranges and sets must come before their use");
-      else if (table == &records && later->second.valid)
+      else if (table == &records && later->second.isValid)
         diagnostics
             .error(range, "'" + name + "' is a " + (later->second.type.name() == name ? "record" : "type") +
                               ", which cannot stand here")
@@ -210,7 +210,7 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
     }
   }
   auto variables = map_range(scope.all(), std::mem_fn(&Scope::Variable::name));
-  bool isValue = use == UpperUse::Value;
+  bool isValue = use == UpperCaseNameUse::SingleValue;
   if (isValue && (fluents.contains(name) || invariants.contains(name))) {
     diagnostics
         .error(range, "'" + name + "' is " + (fluents.contains(name) ? "a fluent" : "an invariant") +
@@ -224,7 +224,7 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
                               : diagnostics.wrongName(range, "no range or set named '" + name + "'",
                                                       nearestName(diagnostics, name, ranges.keys(), sets.keys()));
   // A model in plain FSP has no use for advice about code.
-  StringRef advice = foreignAdvice(isValue ? WordUse::Value : WordUse::Type, name);
+  StringRef advice = adviceForForeignWord(isValue ? WordUse::Value : WordUse::Type, name);
   if (!advice.empty() && error.meant.empty() && !componentDefinitions.empty())
     error.note(advice);
 }
@@ -236,7 +236,7 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
 Slot Analyzer::declareVariable(const ast::Identifier &variable, std::optional<Value> example) {
   Slot slot;
   // Where variables cannot be used, their names do not matter, as in LTSA.
-  if (const Scope::Variable *earlier = scope.find(variable.name, slot); earlier && !hasNoVariables())
+  if (const Scope::Variable *earlier = scope.find(variable.name, slot); earlier && !areVariablesForbidden())
     diagnostics.error(variable.range, "variable '" + variable.name + "' is declared already; choose another name")
         .note(earlier->range, "the earlier declaration, still in scope");
   return scope.declare({variable.name, variable.range, false, true, false, example});
@@ -246,21 +246,21 @@ Slot Analyzer::declareVariable(const ast::Identifier &variable, std::optional<Va
 void Analyzer::resolveNamedIndex(const ast::NameExpr &name, bool isBinding, IndexPattern &pattern) {
   if (parametric && parametric->resolveNamedIndex(name, pattern))
     return;
-  const Entry *set = lookup(sets, name.name), *range = lookup(ranges, name.name);
+  const Entry *set = lookupVisible(sets, name.name), *range = lookupVisible(ranges, name.name);
   if (!set && range && range->type.hasGaps())
     set = range;
   if (set) {
     auto *constant = model->create<SetPattern>();
     constant->range = name.range;
-    constant->constant = set->labels;
+    constant->constant = set->memberLabels;
     pattern.kind = IndexPattern::Kind::Set;
     pattern.set = constant;
   } else if (range) {
     pattern.kind = IndexPattern::Kind::Range;
     pattern.low = constantExpression(range->low, name.range);
     pattern.high = constantExpression(range->high, name.range);
-  } else if (Slot slot; isBinding && !lookup(constants, name.name) && !scope.find(name.name, slot)) {
-    reportUndefinedUpper(name.name, name.range, UpperUse::Values);
+  } else if (Slot slot; isBinding && !lookupVisible(constants, name.name) && !scope.find(name.name, slot)) {
+    reportUndefinedUpperCaseName(name.name, name.range, UpperCaseNameUse::RangeOrSet);
     pattern.low = constantExpression(Recovery, name.range);
   } else {
     pattern.low = resolveName(name);
@@ -325,7 +325,7 @@ static constexpr size_t MaxLabelParts = 1000;
 /// Variables that the label declares stay in scope, settled, when this returns.
 const LabelPattern *Analyzer::resolve(const ast::LabelElement &label) {
   std::vector<LabelPattern::Part> parts;
-  refuseQueue(label);
+  refuseSharedChannelAsAction(label);
   if (label.parts.size() > MaxLabelParts)
     diagnostics.error(label.range, "this label has more than " + Twine(MaxLabelParts) + " parts");
   size_t mark = scope.size();
@@ -361,21 +361,22 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
   case ast::LabelSet::Kind::Named:
     if (const SetPattern *named = parametric ? parametric->setNamed(set.name.name) : nullptr)
       return named;
-    if (const Entry *entry = lookup(sets, set.name.name))
-      pattern->constant = entry->labels;
+    if (const Entry *entry = lookupVisible(sets, set.name.name))
+      pattern->constant = entry->memberLabels;
     else if (!sets.contains(set.name.name) && (model->spawned.contains(set.name.name) || isInSomeSet(set.name.name)))
       pattern->constant = model->copy(ArrayRef(model->labels->intern(set.name.name))); // A thread, or a member.
-    else if (lookup(ranges, set.name.name) || lookup(constants, set.name.name))
-      diagnostics.error(set.name.range,
-                        "'" + set.name.name + "' is a " + (lookup(ranges, set.name.name) ? "range" : "constant") +
-                            ", and a label or a set is needed here; as an index write [" + set.name.name + "]");
+    else if (lookupVisible(ranges, set.name.name) || lookupVisible(constants, set.name.name))
+      diagnostics.error(set.name.range, "'" + set.name.name + "' is a " +
+                                            (lookupVisible(ranges, set.name.name) ? "range" : "constant") +
+                                            ", and a label or a set is needed here; as an index write [" +
+                                            set.name.name + "]");
     else if (Slot slot; scope.find(set.name.name, slot))
       diagnostics.error(set.name.range, "'" + set.name.name +
                                             "' is a parameter, and a label or a set is needed here; "
                                             "as an index write [" +
                                             set.name.name + "]");
     else if (auto later = sets.find(set.name.name); later != sets.end()) {
-      if (later->second.order > order)
+      if (later->second.sourceOrder > currentSourceOrder)
         diagnostics.error(set.name.range, "set '" + set.name.name + "' is used before it is defined")
             .note(later->second.range, "it is defined here; constants, ranges and sets must come before their use");
     } else {

@@ -14,12 +14,13 @@ static ModifierSet modifiersOf(const ast::Modifiers &modifiers) {
 // Primitive processes
 //===----------------------------------------------------------------------===//
 
-void Analyzer::declareLocals(const ast::ProcessDefinition &definition, ProcessModel &process) {
-  localGroups.clear();
+void Analyzer::declareLocalProcesses(const ast::ProcessDefinition &definition, ProcessModel &process) {
+  localProcessGroupByName.clear();
   for (const ast::LocalProcess &local : definition.locals) {
-    if (isReserved(local.name.name))
+    if (isReservedProcessName(local.name.name))
       diagnostics.error(local.name.range, "'" + local.name.name + "' is predefined and cannot be defined again");
-    auto [group, isNew] = localGroups.try_emplace(local.name.name, static_cast<uint32_t>(process.groups.size()));
+    auto [group, isNew] =
+        localProcessGroupByName.try_emplace(local.name.name, static_cast<uint32_t>(process.groups.size()));
     if (isNew)
       process.groups.emplace_back();
     process.groups[group->second].push_back(static_cast<uint32_t>(process.locals.size()));
@@ -33,7 +34,7 @@ void Analyzer::defineProcess(const ast::ProcessDefinition &definition) {
   process.name = nameOf(definition.name);
   process.modifiers = modifiersOf(definition.modifiers);
   process.parameters = resolveParameters(definition.parameters);
-  declareLocals(definition, process);
+  declareLocalProcesses(definition, process);
   for (size_t i = 0; i < definition.locals.size(); ++i) {
     Scope::ScopeGuard region(scope);
     process.locals[i].indices = resolveIndices(definition.locals[i].indices);
@@ -105,7 +106,7 @@ const BodyModel *Analyzer::resolveReference(const ast::ReferenceBody &body, cons
     } else {
       Diagnostic &error = diagnostics.wrongName(call.name.range, "no process named '" + call.name.name + "'",
                                                 nearestName(diagnostics, call.name.name, processes.keys()));
-      if (auto local = localGroups.find(call.name.name); local != localGroups.end())
+      if (auto local = localProcessGroupByName.find(call.name.name); local != localProcessGroupByName.end())
         error.note(process.locals[process.groups[local->second].front()].name.range,
                    "this local process cannot be followed by ';': only a global process that ends in END can");
       continue;
@@ -114,7 +115,7 @@ const BodyModel *Analyzer::resolveReference(const ast::ReferenceBody &body, cons
     calls.push_back(resolved);
   }
   reference->calls = model->copy(ArrayRef<CallModel>(calls));
-  resolveTarget(body, process, *reference);
+  resolveReferenceTarget(body, process, *reference);
   std::vector<const Expression *> indices;
   for (const ast::Expr *index : body.indices)
     indices.push_back(resolve(*index));
@@ -123,9 +124,9 @@ const BodyModel *Analyzer::resolveReference(const ast::ReferenceBody &body, cons
 }
 
 /// The usual cause is a `.` in place of a `,`. It is reported once, however often the two parts refer to each other.
-void Analyzer::reportGlobalTarget(const ast::Identifier &target, const ProcessModel &process) {
+void Analyzer::reportNonLocalProcessTarget(const ast::Identifier &target, const ProcessModel &process) {
   StringRef name = target.name, own = process.name.text;
-  if (name != own && suggestedMerges.isEquivalent(name, own))
+  if (name != own && processesSuggestedToMerge.isEquivalent(name, own))
     return;
   Diagnostic &error =
       diagnostics.error(target.range, "'" + name + "' is a process of its own, not a local process of '" + own + "'");
@@ -145,22 +146,23 @@ void Analyzer::reportGlobalTarget(const ast::Identifier &target, const ProcessMo
                  "if " + local + " belongs to " + owner + ", end " + owner +
                      (areApart ? " and the processes between them" : "") + " with `,` instead of `.`, which makes " +
                      local + " a local process");
-      suggestedMerges.unionSets(name, own);
+      processesSuggestedToMerge.unionSets(name, own);
     }
   }
   error.note("to continue as '" + name + "' run it in sequence, '" + name +
              ";END' (it must end in END), or compose the two: ||SYSTEM = (" + own + " || " + name + ")");
 }
 
-void Analyzer::resolveTarget(const ast::ReferenceBody &body, const ProcessModel &process, BodyModel &reference) {
+void Analyzer::resolveReferenceTarget(const ast::ReferenceBody &body, const ProcessModel &process,
+                                      BodyModel &reference) {
   StringRef name = body.target.name;
-  if (isReserved(name) && body.indices.empty()) {
+  if (isReservedProcessName(name) && body.indices.empty()) {
     reference.target = name == "STOP"  ? BodyModel::Target::Stop
                        : name == "END" ? BodyModel::Target::End
                                        : BodyModel::Target::Error;
     return;
   }
-  if (auto local = localGroups.find(name); local != localGroups.end()) {
+  if (auto local = localProcessGroupByName.find(name); local != localProcessGroupByName.end()) {
     reference.target = BodyModel::Target::Local;
     reference.group = local->second;
     return;
@@ -173,10 +175,10 @@ void Analyzer::resolveTarget(const ast::ReferenceBody &body, const ProcessModel 
     return;
   }
   if (isGlobal)
-    return reportGlobalTarget(body.target, process);
+    return reportNonLocalProcessTarget(body.target, process);
   auto locals = map_range(process.locals, [](const LocalModel &local) { return local.name.text; });
   diagnostics.wrongName(body.target.range, "no local process named '" + name + "' in '" + process.name.text + "'",
-                        nearestName(diagnostics, name, ReservedNames, locals));
+                        nearestName(diagnostics, name, ReservedProcessNames, locals));
 }
 
 ArrayRef<const Expression *> Analyzer::resolveArguments(const ast::Identifier &name,
@@ -220,7 +222,7 @@ void Analyzer::defineComposite(const ast::CompositeDefinition &definition) {
     composite.priorityListsLow = definition.priority->low;
   }
   composite.hiding = resolve(definition.hiding);
-  resolveSpecUse(definition, composite);
+  resolveControllerSpecUse(definition, composite);
   composite.slotCount = scope.slotCount();
   model->definitions.push_back({DefinitionKind::Composite, static_cast<uint32_t>(model->composites.size())});
   model->composites.push_back(std::move(composite));
@@ -287,15 +289,15 @@ bool Analyzer::resolveInstance(const ast::CompositeInstance &instance, Composite
     return bind(DefinitionKind::Process, process->second->parameters.size(), process->second->name.range);
   if (auto component = componentDefinitions.find(name); component != componentDefinitions.end()) {
     ArrayRef<ast::Parameter> parameters = component->second->parameters;
-    SaveAndRestore typed(readsTypedValue, any_of(parameters, std::mem_fn(&ast::Parameter::variable)));
-    if (readsTypedValue && instance.arguments.empty())
+    SaveAndRestore typed(acceptsTypedLiterals, any_of(parameters, std::mem_fn(&ast::Parameter::variable)));
+    if (acceptsTypedLiterals && instance.arguments.empty())
       diagnostics.error(instance.name.range, "'" + name + "' needs its arguments, in parentheses")
           .note(component->second->name.range, "a parameter with a type has no default");
     unsigned errors = diagnostics.errorCount();
     bind(DefinitionKind::Component, parameters.size(), component->second->name.range);
     for (auto [written, argument] : zip(instance.arguments, body.arguments))
       if (diagnostics.errorCount() == errors)
-        refusesDifferentValue(*written, *argument, 0);
+        refusesIfFspValueDiffers(*written, *argument, 0);
     return true;
   }
   if (auto observer = observerDefinitions.find(name); observer != observerDefinitions.end()) {
@@ -309,7 +311,7 @@ bool Analyzer::resolveInstance(const ast::CompositeInstance &instance, Composite
     return bind(DefinitionKind::Constraint, formula->second->parameters.size(), formula->second->name.range);
   if (auto composite = composites.find(name); composite != composites.end())
     return bind(DefinitionKind::Composite, composite->second->parameters.size(), composite->second->name.range);
-  if (isReserved(name)) {
+  if (isReservedProcessName(name)) {
     diagnostics.error(instance.name.range, "'" + name + "' is a state, not a process that can be composed")
         .note("define a process for it: P = " + name + ".");
     return false;

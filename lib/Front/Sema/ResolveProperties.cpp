@@ -16,9 +16,9 @@ namespace tenon {
 bool Analyzer::expandLabels(const ast::LabelElement &label, StringRef note, std::vector<LabelId> &labels) {
   unsigned errors = diagnostics.errorCount();
   Scope::ScopeGuard region(scope);
-  whyNoVariables = scope.empty() ? note : StringRef();
+  whyVariablesAreForbidden = scope.empty() ? note : StringRef();
   const LabelPattern *pattern = resolve(label);
-  whyNoVariables = {};
+  whyVariablesAreForbidden = {};
   if (diagnostics.errorCount() != errors)
     return false;
   environment.resize(std::max<size_t>(environment.size(), scope.slotCount()));
@@ -26,8 +26,8 @@ bool Analyzer::expandLabels(const ast::LabelElement &label, StringRef note, std:
 }
 
 /// Calls `each` with the name of every instance, the index variables bound; once, with the plain name, without indices.
-bool Analyzer::forEachInstance(const ast::Identifier &name, ArrayRef<ast::IndexSpec> indices,
-                               function_ref<bool(StringRef)> each) {
+bool Analyzer::forEachIndexedInstance(const ast::Identifier &name, ArrayRef<ast::IndexSpec> indices,
+                                      function_ref<bool(StringRef)> each) {
   unsigned errors = diagnostics.errorCount();
   ArrayRef<IndexPattern> patterns = resolveIndices(indices);
   if (diagnostics.errorCount() != errors)
@@ -36,9 +36,9 @@ bool Analyzer::forEachInstance(const ast::Identifier &name, ArrayRef<ast::IndexS
   // Counting is much cheaper than making the instances, so too many of them are refused at once.
   size_t count = 0;
   Environment counting = environment;
-  if (!evaluator.forEachIndex(patterns, counting, [&](ArrayRef<Value>) { return ++count <= MaxInstances; })) {
-    if (count > MaxInstances)
-      diagnostics.error(name.range, "'" + name.name + "' has more than " + Twine(MaxInstances) + " instances");
+  if (!evaluator.forEachIndex(patterns, counting, [&](ArrayRef<Value>) { return ++count <= MaxExpandedInstances; })) {
+    if (count > MaxExpandedInstances)
+      diagnostics.error(name.range, "'" + name.name + "' has more than " + Twine(MaxExpandedInstances) + " instances");
     return false;
   }
   return evaluator.forEachIndex(patterns, environment, [&](ArrayRef<Value> values) {
@@ -53,7 +53,7 @@ bool Analyzer::forEachInstance(const ast::Identifier &name, ArrayRef<ast::IndexS
 
 void Analyzer::defineProgress(const ast::ProgressDefinition &definition) {
   static constexpr StringLiteral Note = "a progress test has no variables but its own indices";
-  forEachInstance(definition.name, definition.indices, [&](StringRef instance) {
+  forEachIndexedInstance(definition.name, definition.indices, [&](StringRef instance) {
     ProgressTest test;
     test.name = instance.str();
     test.range = definition.name.range;
@@ -69,20 +69,20 @@ void Analyzer::defineProgress(const ast::ProgressDefinition &definition) {
 
 void Analyzer::defineFluent(const ast::FluentDefinition &definition) {
   static constexpr StringLiteral Note = "a fluent has no variables but its own indices";
-  forEachInstance(definition.name, definition.indices, [&](StringRef instance) {
+  forEachIndexedInstance(definition.name, definition.indices, [&](StringRef instance) {
     Fluent fluent;
     fluent.name = instance.str();
     if (definition.condition) {
       unsigned errors = diagnostics.errorCount();
-      fluent.condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition));
+      fluent.condition = std::make_shared<const UnboundConstraint>(captureCondition(*definition.condition));
       model->fluents.push_back(std::move(fluent));
       return diagnostics.errorCount() == errors;
     }
-    if (!expandLabels(*definition.starting, Note, fluent.starting) ||
-        !expandLabels(*definition.ending, Note, fluent.ending))
+    if (!expandLabels(*definition.starting, Note, fluent.initiatingLabels) ||
+        !expandLabels(*definition.ending, Note, fluent.terminatingLabels))
       return false;
-    DenseSet<LabelId> starting(fluent.starting.begin(), fluent.starting.end());
-    for (LabelId label : fluent.ending)
+    DenseSet<LabelId> starting(fluent.initiatingLabels.begin(), fluent.initiatingLabels.end());
+    for (LabelId label : fluent.terminatingLabels)
       if (starting.contains(label)) {
         diagnostics.error(definition.ending->range,
                           "action '" + model->labels->text(label) + "' both starts and ends fluent '" + instance + "'");
@@ -131,7 +131,7 @@ void Analyzer::defineFormula(const ast::FormulaDefinition &definition) {
   size_t mark = diagnostics.all().size();
   assertion.declaration = declarationOf(definition);
   FormulaExpander expander(*model, evaluator);
-  expander.defineCondition = std::bind_front(&Analyzer::defineCondition, this);
+  expander.defineCondition = std::bind_front(&Analyzer::defineConditionFluent, this);
   assertion.formula = expander.expand(*assertion.declaration, {});
   if (!expander.expandExtension(*assertion.declaration, {}, assertion.extension) || !assertion.formula) {
     if (specNames.empty())
@@ -155,7 +155,7 @@ const FormulaDeclaration *Analyzer::declarationOf(const ast::FormulaDefinition &
   entry->second = declaration;
   Scope outerScope;
   std::swap(scope, outerScope);
-  size_t outerOrder = std::exchange(order, formulaOrders.lookup(&definition));
+  size_t outerOrder = std::exchange(currentSourceOrder, sourceOrderOfFormula.lookup(&definition));
   unsigned errors = diagnostics.errorCount();
   declaration->name = nameOf(definition.name);
   declaration->parameters = model->copy(ArrayRef<ParameterModel>(resolveParameters(definition.parameters)));
@@ -164,7 +164,7 @@ const FormulaDeclaration *Analyzer::declarationOf(const ast::FormulaDefinition &
     declaration->extension = resolve(*definition.extension);
   declaration->slotCount = scope.slotCount();
   declaration->isValid = diagnostics.errorCount() == errors;
-  order = outerOrder;
+  currentSourceOrder = outerOrder;
   std::swap(scope, outerScope);
   return declaration;
 }
@@ -174,9 +174,9 @@ static bool mentionsVariables(const ast::Expr &index, const Analyzer &analyzer) 
   return anySubexpression(index, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
-    return isa<ast::PathExpr, ast::QuantifierExpr>(part) || (isa<ast::CallExpr>(part) && isDataOnly(part)) ||
-           (name && (&part != &index || analyzer.shared->contains(name->name)) && !analyzer.mayBeConstant(name->name) &&
-            !analyzer.scope.find(name->name, slot));
+    return isa<ast::PathExpr, ast::QuantifierExpr>(part) || (isa<ast::CallExpr>(part) && hasNonFspOperator(part)) ||
+           (name && (&part != &index || analyzer.sharedDeclarations->contains(name->name)) &&
+            !analyzer.mayBeConstant(name->name) && !analyzer.scope.find(name->name, slot));
   });
 }
 
@@ -212,7 +212,7 @@ const FormulaPattern *Analyzer::resolve(const ast::FormulaNode &formula) {
   } else if (const ast::LabelPart &head = cast<ast::ActionFormula>(formula).label->parts.front();
              head.kind == ast::LabelPart::Kind::Index && head.index.kind == ast::IndexSpec::Kind::Expression &&
              !head.index.variable && head.range.End == formula.range.End && mentionsVariables(*head.index.low, *this)) {
-    resolveCondition(*head.index.low, *pattern);
+    resolveFormulaCondition(*head.index.low, *pattern);
   } else {
     Scope::ScopeGuard region(scope);
     pattern->kind = FormulaPattern::Kind::Action;

@@ -9,15 +9,17 @@ using namespace llvm;
 namespace tenon {
 
 void Analyzer::defineMacro(const ast::MacroDefinition &definition) {
-  // The limit on a macro's expanded length bounds the time and stack depth of one evaluation, which cannot be interrupted.
-  constexpr uint64_t MaxCost = 50'000;
+  // The limit on a macro's expanded length bounds the time and stack depth of one evaluation, which cannot be
+  // interrupted.
+  constexpr uint64_t MaxExpandedMacroLength = 50'000;
   for (const ast::Identifier &formal : definition.formals)
     declareVariable(formal);
   scope.setPending(0, false);
   expandedMacroLength = definition.range.End.getPointer() - definition.range.Start.getPointer();
   const Expression *body = resolve(*definition.value);
-  if (expandedMacroLength > MaxCost) {
-    diagnostics.error(definition.name.range, "'" + definition.name.name + "' has more than " + Twine(MaxCost) +
+  if (expandedMacroLength > MaxExpandedMacroLength) {
+    diagnostics.error(definition.name.range, "'" + definition.name.name + "' has more than " +
+                                                 Twine(MaxExpandedMacroLength) +
                                                  " characters when its calls are written out");
     body = constantExpression(0, definition.range);
     expandedMacroLength = 0;
@@ -26,7 +28,7 @@ void Analyzer::defineMacro(const ast::MacroDefinition &definition) {
                      Macro{body, definition.formals.size(), scope.slotCount(), expandedMacroLength});
 }
 
-const Expression *Analyzer::macroOf(const ast::CallExpr &call) {
+const Expression *Analyzer::calledMacroBody(const ast::CallExpr &call) {
   const auto &[name, where] = call.callee;
   auto macro = macros.find(name);
   if (!macroNames.contains(name)) {
@@ -34,7 +36,7 @@ const Expression *Analyzer::macroOf(const ast::CallExpr &call) {
   } else if (macro == macros.end()) {
     diagnostics.error(where, "'" + name + "' is used before it is defined")
         .note(macroNames.lookup(name), "a def must come before its use, and cannot call itself");
-  } else if (size_t count = macro->second.formals; count != call.arguments.size()) {
+  } else if (size_t count = macro->second.parameterCount; count != call.arguments.size()) {
     diagnostics
         .error(where, "'" + name + "' takes " + Twine(count) + (count == 1 ? " argument" : " arguments") +
                           " and is given " + Twine(call.arguments.size()))
@@ -45,21 +47,21 @@ const Expression *Analyzer::macroOf(const ast::CallExpr &call) {
   return nullptr;
 }
 
-const Expression *Analyzer::resolveCall(const ast::CallExpr &call) {
-  if (!macroOf(call))
+const Expression *Analyzer::resolveMacroCall(const ast::CallExpr &call) {
+  if (!calledMacroBody(call))
     return constantExpression(0, call.range);
   const Macro &macro = macros.at(call.callee.name);
   auto *e = model->create<Expression>();
   e->op = ExprOp::Call;
   e->range = call.range;
   e->lhs = macro.body;
-  e->slot = macro.slots;
-  e->arguments = resolveArguments(call.callee, call.arguments, macro.formals, {});
-  expandedMacroLength += macro.cost;
+  e->slot = macro.slotCount;
+  e->arguments = resolveArguments(call.callee, call.arguments, macro.parameterCount, {});
+  expandedMacroLength += macro.expandedLength;
   return e;
 }
 
-void Analyzer::checkSpecCondition(const Name &name) {
+void Analyzer::checkControllerSpecCondition(const Name &name) {
   if (const AssertionModel *assertion = model->findAssertion(name.text)) {
     if (!isPropositional(*assertion->formula))
       diagnostics
@@ -75,7 +77,7 @@ void Analyzer::checkSpecCondition(const Name &name) {
   }
 }
 
-void Analyzer::defineSpec(const ast::SpecDefinition &definition) {
+void Analyzer::defineControllerSpec(const ast::SpecDefinition &definition) {
   StringMap<ast::SpecDefinition::Member> members;
   for (const ast::SpecDefinition::Member &member : definition.members) {
     if (auto earlier = members.find(member.word.name); earlier != members.end())
@@ -89,7 +91,7 @@ void Analyzer::defineSpec(const ast::SpecDefinition &definition) {
   auto conditions = [&](StringRef word) {
     std::vector<Name> names;
     for (const ast::Identifier &item : members.lookup(word).items)
-      checkSpecCondition(names.emplace_back(nameOf(item)));
+      checkControllerSpecCondition(names.emplace_back(nameOf(item)));
     return names;
   };
   auto labels = [&](StringRef word) {
@@ -123,7 +125,7 @@ void Analyzer::defineSpec(const ast::SpecDefinition &definition) {
   spec.deferredErrors = diagnostics.takeSince(mark);
 }
 
-void Analyzer::resolveSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite) {
+void Analyzer::resolveControllerSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite) {
   StringRef word = definition.control.name;
   composite.control = llvm::StringSwitch<ControlKind>(word)
                           .Cases({"controller", "gr"}, ControlKind::Controller)

@@ -14,14 +14,14 @@ using namespace llvm;
 
 namespace tenon {
 
-bool Analyzer::isOld(const ast::Expr &e) const {
+bool Analyzer::isOldCall(const ast::Expr &e) const {
   const auto *call = dyn_cast<ast::CallExpr>(&e);
   return call && call->callee.name == "old" && call->label->parts.size() == 1 &&
-         call->label->form == ast::CallForm::Plain && !functions.contains("old") && !operations.contains("old") &&
-         !macroNames.contains("old");
+         call->label->form == ast::CallForm::Plain && !functions.contains("old") &&
+         !operationSignatures.contains("old") && !macroNames.contains("old");
 }
 
-void Analyzer::collectBoundNames(ArrayRef<const ast::Definition *> definitions) {
+void Analyzer::collectNamesUsedInBounds(ArrayRef<const ast::Definition *> definitions) {
   std::vector<ast::Node> pending;
   for (const ast::Definition *definition : definitions)
     if (const auto *written = dyn_cast<ast::RestrictionDefinition>(definition); written && written->isBound)
@@ -29,11 +29,11 @@ void Analyzer::collectBoundNames(ArrayRef<const ast::Definition *> definitions) 
   DenseSet<const ast::FunctionStatement *> called;
   auto note = [&](ast::Node node) {
     if (const auto *name = node.as<ast::NameExpr>())
-      namedByBounds.insert(name->name);
+      namesUsedInBounds.insert(name->name);
     if (const auto *path = node.as<ast::PathExpr>()) {
-      namedByBounds.insert(path->root.name);
+      namesUsedInBounds.insert(path->root.name);
       for (const ast::PathStep &step : path->steps)
-        namedByBounds.insert(step.name.name);
+        namesUsedInBounds.insert(step.name.name);
     }
     if (const auto *call = node.as<ast::CallExpr>())
       if (const auto *function = functions.lookup(call->callee.name); function && called.insert(function).second)
@@ -51,7 +51,7 @@ void Analyzer::collectBoundNames(ArrayRef<const ast::Definition *> definitions) 
 static bool addRestriction(SystemModel &system, const ast::RestrictionDefinition &written,
                            const UnboundConstraint &condition, DiagnosticEngine &diagnostics) {
   ir::ExprRef bound =
-      fitsSystem(condition, system, diagnostics) ? bindCondition(condition, system, diagnostics) : nullptr;
+      systemHasVariablesOf(condition, system, diagnostics) ? bindCondition(condition, system, diagnostics) : nullptr;
   if (bound)
     system.restrictions.push_back({&written, written.condition->range, written.isBound, bound});
   return bound != nullptr;
@@ -61,36 +61,37 @@ static bool addRestriction(SystemModel &system, const ast::RestrictionDefinition
 static bool sharesVariableWith(const SystemModel &system, const UnboundConstraint &condition,
                                DiagnosticEngine &diagnostics) {
   DiagnosticEngine unheard(diagnostics.sourceManager());
-  return any_of(checkCondition(condition, system, unheard).sharedUses, [&](const ast::Identifier &use) {
+  return any_of(checkCondition(condition, system, unheard).sharedVariableUses, [&](const ast::Identifier &use) {
     return any_of(system.leaves, [&](const SystemLeaf &leaf) {
       return leaf.component && is_contained(map_range(leaf.component->shared, declaredNameOf), use.name);
     });
   });
 }
 
-void Analyzer::defineRestrictions(ArrayRef<const ast::Definition *> definitions) {
-  order = 0;
+void Analyzer::defineInitiallyAndBound(ArrayRef<const ast::Definition *> definitions) {
+  currentSourceOrder = 0;
   for (const ast::Definition *definition : definitions) {
-    ++order;
+    ++currentSourceOrder;
     const auto *written = dyn_cast<ast::RestrictionDefinition>(definition);
     if (!written)
       continue;
     scope = Scope();
     environment.clear();
-    UnboundConstraint condition = unboundConstraint(*written->condition);
-    condition.isBound = written->isBound;
+    UnboundConstraint condition = captureCondition(*written->condition);
+    condition.isBoundRestriction = written->isBound;
     if (diagnostics.hasErrors())
       continue;
     bool isUsed = false;
-    std::vector<Diagnostic> obstacles; // Why the condition does not fit the last system tried. A system with a goal takes precedence.
+    std::vector<Diagnostic>
+        obstacles; // Why the condition does not fit the last system tried. A system with a goal takes precedence.
     bool areOfGoal = false;
     StringRef passedOver;
     for (SystemModel &system : model->systems) {
-      if (system.name.empty() || system.isPending)
+      if (system.name.empty() || system.isFlatteningPending)
         continue;
       DiagnosticEngine own(diagnostics.sourceManager());
       bool fits = addRestriction(system, *written, condition, own), hasGoal = !model->goalsAbout(system.name).empty();
-      if (isFallbackDefault(system, *model))
+      if (isDefaultBesideComposites(system, *model))
         continue;
       isUsed |= fits;
       if (!fits && hasGoal && sharesVariableWith(system, condition, diagnostics))
@@ -120,7 +121,7 @@ void Analyzer::defineRestrictions(ArrayRef<const ast::Definition *> definitions)
   }
 }
 
-bool Analyzer::defineMapping(const ast::GoalDefinition &definition, Goal &goal) {
+bool Analyzer::defineRefinementMapping(const ast::GoalDefinition &definition, Goal &goal) {
   for (const ast::Identifier &side : {definition.subject, definition.property})
     if (!model->findSystem(side.name)) {
       if (!componentDefinitions.contains(side.name) && !hasComponents(side.name))
@@ -135,13 +136,13 @@ bool Analyzer::defineMapping(const ast::GoalDefinition &definition, Goal &goal) 
   };
   unsigned errors = diagnostics.errorCount();
   auto add = [&](const ast::GoalDefinition::Mapped &one) {
-    UnboundConstraint left = unboundConstraint(*one.target), right = unboundConstraint(*one.value);
+    UnboundConstraint left = captureCondition(*one.target), right = captureCondition(*one.value);
     ir::ExprRef target = diagnostics.errorCount() == errors
                              ? checkValue(left, specification, diagnostics, std::nullopt, {}).value
                              : nullptr;
     if (!target)
       return false;
-    if (!rootOf(*target) ||
+    if (!rootVariableOf(*target) ||
         !all_of(indicesOf(*target), [](const ir::ExprRef &index) { return index->constant != nullptr; })) {
       diagnostics.error(one.target->range, "this is no variable that '" + specification.name + "' uses")
           .note("the left side is a variable of the specification, or a fixed part of one; the right side is its value "
@@ -164,7 +165,7 @@ bool Analyzer::defineMapping(const ast::GoalDefinition &definition, Goal &goal) 
   for (const ast::GoalDefinition::Mapped &one : definition.mapping) {
     scope = Scope();
     environment.clear();
-    forEachInstance(definition.property, one.indices, [&](StringRef) { return add(one); });
+    forEachIndexedInstance(definition.property, one.indices, [&](StringRef) { return add(one); });
   }
   if (goal.mapping.empty() && diagnostics.errorCount() == errors)
     diagnostics.error(definition.mapping.front().target->range,

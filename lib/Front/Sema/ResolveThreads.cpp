@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-void Analyzer::collectSpawned(ArrayRef<const ast::Definition *> definitions) {
+void Analyzer::collectSpawnedComponents(ArrayRef<const ast::Definition *> definitions) {
   for (const ast::Definition *definition : definitions)
     if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
       ast::walk(definition, [&](ast::Node node) {
@@ -29,15 +29,17 @@ Value Analyzer::unknownArgument() const {
 /// Resolves the type of a component's parameter, with the constants that precede the component's definition.
 std::optional<DataType> Analyzer::parameterType(const ast::ComponentDefinition &definition,
                                                 const ast::Formal &parameter) {
-  SaveAndRestore place(order, orders.lookup(&definition));
+  SaveAndRestore place(currentSourceOrder, sourceOrderOfDefinition.lookup(&definition));
   SaveAndRestore names(scope, Scope());
   std::optional<DataType> type;
-  withConstants([&](ExprChecker &checker) { type = resolveType(parameter.type, checker); });
+  withConstantChecker([&](ExprChecker &checker) { type = resolveType(parameter.type, checker); });
   return type;
 }
 
-/// The default instance has arbitrary values for its typed parameters, and may not compile with them. For example, `eat[id]` has no finite alphabet for an arbitrary `int id`, although it has one in each thread. Such errors are saved, and reported only if a goal is about this instance.
-void Analyzer::compileFirst(ComponentChecker &checker, ComponentModel &component) {
+/// The default instance has arbitrary values for its typed parameters, and may not compile with them. For example,
+/// `eat[id]` has no finite alphabet for an arbitrary `int id`, although it has one in each thread. Such errors are
+/// saved, and reported only if a goal is about this instance.
+void Analyzer::compileDefaultInstance(ComponentChecker &checker, ComponentModel &component) {
   size_t mark = diagnostics.all().size();
   if (checker.compile() || !component.checked || !is_contained(component.arguments, unknownArgument()))
     return;
@@ -47,7 +49,7 @@ void Analyzer::compileFirst(ComponentChecker &checker, ComponentModel &component
     if (std::optional<DataType> type =
             parameter.variable ? parameterType(definition, *parameter.variable) : std::nullopt;
         type && type->isScalar())
-      value = valueOfConstant(*ir::leastOf(*type));
+      value = toFspValue(*ir::literalNearestZero(*type));
   std::vector<Diagnostic> problems = diagnostics.takeSince(mark);
   if (problems.empty()) // There is no new error to save, because the passes have not run.
     return;
@@ -56,10 +58,10 @@ void Analyzer::compileFirst(ComponentChecker &checker, ComponentModel &component
   component.range = definition.name.range;
   component.definitionRange = definition.range;
   component.needsArguments = std::move(problems);
-  check(definition, least, component)->compile();
+  typeCheckComponent(definition, least, component)->compile();
 }
 
-bool Analyzer::checkRunsAlone(const ast::Identifier &name) {
+bool Analyzer::checkNeedsNoArguments(const ast::Identifier &name) {
   const ComponentModel *component = model->findComponent(name.name);
   for (Diagnostic problem : component ? component->needsArguments : std::vector<Diagnostic>())
     diagnostics.add(
@@ -67,8 +69,9 @@ bool Analyzer::checkRunsAlone(const ast::Identifier &name) {
   return !component || component->needsArguments.empty();
 }
 
-/// Gives parent-independent names to the variables through which a thread is started and joined. Threads with equal arguments can then share one compiled instance.
-static ir::ThreadLinks asSeenByThread(ir::ThreadLinks links) {
+/// Gives parent-independent names to the variables through which a thread is started and joined. Threads with equal
+/// arguments can then share one compiled instance.
+static ir::ThreadLinks withParentIndependentNames(ir::ThreadLinks links) {
   auto rename = [](ir::VariableRef &link, const Twine &name) {
     if (!link)
       return;
@@ -76,31 +79,31 @@ static ir::ThreadLinks asSeenByThread(ir::ThreadLinks links) {
     copy->name = name.str();
     link = copy;
   };
-  rename(links.runs, "_isRunning");
-  rename(links.ended, "_endedSiblings");
+  rename(links.runningFlag, "_isRunning");
+  rename(links.endedCounter, "_endedSiblings");
   for (auto [position, link] : enumerate(links.arguments))
     rename(link, "_argument" + Twine(position));
   return links;
 }
 
-const ComponentModel *Analyzer::threadInstance(const ir::Thread &thread) {
+const ComponentModel *Analyzer::findOrCompileThread(const ir::Thread &thread) {
   const ast::ComponentDefinition &definition = *componentDefinitions.at(thread.component);
   if (!model->findComponent(thread.component)->checked)
     return nullptr;
   std::vector<Value> arguments;
-  arguments.reserve(thread.fixed.size());
-  for (const ir::ExprRef &value : thread.fixed)
-    arguments.push_back(value ? valueOfConstant(*value) : unknownArgument());
+  arguments.reserve(thread.constantArguments.size());
+  for (const ir::ExprRef &value : thread.constantArguments)
+    arguments.push_back(value ? toFspValue(*value) : unknownArgument());
   ComponentModel component;
   component.name = instanceName(thread.component, arguments, *model->labels);
   std::string key = component.name + (thread.links.isJoined ? " joined " : " ") +
-                    (thread.links.ended ? thread.links.ended->type.name() : "");
+                    (thread.links.endedCounter ? thread.links.endedCounter->type.name() : "");
   if (const ComponentModel *known = threadInstances.lookup(key))
     return known;
   SaveAndRestore deeper(spawnDepth, spawnDepth + 1);
   if (spawnDepth > ir::MaxThreads || !threadInstances.try_emplace(key).second) {
     diagnostics
-        .error(thread.site,
+        .error(thread.spawnSite,
                "each '" + thread.component + "' can start another by this `spawn`, and nothing bounds their number")
         .note("start them all from one loop, or count down a parameter, as in `if (n > 0) spawn " + thread.component +
               "(n-1);`");
@@ -109,14 +112,15 @@ const ComponentModel *Analyzer::threadInstance(const ir::Thread &thread) {
   component.declaredName = thread.component;
   component.range = definition.name.range;
   component.definitionRange = definition.range;
-  component.links = std::make_shared<const ir::ThreadLinks>(asSeenByThread(thread.links));
-  if (check(definition, arguments, component)->compile())
+  component.links = std::make_shared<const ir::ThreadLinks>(withParentIndependentNames(thread.links));
+  if (typeCheckComponent(definition, arguments, component)->compile())
     return threadInstances[key] = &model->components.emplace_back(std::move(component));
   threadInstances.erase(key);
   return nullptr;
 }
 
-/// Emits a remark for a `joinAll()` after the `spawn` of a component that provides operations. Such a component accepts calls for ever, so the join never returns.
+/// Emits a remark for a `joinAll()` after the `spawn` of a component that provides operations. Such a component accepts
+/// calls for ever, so the join never returns.
 static void remarkOnJoinedProviders(const ComponentModel &parent, DiagnosticEngine &diagnostics) {
   StringSet<> providers;
   for (const ComponentModel *thread : parent.threads)
@@ -139,14 +143,14 @@ static void remarkOnJoinedProviders(const ComponentModel &parent, DiagnosticEngi
 
 bool Analyzer::instantiateThreads(ComponentModel &parent) {
   for (const ir::Thread &thread : parent.code->threads) {
-    const ComponentModel *instance = threadInstance(thread);
+    const ComponentModel *instance = findOrCompileThread(thread);
     if (!instance)
       return false;
     parent.threads.push_back(instance);
     parent.descendants += 1 + instance->descendants;
     if (parent.descendants > ir::MaxThreads) {
-      diagnostics.error(thread.site, "'" + parent.name + "' and its threads can start more than " +
-                                         Twine(ir::MaxThreads) + " threads");
+      diagnostics.error(thread.spawnSite, "'" + parent.name + "' and its threads can start more than " +
+                                              Twine(ir::MaxThreads) + " threads");
       return false;
     }
   }

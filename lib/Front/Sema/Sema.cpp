@@ -17,8 +17,8 @@ using namespace llvm;
 
 namespace tenon {
 
-uint32_t maxWaitersOf(const Model &model) {
-  uint32_t sleepers = MinWaiters;
+uint32_t condWaiterSlotsFor(const Model &model) {
+  uint32_t sleepers = MinCondWaiterSlots;
   for (const SystemModel &system : model.systems)
     sleepers = std::max<uint32_t>(sleepers, count_if(system.leaves, [](const SystemLeaf &leaf) {
                                     return leaf.component && leaf.component->sleeps;
@@ -31,14 +31,15 @@ static std::unique_ptr<Model> analyzeUntilStable(ArrayRef<const ast::SourceFile 
   size_t mark = diagnostics.all().size();
   // A run can find out what it should have known from the start. That only grows, so the repetitions end.
   decltype(Analyzer::implicitlySharedChannels) implicitlySharedChannels;
-  for (uint32_t sleepers = earlier ? maxWaitersOf(*earlier) : MinWaiters;; diagnostics.takeSince(mark)) {
+  for (uint32_t sleepers = earlier ? condWaiterSlotsFor(*earlier) : MinCondWaiterSlots;; diagnostics.takeSince(mark)) {
     Analyzer analyzer(options, diagnostics);
     analyzer.implicitlySharedChannels = implicitlySharedChannels;
-    analyzer.maxWaiters = sleepers;
-    analyzer.earlier = earlier;
+    analyzer.condWaiterSlots = sleepers;
+    analyzer.modelBeforeEdit = earlier;
     std::unique_ptr<Model> model = analyzer.run(files);
-    sleepers = std::max(sleepers, maxWaitersOf(model ? *model : *analyzer.model));
-    if (analyzer.implicitlySharedChannels.size() == implicitlySharedChannels.size() && sleepers == analyzer.maxWaiters)
+    sleepers = std::max(sleepers, condWaiterSlotsFor(model ? *model : *analyzer.model));
+    if (analyzer.implicitlySharedChannels.size() == implicitlySharedChannels.size() &&
+        sleepers == analyzer.condWaiterSlots)
       return model;
     implicitlySharedChannels = analyzer.implicitlySharedChannels;
   }
@@ -63,12 +64,12 @@ static bool isValue(const ast::Definition *definition) {
 
 std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   model->writesOutDecisions = options.writesOutDecisions;
-  evaluator.recordWrapsIn(wraps);
+  evaluator.recordWrapsIn(overflowSourceRanges);
   std::vector<const ast::Definition *> definitions;
   for (const ast::SourceFile *file : files) {
     append_range(definitions, file->definitions);
     if (file->isLibrary)
-      libraryBuffers.push_back(file->bufferId);
+      librarySourceBufferIds.push_back(file->bufferId);
     for (const ast::Definition *definition : file->definitions) {
       // A component of the model may have the name of a primitive, and is then no part of the library.
       if (file->isLibrary && isa<ast::StructDefinition>(definition)) {
@@ -81,7 +82,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
         model->library.insert(definition->name.name);
     }
   }
-  isolate(definitions);
+  dropIgnoredByIsolation(definitions);
   deferContractFiles(definitions, diagnostics.sourceManager());
   // MTSA evaluates a process when it has read the whole file.
   if (any_of(definitions, IsaPred<ast::SpecDefinition>))
@@ -89,17 +90,18 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   // The shared variables tell which properties have constraints.
   for (const ast::Definition *definition : definitions)
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
-      collectShared(*variables);
-    else if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition); channel && hasQueues(*channel))
-      collectQueues(*channel);
+      collectSharedVariables(*variables);
+    else if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+             channel && isSharedBufferedChannel(*channel))
+      collectSharedChannels(*channel);
   for (const ast::Definition *definition : definitions) {
-    ++order;
-    collect(*definition);
+    ++currentSourceOrder;
+    declareDefinitionName(*definition);
   }
-  collectSpawned(definitions);
-  order = 0;
+  collectSpawnedComponents(definitions);
+  currentSourceOrder = 0;
   for (const ast::Definition *definition : definitions) {
-    ++order;
+    ++currentSourceOrder;
     size_t mark = diagnostics.all().size();
     unsigned errors = diagnostics.errorCount();
     define(*definition);
@@ -119,13 +121,13 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   }
   // Formulas, components and goals may mention what is defined after them.
   model->indexNames();
-  collectSpelledSteps(definitions);
-  collectBoundNames(definitions);
-  elaborateData(definitions);
-  defineConditions(definitions);
-  order = 0;
+  collectStepsWithArgsInLabel(definitions);
+  collectNamesUsedInBounds(definitions);
+  elaborateComponentsAndData(definitions);
+  defineConditionsOnVariables(definitions);
+  currentSourceOrder = 0;
   for (const ast::Definition *definition : definitions) {
-    ++order;
+    ++currentSourceOrder;
     if (const auto *formula = dyn_cast<ast::FormulaDefinition>(definition))
       defineFormula(*formula);
     else if (const auto *goal = dyn_cast<ast::GoalDefinition>(definition))
@@ -133,43 +135,43 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   }
   model->indexNames();
   addRequirementsToGoals(definitions);
-  addConstraintsToDefault();
-  defineRestrictions(definitions);
+  addConstraintsToDefaultSystem();
+  defineInitiallyAndBound(definitions);
   for (const ast::Definition *definition : definitions)
     if (const auto *spec = dyn_cast<ast::SpecDefinition>(definition))
-      defineSpec(*spec);
-  checkConditions();
+      defineControllerSpec(*spec);
+  checkConditionsFitSystems();
   checkOverrides();
   checkUnusedCode(definitions);
   if (!diagnostics.hasErrors()) {
-    refuseMacroText(definitions, diagnostics);
-    refuseSingleBranches(definitions, diagnostics);
-    refuseCopiedArrays(definitions, diagnostics);
-    refuseWrappedNumbers(definitions, *this);
+    refuseMacrosThatDifferFromC(definitions, diagnostics);
+    refuseSingleBranchSelects(definitions, diagnostics);
+    refuseStoresToCopiedArrays(definitions, diagnostics);
+    refuseFspOverflows(definitions, *this);
   }
-  recorder.finish(*this);
+  recorder.recordTopLevelTypes(*this);
   if (options.values)
-    copyValues(*options.values);
+    exportNamedValues(*options.values);
   if (diagnostics.hasErrors())
     return nullptr;
-  keepSource(std::move(definitions));
+  fillModelSource(std::move(definitions));
   return std::move(model);
 }
 
-void Analyzer::keepSource(std::vector<const ast::Definition *> definitions) {
+void Analyzer::fillModelSource(std::vector<const ast::Definition *> definitions) {
   ModelSource &source = model->source;
   source.definitions = std::move(definitions);
   for (const auto &constant : constants)
-    source.constants[constant.getKey()] = constant.second.constant;
+    source.constants[constant.getKey()] = constant.second.fspValue;
   for (const auto &range : ranges)
     source.ranges[range.getKey()] = {range.second.low, range.second.high};
   for (const auto &set : sets)
-    source.sets[set.getKey()] = set.second.labels;
+    source.sets[set.getKey()] = set.second.memberLabels;
 }
 
 bool Analyzer::isInLibrary(SMRange place) const {
-  return !libraryBuffers.empty() &&
-         is_contained(libraryBuffers, diagnostics.sourceManager().FindBufferContainingLoc(place.Start));
+  return !librarySourceBufferIds.empty() &&
+         is_contained(librarySourceBufferIds, diagnostics.sourceManager().FindBufferContainingLoc(place.Start));
 }
 
 Name Analyzer::nameOf(const ast::Identifier &identifier) {
@@ -186,22 +188,22 @@ static void reportDuplicate(DiagnosticEngine &diagnostics, const ast::Identifier
       .note(earlier, "it is defined here already");
 }
 
-void Analyzer::declareUnique(StringMap<SMRange> &table, const ast::Identifier &name, StringRef what) {
+void Analyzer::declareUniqueName(StringMap<SMRange> &table, const ast::Identifier &name, StringRef what) {
   auto [entry, isNew] = table.try_emplace(name.name, name.range);
   if (!isNew)
     reportDuplicate(diagnostics, name, what, entry->second);
 }
 
-void Analyzer::enterValue(Table &table, const ast::Identifier &name, StringRef what) {
+void Analyzer::addUniqueEntry(EntryTable &table, const ast::Identifier &name, StringRef what) {
   auto [entry, isNew] = table.try_emplace(name.name);
   if (!isNew)
     return reportDuplicate(diagnostics, name, what, entry->second.range);
   entry->second.range = name.range;
-  entry->second.order = order;
+  entry->second.sourceOrder = currentSourceOrder;
 }
 
 /// Enters the definition in its name space (docs/semantics.md, Names).
-void Analyzer::collect(const ast::Definition &definition) {
+void Analyzer::declareDefinitionName(const ast::Definition &definition) {
   if (definition.isInTypedef || isa<ast::TypedefDefinition>(definition))
     declarations->typedefNames.insert(definition.name.name);
   const ast::Identifier &name = definition.name;
@@ -212,16 +214,16 @@ void Analyzer::collect(const ast::Definition &definition) {
   };
   switch (definition.kind()) {
   case ast::Definition::Kind::Const:
-    return enterValue(constants, name, "constant");
+    return addUniqueEntry(constants, name, "constant");
   case ast::Definition::Kind::Range:
-    return enterValue(ranges, name, "range");
+    return addUniqueEntry(ranges, name, "range");
   case ast::Definition::Kind::Set:
     if (const auto &set = cast<ast::SetDefinition>(definition); set.isEnum())
       return collectEnum(set);
-    return enterValue(sets, name, "set");
+    return addUniqueEntry(sets, name, "set");
   case ast::Definition::Kind::Process: {
     const auto &process = cast<ast::ProcessDefinition>(definition);
-    orders[&definition] = order;
+    sourceOrderOfDefinition[&definition] = currentSourceOrder;
     bool observes = isObserver(process);
     if (SMRange earlier; isDefinedProcess(name.name, earlier))
       return reportDuplicate(diagnostics, name, observes ? "property or observer" : "process", earlier);
@@ -234,40 +236,40 @@ void Analyzer::collect(const ast::Definition &definition) {
       return reportDuplicate(diagnostics, name, "process", earlier);
     return enter(imports, cast<ast::ImportDefinition>(&definition), "process");
   case ast::Definition::Kind::Component:
-    orders[&definition] = order;
+    sourceOrderOfDefinition[&definition] = currentSourceOrder;
     if (SMRange earlier; isDefinedProcess(name.name, earlier))
       return reportDuplicate(diagnostics, name, "component", earlier);
     return enter(componentDefinitions, cast<ast::ComponentDefinition>(&definition), "component");
   case ast::Definition::Kind::Struct:
-    return enterValue(records, name, "record");
+    return addUniqueEntry(records, name, "record");
   case ast::Definition::Kind::Typedef:
-    return cast<ast::TypedefDefinition>(definition).repeatsName() ? void() : enterValue(records, name, "type");
+    return cast<ast::TypedefDefinition>(definition).repeatsName() ? void() : addUniqueEntry(records, name, "type");
   case ast::Definition::Kind::Function:
     if (const ast::FunctionStatement *function = cast<ast::FunctionDefinition>(definition).function;
         !function->isOperation) {
-      functionOrders[function] = order;
+      sourceOrderOfFunction[function] = currentSourceOrder;
       return enter(functions, function, "function");
     }
     [[fallthrough]];
   case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Channel:
-    orders[&definition] = order;
+    sourceOrderOfDefinition[&definition] = currentSourceOrder;
     return;
   case ast::Definition::Kind::Composite:
     return enter(composites, cast<ast::CompositeDefinition>(&definition), "composite process");
   case ast::Definition::Kind::Progress:
-    return declareUnique(progressNames, name, "progress property");
+    return declareUniqueName(progressNames, name, "progress property");
   case ast::Definition::Kind::Spec:
-    return declareUnique(specNames, name, "controllerSpec");
+    return declareUniqueName(specNames, name, "controllerSpec");
   case ast::Definition::Kind::Macro:
-    return declareUnique(macroNames, name, "def");
+    return declareUniqueName(macroNames, name, "def");
   case ast::Definition::Kind::Menu:
   case ast::Definition::Kind::Animation:
-    return declareUnique(menuNames, name, "menu or animation");
+    return declareUniqueName(menuNames, name, "menu or animation");
   case ast::Definition::Kind::Fluent:
     return enter(fluents, cast<ast::FluentDefinition>(&definition), "fluent");
   case ast::Definition::Kind::Formula:
-    formulaOrders[cast<ast::FormulaDefinition>(&definition)] = order;
+    sourceOrderOfFormula[cast<ast::FormulaDefinition>(&definition)] = currentSourceOrder;
     return enter(formulas, cast<ast::FormulaDefinition>(&definition), "assertion or constraint");
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Restriction:
@@ -278,9 +280,11 @@ void Analyzer::collect(const ast::Definition &definition) {
   }
 }
 
-const Analyzer::Entry *Analyzer::lookup(const Table &table, StringRef name) const {
+const Analyzer::Entry *Analyzer::lookupVisible(const EntryTable &table, StringRef name) const {
   auto entry = table.find(name);
-  return entry != table.end() && entry->second.valid && entry->second.order < order ? &entry->second : nullptr;
+  return entry != table.end() && entry->second.isValid && entry->second.sourceOrder < currentSourceOrder
+             ? &entry->second
+             : nullptr;
 }
 
 void Analyzer::define(const ast::Definition &definition) {
@@ -393,25 +397,25 @@ void Analyzer::checkOverrides() {
   }
 }
 
-void Analyzer::copyValues(NamedValues &values) const {
+void Analyzer::exportNamedValues(NamedValues &values) const {
   for (const auto &entry : constants)
-    if (entry.second.valid) {
+    if (entry.second.isValid) {
       SmallString<16> text;
-      appendValue(entry.second.constant, *model->labels, text);
+      appendValue(entry.second.fspValue, *model->labels, text);
       values.constants[entry.getKey()] = text.str().str();
     }
   for (const auto &entry : ranges)
-    if (entry.second.valid)
+    if (entry.second.isValid)
       values.ranges[entry.getKey()] = {entry.second.low, entry.second.high};
   for (const auto &entry : sets)
-    if (entry.second.valid)
-      for (std::vector<std::string> &labels = values.sets[entry.getKey()]; LabelId label : entry.second.labels)
+    if (entry.second.isValid)
+      for (std::vector<std::string> &labels = values.sets[entry.getKey()]; LabelId label : entry.second.memberLabels)
         labels.push_back(model->labels->text(label).str());
 }
 
 void Analyzer::defineRange(const ast::RangeDefinition &definition) {
   Entry &entry = ranges[definition.name.name];
-  if (entry.order != order)
+  if (entry.sourceOrder != currentSourceOrder)
     return;
   unsigned errors = diagnostics.errorCount();
   const Expression *low = resolve(*definition.low), *high = resolve(*definition.high);
@@ -419,7 +423,7 @@ void Analyzer::defineRange(const ast::RangeDefinition &definition) {
     return;
   std::optional<int32_t> lowValue = evaluator.evaluateNumber(*low, environment);
   std::optional<int32_t> highValue = evaluator.evaluateNumber(*high, environment);
-  entry.valid = lowValue && highValue;
+  entry.isValid = lowValue && highValue;
   entry.low = lowValue.value_or(0);
   entry.high = highValue.value_or(0);
   if (entry.low <= entry.high)
@@ -428,38 +432,39 @@ void Analyzer::defineRange(const ast::RangeDefinition &definition) {
 
 void Analyzer::defineSet(const ast::SetDefinition &definition) {
   Entry &entry = sets[definition.name.name];
-  if (entry.order != order)
+  if (entry.sourceOrder != currentSourceOrder)
     return;
   std::vector<LabelId> labels;
-  entry.valid = expandSet(*definition.value, "a set definition is evaluated as it stands and has no variables", labels);
-  entry.labels = model->copy(ArrayRef<LabelId>(labels));
+  entry.isValid =
+      expandSet(*definition.value, "a set definition is evaluated as it stands and has no variables", labels);
+  entry.memberLabels = model->copy(ArrayRef<LabelId>(labels));
 }
 
 bool Analyzer::expandSet(const ast::LabelSet &set, StringRef note, std::vector<LabelId> &labels) {
   unsigned errors = diagnostics.errorCount();
-  whyNoVariables = note;
+  whyVariablesAreForbidden = note;
   const SetPattern *pattern = resolve(set);
-  whyNoVariables = {};
+  whyVariablesAreForbidden = {};
   return diagnostics.errorCount() == errors && evaluator.expandSet(*pattern, Environment(scope.slotCount()), labels);
 }
 
 bool expandSetAfter(ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set, const SemaOptions &options,
                     DiagnosticEngine &diagnostics, std::vector<LabelId> &labels) {
-  return Analyzer(options, diagnostics).expandSetAfter(files, set, labels);
+  return Analyzer(options, diagnostics).expandSetInScopeOfFiles(files, set, labels);
 }
 
-bool Analyzer::expandSetAfter(ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
-                              std::vector<LabelId> &labels) {
+bool Analyzer::expandSetInScopeOfFiles(ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
+                                       std::vector<LabelId> &labels) {
   for (const ast::SourceFile *file : files) {
     if (file->isLibrary)
-      libraryBuffers.push_back(file->bufferId);
+      librarySourceBufferIds.push_back(file->bufferId);
     for (const ast::Definition *definition : make_filter_range(file->definitions, isValue)) {
-      ++order;
-      collect(*definition);
+      ++currentSourceOrder;
+      declareDefinitionName(*definition);
       define(*definition);
     }
   }
-  ++order;
+  ++currentSourceOrder;
   scope = Scope();
   return expandSet(set, "a list of labels has no variables", labels);
 }
@@ -476,7 +481,7 @@ std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter>
     // Defaults see constants only, not other parameters.
     const Expression *expression = resolve(*parameter.defaultValue);
     if (parametric && diagnostics.errorCount() == errors)
-      value = parametric->defaultOf(parameter.name, *expression, value);
+      value = parametric->defaultValueOfParameter(parameter.name, *expression, value);
     else if (!value && diagnostics.errorCount() == errors)
       value = evaluator.evaluate(*expression, Environment());
     resolved.push_back({nameOf(parameter.name), value.value_or(0)});

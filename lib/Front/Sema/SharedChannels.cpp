@@ -9,21 +9,21 @@ using namespace llvm;
 
 namespace tenon {
 
-void Analyzer::collectQueues(const ast::ChannelDefinition &definition) {
+void Analyzer::collectSharedChannels(const ast::ChannelDefinition &definition) {
   model->source.queues.push_back(&definition);
   for (const ast::LabelElement *label : definition.names) {
     const ast::LabelPart &root = label->parts.front();
     if (root.name.empty())
-      indexOfQueue({.range = root.range, .name = {}, .index = {}});
+      sharedChannelIndexType({.range = root.range, .name = {}, .index = {}});
     else if (auto [entry, isNew] =
-                 shared->try_emplace(root.name, SharedDeclaration{root.range, {}, false, &definition});
+                 sharedDeclarations->try_emplace(root.name, SharedDeclaration{root.range, {}, false, &definition});
              !isNew)
       diagnostics.error(root.range, "duplicate shared channel '" + root.name + "'")
           .note(entry->second.range, "the name is declared here already; choose another");
   }
 }
 
-std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
+std::optional<DataType> Analyzer::sharedChannelIndexType(const ast::LabelPart &part) {
   const ast::IndexSpec &index = part.index;
   if (index.low && (index.high || hasNamedDomain(index))) {
     ast::TypeName written;
@@ -34,7 +34,7 @@ std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
     if (!index.high)
       written.name = {cast<ast::NameExpr>(index.low)->name, index.range};
     std::optional<DataType> type;
-    withConstants([&](ExprChecker &checker) { type = resolveType(written, checker); });
+    withConstantChecker([&](ExprChecker &checker) { type = resolveType(written, checker); });
     if (!type || ((type->isRangeOrEnum() || type->parametricOffset()) && type->low() >= 0 && type->high() < UINT16_MAX))
       return type;
   }
@@ -43,39 +43,39 @@ std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
   return std::nullopt;
 }
 
-ir::VariableRef Analyzer::newQueues(const ast::LabelElement &label, DataType queue) {
+ir::VariableRef Analyzer::newQueueVariable(const ast::LabelElement &label, DataType queue) {
   const ast::LabelPart &root = label.parts.front();
   std::shared_ptr<ir::Variable> variable = ir::newVariable(root.name, queue, ir::Storage::Shared, root.range);
   for (const ast::LabelPart &part : reverse(label.parts.drop_front())) {
-    std::optional<DataType> index = indexOfQueue(part);
+    std::optional<DataType> index = sharedChannelIndexType(part);
     uint32_t size = index ? static_cast<uint32_t>(static_cast<int64_t>(index->high())) + 1 : 0;
-    if (!index || !checkScalars(variable->type.scalarCount() * size, label.range))
+    if (!index || !checkScalarCountLimit(variable->type.scalarCount() * size, label.range))
       return nullptr;
     variable->indexTypes.insert(variable->indexTypes.begin(), *index);
     std::optional<int64_t> offset = index->parametricOffset();
-    variable->type =
-        DataType::array(variable->type, offset ? DataType::parametricRange(0, *offset) : DataType::positions(size));
+    variable->type = DataType::array(variable->type,
+                                     offset ? DataType::parametricRange(0, *offset) : DataType::zeroBasedRange(size));
   }
-  variable->initial = ir::leastOf(variable->type)->constant;
+  variable->initial = ir::literalNearestZero(variable->type)->constant;
   return variable;
 }
 
-void Analyzer::defineQueues(const ast::ChannelDefinition &definition, DataType queue) {
+void Analyzer::defineSharedChannels(const ast::ChannelDefinition &definition, DataType queue) {
   for (const ast::LabelElement *label : definition.names) {
     const ast::LabelPart &root = label->parts.front();
-    if (root.name.empty() || shared->at(root.name).range.Start != root.range.Start ||
-        !checkSharedName({root.name, root.range}))
+    if (root.name.empty() || sharedDeclarations->at(root.name).range.Start != root.range.Start ||
+        !checkSharedNameIsUnused({root.name, root.range}))
       return;
-    ir::VariableRef variable = newQueues(*label, queue);
+    ir::VariableRef variable = newQueueVariable(*label, queue);
     if (!variable)
       return;
-    (*shared)[root.name].variable = variable;
+    (*sharedDeclarations)[root.name].variable = variable;
   }
 }
 
-void Analyzer::refuseQueue(const ast::LabelElement &label) {
-  auto found = label.parts.empty() ? shared->end() : shared->find(label.parts.front().name);
-  if (found == shared->end() || !found->second.channel)
+void Analyzer::refuseSharedChannelAsAction(const ast::LabelElement &label) {
+  auto found = label.parts.empty() ? sharedDeclarations->end() : sharedDeclarations->find(label.parts.front().name);
+  if (found == sharedDeclarations->end() || !found->second.channel)
     return;
   Diagnostic &error = diagnostics.error(
       label.range, "'" + found->getKey() + "' is a shared channel with a buffer, so its uses are no actions");
@@ -85,24 +85,25 @@ void Analyzer::refuseQueue(const ast::LabelElement &label) {
 }
 
 /// Adds the channels that are used on every path through a statement. Returns false if some path may jump out of it.
-static bool addSureChannels(const ir::Stmt &statement, bool isSure, std::vector<uint32_t> &channels) {
+static bool addChannelsUsedOnAllPaths(const ir::Stmt &statement, bool isOnAllPaths, std::vector<uint32_t> &channels) {
   using Kind = ir::Stmt::Kind;
-  if (isSure && (statement.kind == Kind::Receive || statement.kind == Kind::Send))
+  if (isOnAllPaths && (statement.kind == Kind::Receive || statement.kind == Kind::Send))
     channels.push_back(statement.channel);
-  bool branches = (statement.kind == Kind::Select || statement.kind == Kind::Confined) && statement.children.size() > 1;
-  isSure &= statement.kind != Kind::If && !statement.isLoop() && !branches;
+  bool branches =
+      (statement.kind == Kind::Select || statement.kind == Kind::ConfinedSelect) && statement.children.size() > 1;
+  isOnAllPaths &= statement.kind != Kind::If && !statement.isLoop() && !branches;
   return !is_contained({Kind::Break, Kind::Continue, Kind::Return}, statement.kind) &&
          all_of(statement.children,
-                [&](const ir::StmtRef &child) { return addSureChannels(*child, isSure, channels); });
+                [&](const ir::StmtRef &child) { return addChannelsUsedOnAllPaths(*child, isOnAllPaths, channels); });
 }
 
-void Analyzer::findSharedByUse(const ir::Stmt &action) {
+void Analyzer::findImplicitlySharedChannels(const ir::Stmt &action) {
   std::vector<uint32_t> channels;
   if (action.isAtomic())
-    addSureChannels(action, true, channels);
+    addChannelsUsedOnAllPaths(action, true, channels);
   else
     for (const ir::StmtRef &child : action.children)
-      findSharedByUse(*child);
+      findImplicitlySharedChannels(*child);
   if (channels.size() > 1 &&
       all_of(channels, [&](uint32_t number) { return model->channels[number].buffer != nullptr; }))
     for (uint32_t number : channels)
@@ -110,31 +111,33 @@ void Analyzer::findSharedByUse(const ir::Stmt &action) {
                                            action.range);
 }
 
-/// Whether a component with a prefix, as in `a:P`, uses the channel. The prefix gives that component a channel of its own, which would be lost if the channel became shared implicitly.
-bool Analyzer::hasPrefixedUser(const ast::Definition &channel) const {
+/// Whether a component with a prefix, as in `a:P`, uses the channel. The prefix gives that component a channel of its
+/// own, which would be lost if the channel became shared implicitly.
+bool Analyzer::isChannelUsedUnderPrefix(const ast::Definition &channel) const {
   auto isOfChannel = [&](const VariableModel &variable) {
-    return shared->lookup(declaredNameOf(variable)).channel == &channel;
+    return sharedDeclarations->lookup(declaredNameOf(variable)).channel == &channel;
   };
   for (const SystemModel &system : model->systems)
     for (const SystemLeaf &user : system.leaves) {
       const SystemLeaf *root = &user;
-      while (root->parent) // Use the prefixes of the outermost parent, since a thread's own name does not prefix its channels.
-        root = &system.leaves[*root->parent];
+      while (root->parentLeafIndex) // Use the prefixes of the outermost parent, since a thread's own name does not
+                                    // prefix its channels.
+        root = &system.leaves[*root->parentLeafIndex];
       if (user.component && !root->prefix.empty() && any_of(user.component->shared, isOfChannel))
         return true;
     }
   return false;
 }
 
-void Analyzer::checkSharedByUse() {
+void Analyzer::checkImplicitChannelSharing() {
   for (const ComponentModel &component : model->components)
     for (const ir::StmtRef &statement : statementsOf(*component.code))
-      findSharedByUse(*statement);
+      findImplicitlySharedChannels(*statement);
   for (const ast::Definition *channel : model->source.queues) {
     SMRange step = implicitlySharedChannels.lookup(channel->range.Start.getPointer());
     if (!step.isValid())
       continue;
-    if (hasPrefixedUser(*channel))
+    if (isChannelUsedUnderPrefix(*channel))
       diagnostics.error(step, "a step can use several buffers only if their channels are shared")
           .note(channel->range, "write `shared channel`; it then takes no prefix");
     else

@@ -17,16 +17,16 @@ using namespace llvm;
 
 namespace tenon {
 
-void Analyzer::collectShared(const ast::SharedDefinition &definition) {
+void Analyzer::collectSharedVariables(const ast::SharedDefinition &definition) {
   for (const ast::Declarator &item : definition.declaration.items)
     if (auto [entry, isNew] =
-            shared->try_emplace(item.name.name, SharedDeclaration{item.name.range, {}, definition.isMutex});
+            sharedDeclarations->try_emplace(item.name.name, SharedDeclaration{item.name.range, {}, definition.isMutex});
         !isNew)
       diagnostics.error(item.name.range, "duplicate shared variable '" + item.name.name + "'")
           .note(entry->second.range, "it is declared here already; choose another name");
 }
 
-bool Analyzer::checkSharedName(const ast::Identifier &name) {
+bool Analyzer::checkSharedNameIsUnused(const ast::Identifier &name) {
   auto clash = [&](StringRef what, SMRange other) {
     diagnostics.error(name.range, "'" + name.name + "' is the name of " + what + "; choose another name")
         .note(other, "it is declared here");
@@ -36,7 +36,7 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
     if (model->labels->path(channel.label).front().text() == name.name)
       return clash("a channel", channel.range);
   if (const ast::FunctionStatement *function = functions.lookup(name.name);
-      function && !isOfPrimitive(*function, *this))
+      function && !isPrimitiveFunction(*function, *this))
     return clash("a function", function->name.range);
   if (constants.contains(name.name))
     return clash("a constant", constants.at(name.name).range);
@@ -47,26 +47,27 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
 }
 
 /// Returns a value of this type in which every innermost array element is `element`.
-static ir::ExprRef filledWith(const ir::ExprRef &element, DataType type) {
-  return type.isArray() ? ir::make({ir::Op::Fill, type, {filledWith(element, type.element())}}) : element;
+static ir::ExprRef arrayFilledWith(const ir::ExprRef &element, DataType type) {
+  return type.isArray() ? ir::make({ir::Op::Fill, type, {arrayFilledWith(element, type.element())}}) : element;
 }
 
-void Analyzer::defineShared(const ast::SharedDefinition &definition) {
-  withConstants([&](ExprChecker &checker) {
+void Analyzer::defineSharedVariables(const ast::SharedDefinition &definition) {
+  withConstantChecker([&](ExprChecker &checker) {
     for (const ast::Declarator &item : definition.declaration.items) {
       const ast::TypeName &written = definition.declaration.type;
       bool isCond = isBuiltinType(written, ast::CondWord);
       std::optional<DataType> type =
-          arrayOf(isCond ? arrayOf(ir::condType(maxWaiters), written.sizes, checker) : resolveType(written, checker),
-                  item.sizes, checker);
-      SharedDeclaration &declared = (*shared)[item.name.name];
-      if (declared.range.Start != item.name.range.Start || !checkSharedName(item.name) || !type)
+          resolveArrayType(isCond ? resolveArrayType(ir::condType(condWaiterSlots), written.sizes, checker)
+                                  : resolveType(written, checker),
+                           item.sizes, checker);
+      SharedDeclaration &declared = (*sharedDeclarations)[item.name.name];
+      if (declared.range.Start != item.name.range.Start || !checkSharedNameIsUnused(item.name) || !type)
         continue;
       std::shared_ptr<ir::Variable> variable =
           ir::newVariable(item.name.name, *type, ir::Storage::Shared, item.name.range);
       declared.variable = variable;
       if (definition.isMutex || isCond) {
-        declared.variable = ir::newMutexOrCond(*variable, maxWaiters);
+        declared.variable = ir::newMutexOrCond(*variable, condWaiterSlots);
         if (item.initial && isCond)
           diagnostics.error(item.initial->range, "a condition variable has no initializer");
         else if (item.initial)
@@ -74,13 +75,13 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
               .note("it is free at first; a component can take it with `lock()`");
         continue;
       }
-      if (!item.initial && isPrimitive(type->innermost())) {
-        ir::ExprRef least = ir::leastOf(type->innermost());
-        if (!parametric || !parametric->initializeShared(variable, filledWith(least, *type)))
-          variable->initial = ir::leastOf(*type)->constant;
+      if (!item.initial && isLibraryPrimitive(type->innermostElement())) {
+        ir::ExprRef least = ir::literalNearestZero(type->innermostElement());
+        if (!parametric || !parametric->initializeSharedVariable(variable, arrayFilledWith(least, *type)))
+          variable->initial = ir::literalNearestZero(*type)->constant;
         continue;
       }
-      if (!item.initial && holdsPrimitive(*type))
+      if (!item.initial && containsLibraryPrimitive(*type))
         diagnostics.error(item.name.range, "a shared variable with a type of the library in it needs an initializer")
             .note("write `= {}`");
       else if (!item.initial && type->mayHaveUnusedSlots())
@@ -91,19 +92,19 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
       if (!item.initial)
         continue;
       size_t mark = diagnostics.all().size();
-      ir::ExprRef value = checker.initializer(*item.initial, *type, item.name.name);
+      ir::ExprRef value = checker.checkInitializer(*item.initial, *type, item.name.name);
       for (Diagnostic &problem : diagnostics.takeSince(mark)) {
         if (problem.severity != Severity::Remark)
           problem.note("a shared variable starts with a constant of its type; a component can assign it another value");
         diagnostics.add(problem);
       }
-      if (value && !(parametric && parametric->initializeShared(variable, value)))
-        variable->initial = checker.initialValue(value, *type, item, "a component can assign it");
+      if (value && !(parametric && parametric->initializeSharedVariable(variable, value)))
+        variable->initial = checker.constantInitialValue(value, *type, item, "a component can assign it");
     }
   });
 }
 
-SystemLeaf providerOf(std::vector<VariableModel> variables, const StringSet<> &taken) {
+SystemLeaf makeSharedVariableProvider(std::vector<VariableModel> variables, const StringSet<> &taken) {
   auto provider = std::make_shared<ComponentModel>();
   provider->name = provider->declaredName = declaredNameOf(variables.front());
   provider->range = provider->definitionRange = provider->extended = variables.front().range;
@@ -116,16 +117,16 @@ SystemLeaf providerOf(std::vector<VariableModel> variables, const StringSet<> &t
   leaf.name = taken.contains(provider->name) ? "shared " + provider->name : provider->name;
   leaf.kind = DefinitionKind::Component;
   leaf.component = provider.get();
-  leaf.store = provider;
+  leaf.operationStorage = provider;
   return leaf;
 }
 
-void addProviders(SystemModel &system) {
-  struct Declared {
+void addSharedVariableProviders(SystemModel &system) {
+  struct SharedVariableGroup {
     const SystemLeaf *firstUser = nullptr;
     std::vector<VariableModel> variables = {};
   };
-  MapVector<StringRef, Declared> used;
+  MapVector<StringRef, SharedVariableGroup> used;
   IntEqClasses together;
   StringSet<> taken;
   for (const SystemLeaf &leaf : system.leaves) {
@@ -133,7 +134,8 @@ void addProviders(SystemModel &system) {
     if (!leaf.component)
       continue;
     for (const VariableModel &variable : leaf.component->shared)
-      if (Declared &known = used.insert({declaredNameOf(variable), {&leaf}}).first->second; known.firstUser == &leaf)
+      if (SharedVariableGroup &known = used.insert({declaredNameOf(variable), {&leaf}}).first->second;
+          known.firstUser == &leaf)
         known.variables.push_back(variable);
     together.grow(used.size());
     auto numberOf = [&](uint32_t position) {
@@ -143,17 +145,17 @@ void addProviders(SystemModel &system) {
       together.join(numberOf(one), numberOf(other));
   }
   together.compress();
-  std::vector<Declared> groups(together.getNumClasses());
+  std::vector<SharedVariableGroup> groups(together.getNumClasses());
   for (auto [number, entry] : enumerate(used)) {
-    Declared &group = groups[together[number]];
+    SharedVariableGroup &group = groups[together[number]];
     group.firstUser = group.firstUser ? group.firstUser : entry.second.firstUser;
     llvm::move(entry.second.variables, std::back_inserter(group.variables));
   }
   std::vector<SystemLeaf> leaves;
-  for (Declared &group : groups) {
-    SystemLeaf &leaf = leaves.emplace_back(providerOf(std::move(group.variables), taken));
+  for (SharedVariableGroup &group : groups) {
+    SystemLeaf &leaf = leaves.emplace_back(makeSharedVariableProvider(std::move(group.variables), taken));
     leaf.range = group.firstUser->range;
-    leaf.operand = group.firstUser->operand;
+    leaf.topLevelOperandIndex = group.firstUser->topLevelOperandIndex;
   }
   system.hasProvidersOrBuffers |= !leaves.empty();
   append_range(system.leaves, leaves);

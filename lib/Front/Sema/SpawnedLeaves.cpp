@@ -1,6 +1,8 @@
 //===- SpawnedLeaves.cpp - The threads of a system as its leaves ----------===//
 //
-// Each spawned thread becomes a leaf after its parent's, with the same prefixes, relabelings and hidings. The thread's name is an extra prefix of its plain actions. Each leaf gets a copy of its component, in which the variables that link parent and thread (ir::ThreadLinks) have unique names.
+// Each spawned thread becomes a leaf after its parent's, with the same prefixes, relabelings and hidings. The thread's
+// name is an extra prefix of its plain actions. Each leaf gets a copy of its component, in which the variables that
+// link parent and thread (ir::ThreadLinks) have unique names.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,40 +16,41 @@ namespace tenon {
 
 namespace {
 
-class ThreadPlacer {
+class ThreadLeafBuilder {
 public:
-  ThreadPlacer(const Model &model, std::deque<LabelOperation> &operations) : model(model), operations(operations) {}
+  ThreadLeafBuilder(const Model &model, std::deque<LabelOperation> &operations)
+      : model(model), operations(operations) {}
 
   std::vector<SystemLeaf> run(ArrayRef<SystemLeaf> roots) {
     for (const SystemLeaf &root : roots)
       if (root.component)
-        count(root, *root.component);
+        countInstancesByName(root, *root.component);
     for (const SystemLeaf &root : roots) {
       leaves.push_back(root);
       if (root.component && !root.component->threads.empty())
-        addThreadsOfLast(root, {});
+        addThreadsOfLastLeaf(root, {});
     }
     return std::move(leaves);
   }
 
 private:
-  struct Namesakes {
-    size_t all = 0, placed = 0;
+  struct SameNameCounts {
+    size_t totalCount = 0, numberedCount = 0;
   };
 
-  Namesakes &namesakesOf(const SystemLeaf &root, const ComponentModel &component) {
-    return namesakes[{dottedText(root.prefix), component.declaredName}];
+  SameNameCounts &sameNameCountsOf(const SystemLeaf &root, const ComponentModel &component) {
+    return countsByPrefixAndComponent[{dottedText(root.prefix), component.declaredName}];
   }
 
-  void count(const SystemLeaf &root, const ComponentModel &component) {
-    ++namesakesOf(root, component).all;
+  void countInstancesByName(const SystemLeaf &root, const ComponentModel &component) {
+    ++sameNameCountsOf(root, component).totalCount;
     for (const ComponentModel *thread : component.threads)
-      count(root, *thread);
+      countInstancesByName(root, *thread);
   }
 
   /// Returns the operation that prefixes a thread's plain actions with its name. A buffer's `clear` action belongs to
   /// its channel, so it gets no prefix.
-  LabelOperation prefixOf(const ComponentModel &thread, LabelId name) const {
+  LabelOperation threadPrefixOperation(const ComponentModel &thread, LabelId name) const {
     std::vector<LabelId> own = thread.alphabet;
     for (const ChannelModel &channel : model.channels)
       if (channel.buffer)
@@ -57,50 +60,52 @@ private:
 
   /// Adds the leaf of a thread, and returns its name relative to `root`.
   std::string addLeaf(const SystemLeaf &root, const ComponentModel &thread, SMRange site, uint32_t parent) {
-    Namesakes &others = namesakesOf(root, thread);
-    LabelId name =
-        model.labels->intern(thread.declaredName + (others.all > 1 ? "." + std::to_string(others.placed++) : ""));
+    SameNameCounts &others = sameNameCountsOf(root, thread);
+    LabelId name = model.labels->intern(thread.declaredName +
+                                        (others.totalCount > 1 ? "." + std::to_string(others.numberedCount++) : ""));
     SystemLeaf &leaf = leaves.emplace_back(root);
     append_range(leaf.prefix, model.labels->path(name));
     leaf.component = &thread;
     leaf.definition = thread.declaredName;
     leaf.arguments = thread.arguments;
     leaf.range = site;
-    leaf.parent = parent;
-    leaf.operations.insert(leaf.operations.begin(), &operations.emplace_back(prefixOf(thread, name)));
+    leaf.parentLeafIndex = parent;
+    leaf.operations.insert(leaf.operations.begin(), &operations.emplace_back(threadPrefixOperation(thread, name)));
     return sourceName(model.labels->path(name));
   }
 
-  /// Adds leaves for the threads that the last leaf spawns, recursively. `links` gives the system-wide names of the variables through which that leaf's parent starts and joins it.
-  void addThreadsOfLast(const SystemLeaf &root, StringMap<std::string> links) {
+  /// Adds leaves for the threads that the last leaf spawns, recursively. `links` gives the system-wide names of the
+  /// variables through which that leaf's parent starts and joins it.
+  void addThreadsOfLastLeaf(const SystemLeaf &root, StringMap<std::string> links) {
     auto number = static_cast<uint32_t>(leaves.size() - 1);
-    auto kept =
-        std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(*leaves.back().component, root.store);
+    auto kept = std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(*leaves.back().component,
+                                                                                         root.operationStorage);
     ComponentModel &own = kept->first;
     leaves.back().component = &own;
-    leaves.back().store = kept;
-    std::vector<std::string> handles = ir::threadType().members();
+    leaves.back().operationStorage = kept;
+    std::vector<std::string> handles = ir::threadType().memberNames();
     for (auto [position, thread, instance] : enumerate(own.code->threads, own.threads)) {
       StringMap<std::string> theirs;
-      for (auto [outer, inner] : zip(thread.links.all(), instance->links->all()))
+      for (auto [outer, inner] : zip(thread.links.allVariables(), instance->links->allVariables()))
         theirs[inner->name] = links[outer->name] = outer->name + "_" + std::to_string(number);
-      handles[position + 1] = addLeaf(root, *instance, thread.site, number);
-      addThreadsOfLast(root, std::move(theirs));
+      handles[position + 1] = addLeaf(root, *instance, thread.spawnSite, number);
+      addThreadsOfLastLeaf(root, std::move(theirs));
     }
     for (VariableModel &column : own.shared)
-      if (column.linksThreads) {
-        const std::string &name = links.at(column.written.root);
-        column.name.replace(0, column.written.root.size(), name);
-        column.written.root = name;
+      if (column.isThreadLink) {
+        const std::string &name = links.at(column.sourcePath.variableName);
+        column.name.replace(0, column.sourcePath.variableName.size(), name);
+        column.sourcePath.variableName = name;
       }
     for (VariableModel &column : own.variables)
-      if (column.item == ir::threadType())
-        column.item = DataType::enumeration(column.item.name(), handles);
+      if (column.sourceType == ir::threadType())
+        column.sourceType = DataType::enumeration(column.sourceType.name(), handles);
   }
 
   const Model &model;
   std::deque<LabelOperation> &operations;
-  std::map<std::pair<std::string, std::string>, Namesakes> namesakes; ///< Keyed by prefix and component.
+  std::map<std::pair<std::string, std::string>, SameNameCounts>
+      countsByPrefixAndComponent; ///< Keyed by prefix and component.
   std::vector<SystemLeaf> leaves;
 };
 
@@ -108,7 +113,7 @@ private:
 
 void SystemFlattener::addThreads() {
   if (any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.component && !leaf.component->threads.empty(); }))
-    system.leaves = ThreadPlacer(model, *store).run(system.leaves);
+    system.leaves = ThreadLeafBuilder(model, *store).run(system.leaves);
 }
 
 } // namespace tenon

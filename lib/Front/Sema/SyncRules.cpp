@@ -1,6 +1,8 @@
 //===- SyncRules.cpp - Synchronization rules ------------------------------===//
 //
-// Actions with the same label in the system form one rule, unless a relabelling around a nested composite gives several of its labels one name. For a composite S, the actions `a` and `b` in `S/{c/a, c/b}` still do not synchronize with each other. So each forms a separate rule with the actions `c` outside the composite.
+// Actions with the same label in the system form one rule, unless a relabelling around a nested composite gives several
+// of its labels one name. For a composite S, the actions `a` and `b` in `S/{c/a, c/b}` still do not synchronize with
+// each other. So each forms a separate rule with the actions `c` outside the composite.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,10 +22,10 @@ namespace {
 /// An action of a leaf, together with one of the labels that it has in the system.
 struct NamedAction {
   LeafAction action;
-  LabelId image = 0;
-  uint32_t scope = 0;
+  LabelId labelInSystem = 0;
+  uint32_t hidingScope = 0;
   /// The action's name at the boundary of each enclosing composite that is relabelled, outermost first.
-  SmallVector<std::pair<const LabelOperation *, LabelId>, 0> borders = {};
+  SmallVector<std::pair<const LabelOperation *, LabelId>, 0> labelsAtBoundaries = {};
 };
 
 using SyncGroup = SmallVector<const NamedAction *, 2>;
@@ -35,52 +37,57 @@ public:
   SyncGroupFinder(LabelId name, const LabelTable &labels, SyncRules &rules)
       : name(name), labels(labels), rules(rules) {}
 
-  /// Returns the groups of actions that can synchronize. All `actions` must agree in the first `depth` entries of `labelsAtBoundaries`.
+  /// Returns the groups of actions that can synchronize. All `actions` must agree in the first `depth` entries of
+  /// `labelsAtBoundaries`.
   SyncGroups find(const SyncGroup &actions, size_t depth) {
-    SyncGroups ways(1);
+    SyncGroups syncGroups(1);
     SmallMapVector<const LabelOperation *, SyncGroup, 2> inside;
     for (const NamedAction *named : actions)
-      (named->borders.size() == depth ? ways.front() : inside[named->borders[depth].first]).push_back(named);
+      (named->labelsAtBoundaries.size() == depth ? syncGroups.front() : inside[named->labelsAtBoundaries[depth].first])
+          .push_back(named);
     for (const auto &[border, members] : inside)
-      multiply(ways, findInside(*border, members, depth));
-    return ways;
+      extendByCrossProduct(syncGroups, findInsideComposite(*border, members, depth));
+    return syncGroups;
   }
 
 private:
-  static bool communicates(const SyncGroup &actions) {
-    return any_of(actions, [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; });
+  static bool hasChannelAction(const SyncGroup &actions) {
+    return any_of(actions,
+                  [](const NamedAction *named) { return named->action.role != LeafAction::Role::AlwaysParticipates; });
   }
 
-  SyncGroups findInside(const LabelOperation &border, const SyncGroup &actions, size_t depth) {
-    SyncGroups ways(1), ofValues(1);
-    for (const SyncGroups &rivals : rivalsAmong(byLabel(actions, depth))) {
+  SyncGroups findInsideComposite(const LabelOperation &border, const SyncGroup &actions, size_t depth) {
+    SyncGroups syncGroups(1), ofValues(1);
+    for (const SyncGroups &alternatives : partitionIntoAlternatives(groupByLabelAtBoundary(actions, depth))) {
       SyncGroups choices;
-      for (const SyncGroup &rival : rivals)
-        append_range(choices, find(rival, depth + 1));
-      if (rivals.size() > 1)
-        rules.merged.insert(border.composite);
-      joinChoicesOfOneLeaf(choices);
-      if (rivals.front().front()->image == name || communicates(rivals.front())) {
-        multiply(ways, choices);
+      for (const SyncGroup &alternative : alternatives)
+        append_range(choices, find(alternative, depth + 1));
+      if (alternatives.size() > 1)
+        rules.compositesMergingLabels.insert(border.composite);
+      mergeChoicesOfSingleLeaf(choices);
+      if (alternatives.front().front()->labelInSystem == name || hasChannelAction(alternatives.front())) {
+        extendByCrossProduct(syncGroups, choices);
         continue;
       }
-      // A step carries only one value, so the alternatives for different values, such as `c.1` and `c.2`, are paired by position and need no cross product.
+      // A step carries only one value, so the alternatives for different values, such as `c.1` and `c.2`, are paired by
+      // position and need no cross product.
       ofValues.resize(std::max(ofValues.size(), choices.size()), SyncGroup(ofValues.back()));
       for (auto [i, syncGroup] : enumerate(ofValues))
         append_range(syncGroup, choices[std::min(i, choices.size() - 1)]);
     }
-    multiply(ways, ofValues);
-    return ways;
+    extendByCrossProduct(syncGroups, ofValues);
+    return syncGroups;
   }
 
-  /// Groups actions by their labels at the boundary of a composite. A message such as `c.1` stays in the group of its channel `c`, unless it is renamed separately outside the composite, where it could be confused with another value.
-  SyncGroups byLabel(const SyncGroup &actions, size_t depth) const {
+  /// Groups actions by their labels at the boundary of a composite. A message such as `c.1` stays in the group of its
+  /// channel `c`, unless it is renamed separately outside the composite, where it could be confused with another value.
+  SyncGroups groupByLabelAtBoundary(const SyncGroup &actions, size_t depth) const {
     // Each key is a pair of the label at the composite's boundary and the label in the system.
     SmallMapVector<std::pair<LabelId, LabelId>, SyncGroup, 2> groups;
     for (const NamedAction *named : actions)
-      groups[{named->borders[depth].second, named->image}].push_back(named);
+      groups[{named->labelsAtBoundaries[depth].second, named->labelInSystem}].push_back(named);
     for (auto &[names, users] : groups)
-      if (names.second == name && communicates(users))
+      if (names.second == name && hasChannelAction(users))
         for (auto &[value, others] : groups)
           if (value.second != name && labels.covers(names.first, value.first) &&
               labels.after(names.first, value.first) == labels.after(name, value.second))
@@ -89,44 +96,48 @@ private:
     for (const SyncGroup &group : make_second_range(groups)) {
       if (group.empty())
         continue;
-      auto *host = group.front()->image == name ? result.end() : find_if(result, [&](const SyncGroup &other) {
-        return areDistinctValues(group, other, depth);
+      auto *host = group.front()->labelInSystem == name ? result.end() : find_if(result, [&](const SyncGroup &other) {
+        return areDistinctChannelValues(group, other, depth);
       });
       append_range(host == result.end() ? result.emplace_back() : *host, group);
     }
     return result;
   }
 
-  /// Whether the groups are different values of one channel, such as `c.1` and `c.2`, that also have different labels in the system. Such groups can share a rule.
-  bool areDistinctValues(const SyncGroup &value, const SyncGroup &others, size_t depth) const {
+  /// Whether the groups are different values of one channel, such as `c.1` and `c.2`, that also have different labels
+  /// in the system. Such groups can share a rule.
+  bool areDistinctChannelValues(const SyncGroup &value, const SyncGroup &others, size_t depth) const {
     auto channelInside = [&](const NamedAction *named) {
-      LabelPath path = labels.path(named->borders[depth].second);
-      return path.drop_back(std::min(labels.after(name, named->image).size(), path.size() - 1));
+      LabelPath path = labels.path(named->labelsAtBoundaries[depth].second);
+      return path.drop_back(std::min(labels.after(name, named->labelInSystem).size(), path.size() - 1));
     };
-    return communicates(value) && communicates(others) && all_of(others, [&](const NamedAction *other) {
-             return other->image != name && other->image != value.front()->image &&
+    return hasChannelAction(value) && hasChannelAction(others) && all_of(others, [&](const NamedAction *other) {
+             return other->labelInSystem != name && other->labelInSystem != value.front()->labelInSystem &&
                     channelInside(other) == channelInside(value.front());
            });
   }
 
-  /// Partitions the groups into classes of alternatives. Groups in one class have the same role, so only one of them takes part in a step. Groups in different classes synchronize, as when a channel that is only written and one that is only read are renamed to the same label.
-  SmallVector<SyncGroups, 1> rivalsAmong(const SyncGroups &groups) const {
+  /// Partitions the groups into classes of alternatives. Groups in one class have the same role, so only one of them
+  /// takes part in a step. Groups in different classes synchronize, as when a channel that is only written and one that
+  /// is only read are renamed to the same label.
+  SmallVector<SyncGroups, 1> partitionIntoAlternatives(const SyncGroups &groups) const {
     IntEqClasses classes(groups.size());
     std::map<std::pair<LeafAction::Role, LabelId>, size_t> firstWith;
     for (auto [i, group] : enumerate(groups))
-      for (bool isChannel = communicates(group); const NamedAction *named : group)
-        if (!isChannel || named->action.role != LeafAction::Role::Joins)
-          classes.join(i,
-                       firstWith.try_emplace({named->action.role, isChannel ? name : named->image}, i).first->second);
+      for (bool isChannel = hasChannelAction(group); const NamedAction *named : group)
+        if (!isChannel || named->action.role != LeafAction::Role::AlwaysParticipates)
+          classes.join(
+              i, firstWith.try_emplace({named->action.role, isChannel ? name : named->labelInSystem}, i).first->second);
     classes.compress();
-    SmallVector<SyncGroups, 1> rivals(classes.getNumClasses());
+    SmallVector<SyncGroups, 1> alternatives(classes.getNumClasses());
     for (auto [i, group] : enumerate(groups))
-      rivals[classes[i]].push_back(group);
-    return rivals;
+      alternatives[classes[i]].push_back(group);
+    return alternatives;
   }
 
-  /// Merges the alternative groups whose actions all belong to the same single leaf. A leaf chooses among its own actions anyway, so these groups need only one rule.
-  static void joinChoicesOfOneLeaf(SyncGroups &choices) {
+  /// Merges the alternative groups whose actions all belong to the same single leaf. A leaf chooses among its own
+  /// actions anyway, so these groups need only one rule.
+  static void mergeChoicesOfSingleLeaf(SyncGroups &choices) {
     SmallDenseMap<uint32_t, size_t> positions;
     for (SyncGroup &choice : std::exchange(choices, {})) {
       uint32_t leaf = choice.front()->action.leaf;
@@ -136,16 +147,16 @@ private:
     }
   }
 
-  void multiply(SyncGroups &ways, const SyncGroups &choices) {
+  void extendByCrossProduct(SyncGroups &syncGroups, const SyncGroups &choices) {
     if (choices.size() == 1) {
-      for (SyncGroup &syncGroup : ways)
+      for (SyncGroup &syncGroup : syncGroups)
         append_range(syncGroup, choices.front());
-    } else if (ways.size() > 1 && ways.size() * choices.size() > SyncRules::MaxRulesPerName) {
+    } else if (syncGroups.size() > 1 && syncGroups.size() * choices.size() > SyncRules::MaxRulesPerName) {
       rules.nameWithTooManyRules = name;
     } else {
-      for (const SyncGroup &syncGroup : std::exchange(ways, {}))
+      for (const SyncGroup &syncGroup : std::exchange(syncGroups, {}))
         for (const SyncGroup &choice : choices)
-          append_range(ways.emplace_back(syncGroup), choice);
+          append_range(syncGroups.emplace_back(syncGroup), choice);
     }
   }
 
@@ -163,32 +174,36 @@ static bool mayMergeLabels(const LabelOperation &operation) {
          operation.isExemptFromPrefix;
 }
 
-static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> labelAtLevel, size_t hiddenAt,
-                               const Model &model) {
-  NamedAction named{action, labelAtLevel.back(), hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->scope : 0};
+static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> labelAtLevel,
+                               size_t hiddenAt, const Model &model) {
+  NamedAction named{action, labelAtLevel.back(),
+                    hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->hidingScope : 0};
   bool isRelabelled = false;
-  for (size_t i = hiddenAt; i-- > 0 && action.role != LeafAction::Role::ByName;) {
+  for (size_t i = hiddenAt; i-- > 0 && action.role != LeafAction::Role::BufferOrOperation;) {
     const LabelOperation *operation = leaf.operations[i];
     isRelabelled |= mayMergeLabels(*operation);
-    if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
+    if (operation->kind != LabelOperation::Kind::CompositeBoundary || !std::exchange(isRelabelled, false))
       continue;
-    // Each buffer label has only one buffer, so boundaries do not matter for a buffer's `clear` action, unless a relabelling has made it an ordinary action.
-    if (leaf.component && leaf.component->isBuffer && isClearing(action.label, labelAtLevel[i], leaf, model, i))
+    // Each buffer label has only one buffer, so boundaries do not matter for a buffer's `clear` action, unless a
+    // relabelling has made it an ordinary action.
+    if (leaf.component && leaf.component->isBuffer &&
+        clearsBufferAfterRenaming(action.label, labelAtLevel[i], leaf, model, i))
       break;
-    named.borders.emplace_back(operation, labelAtLevel[i]);
+    named.labelsAtBoundaries.emplace_back(operation, labelAtLevel[i]);
   }
   return named;
 }
 
-/// Gives each leaf its own rule for a named `step`, since leaves do not synchronize on it. Property processes with that label take part in each of these rules.
-static SyncGroups withStepsApart(SyncGroups ways, const SystemModel &system) {
+/// Gives each leaf its own rule for a named `step`, since leaves do not synchronize on it. Property processes with that
+/// label take part in each of these rules.
+static SyncGroups splitNamedStepsByLeaf(SyncGroups syncGroups, const SystemModel &system) {
   auto isStep = [&](const NamedAction *named) {
     const ComponentModel *component = system.leaves[named->action.leaf].component;
     return component && component->isStep(named->action.label);
   };
-  for (SyncGroup &syncGroup : std::exchange(ways, {})) {
+  for (SyncGroup &syncGroup : std::exchange(syncGroups, {})) {
     if (none_of(syncGroup, isStep)) {
-      ways.push_back(std::move(syncGroup));
+      syncGroups.push_back(std::move(syncGroup));
       continue;
     }
     SyncGroup properties;
@@ -199,46 +214,49 @@ static SyncGroups withStepsApart(SyncGroups ways, const SystemModel &system) {
       else
         groups[isStep(named) ? std::optional(named->action.leaf) : std::nullopt].push_back(named);
     for (SyncGroup &group : make_second_range(groups))
-      append_range(ways.emplace_back(std::move(group)), properties);
+      append_range(syncGroups.emplace_back(std::move(group)), properties);
   }
-  return ways;
+  return syncGroups;
 }
 
-/// Whether a group's action is `c.clear` for a buffered channel `c`. The buffer's own action decides that, or else, if the group has no buffer, the actions of the other leaves.
-static bool isClearingGroup(const SyncGroup &syncGroup, const SystemModel &system, const Model &model) {
+/// Whether a group's action is `c.clear` for a buffered channel `c`. The buffer's own action decides that, or else, if
+/// the group has no buffer, the actions of the other leaves.
+static bool isBufferClearGroup(const SyncGroup &syncGroup, const SystemModel &system, const Model &model) {
   auto leafOf = [&](const NamedAction *named) -> const SystemLeaf & { return system.leaves[named->action.leaf]; };
   auto isBuffer = [&](const NamedAction *named) {
     return leafOf(named).component && leafOf(named).component->isBuffer;
   };
-  if (any_of(syncGroup, [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; }))
+  if (any_of(syncGroup,
+             [](const NamedAction *named) { return named->action.role != LeafAction::Role::AlwaysParticipates; }))
     return false;
   bool hasBuffer = any_of(syncGroup, isBuffer);
   return any_of(syncGroup, [&](const NamedAction *named) {
-    return isBuffer(named) == hasBuffer && isClearing(named->action.label, named->image, leafOf(named), model);
+    return isBuffer(named) == hasBuffer &&
+           clearsBufferAfterRenaming(named->action.label, named->labelInSystem, leafOf(named), model);
   });
 }
 
 /// Gives each component its own rule for clearing a buffer, since components do not synchronize on that. The buffer and
 /// the processes take part in each of these rules.
-static SyncGroups withClearersApart(SyncGroups ways, const SystemModel &system, const Model &model) {
-  for (SyncGroup &syncGroup : std::exchange(ways, {})) {
+static SyncGroups splitBufferClearsByLeaf(SyncGroups syncGroups, const SystemModel &system, const Model &model) {
+  for (SyncGroup &syncGroup : std::exchange(syncGroups, {})) {
     SyncGroup others;
     std::map<uint32_t, SyncGroup> clearers;
-    if (syncGroup.size() > 1 && isClearingGroup(syncGroup, system, model))
+    if (syncGroup.size() > 1 && isBufferClearGroup(syncGroup, system, model))
       for (const NamedAction *named : syncGroup) {
         const ComponentModel *component = system.leaves[named->action.leaf].component;
         (component && !component->isBuffer ? clearers[named->action.leaf] : others).push_back(named);
       }
     if (clearers.empty())
-      ways.push_back(std::move(syncGroup));
+      syncGroups.push_back(std::move(syncGroup));
     for (SyncGroup &clearer : make_second_range(clearers))
-      append_range(ways.emplace_back(std::move(clearer)), others);
+      append_range(syncGroups.emplace_back(std::move(clearer)), others);
   }
-  return ways;
+  return syncGroups;
 }
 
-std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAction> actions, const Model &model,
-                                      function_ref<LabelId(LabelId)> channelOf, const Budget &budget) {
+std::optional<SyncRules> computeSyncRules(const SystemModel &system, ArrayRef<LeafAction> actions, const Model &model,
+                                          function_ref<LabelId(LabelId)> channelOf, const Budget &budget) {
   LabelTable &labels = *model.labels;
   uint64_t work = 0;
   auto hasEnded = [&] { return ++work % 1024 == 0 && budget.exceeded() != Budget::Limit::None; };
@@ -252,32 +270,32 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
     });
   }
   SyncRules rules;
-  uint32_t number = system.scopes;
+  uint32_t number = system.hidingScopeCount;
   for (const auto &[name, members] : byName) {
-    SyncGroups ways =
-        withStepsApart(SyncGroupFinder(name, labels, rules).find(SyncGroup(make_pointer_range(members)), 0), system);
-    ways = withClearersApart(std::move(ways), system, model);
+    SyncGroups syncGroups = splitNamedStepsByLeaf(
+        SyncGroupFinder(name, labels, rules).find(SyncGroup(make_pointer_range(members)), 0), system);
+    syncGroups = splitBufferClearsByLeaf(std::move(syncGroups), system, model);
     auto numbered = [&](LabelId label) {
-      return ways.size() == 1 ? label : labels.scoped(labels.plain(label), number);
+      return syncGroups.size() == 1 ? label : labels.scoped(labels.plain(label), number);
     };
-    for (const SyncGroup &syncGroup : ways) {
+    for (const SyncGroup &syncGroup : syncGroups) {
       if (hasEnded())
         return std::nullopt;
-      number += ways.size() > 1 ? 1 : 0;
-      SyncRule &rule = rules.all.emplace_back(SyncRule{numbered(name), name, members.front().scope});
+      number += syncGroups.size() > 1 ? 1 : 0;
+      SyncRule &rule = rules.rules.emplace_back(SyncRule{numbered(name), name, members.front().hidingScope});
       for (const NamedAction *named : syncGroup)
-        rule.parts.push_back({named->action, numbered(named->image)});
+        rule.participants.push_back({named->action, numbered(named->labelInSystem)});
     }
   }
   return rules;
 }
 
-std::vector<RuleLabels> SyncRules::byLeaf(size_t leaves) const {
-  std::vector<RuleLabels> result(leaves);
-  for (const SyncRule &rule : all)
-    for (const SyncRule::Part &part : rule.parts)
+std::vector<RuleLabelsByAction> SyncRules::ruleLabelsByLeaf(size_t leaves) const {
+  std::vector<RuleLabelsByAction> result(leaves);
+  for (const SyncRule &rule : rules)
+    for (const SyncRule::Participant &part : rule.participants)
       result[part.action.leaf][part.action.label].push_back(part.label);
-  for (RuleLabels &leaf : result)
+  for (RuleLabelsByAction &leaf : result)
     for (auto &images : make_second_range(leaf)) {
       llvm::sort(images);
       images.erase(llvm::unique(images), images.end());

@@ -26,7 +26,8 @@ static std::string quotedLabel(LabelId label, const LabelTable &labels) {
   return "'" + sourceName(labels.path(label)) + "'" + (labels.isTagged(label) ? " (hidden)" : "");
 }
 
-/// Quotes the name of a buffer for a message. `end` is the label of its input or output channel, and `(hidden)` is appended if that label is hidden.
+/// Quotes the name of a buffer for a message. `end` is the label of its input or output channel, and `(hidden)` is
+/// appended if that label is hidden.
 static std::string quotedBuffer(const SystemLeaf &buffer, LabelId end, const LabelTable &labels) {
   return "'" + sourceName(buffer.prefix) + "'" + (labels.isTagged(end) ? " (hidden)" : "");
 }
@@ -34,17 +35,17 @@ static std::string quotedBuffer(const SystemLeaf &buffer, LabelId end, const Lab
 bool SystemFlattener::run(const CompositeModel &definition, ArrayRef<Value> arguments) {
   system.name = instanceName(definition.name.text, arguments, *model.labels);
   system.range = definition.name.range;
-  system.isAlone |= model.isolated.contains(definition.name.text);
+  system.isDefinitionInIsolation |= model.isolated.contains(definition.name.text);
   if (!composite(definition, arguments))
     return false;
-  system.ownScope = definition.hiding ? system.scopes : 0;
+  system.ownHidingScope = definition.hiding ? system.hidingScopeCount : 0;
   nameLeaves();
   return true;
 }
 
 void SystemFlattener::run(const ComponentModel &component) {
   system.name = component.name;
-  system.isAlone |= component.threads.empty() || model.isolated.contains(component.declaredName);
+  system.isDefinitionInIsolation |= component.threads.empty() || model.isolated.contains(component.declaredName);
   system.range = component.range;
   SystemLeaf &leaf = addLeaf(component.range);
   leaf.component = &component;
@@ -71,13 +72,13 @@ void SystemFlattener::runDefault(std::optional<DefinitionRef> only) {
     SystemLeaf &leaf = addLeaf(SMRange());
     leaf.kind = definition.kind;
     leaf.definition = model.definitionName(definition).str();
-    leaf.operand = operandCount++;
+    leaf.topLevelOperandIndex = operandCount++;
     if (definition.kind == DefinitionKind::Component) {
       leaf.component = &model.components[definition.index];
       leaf.range = leaf.component->range;
     }
   }
-  system.isAlone =
+  system.isDefinitionInIsolation =
       system.leaves.size() == 1 && (!system.leaves[0].component || system.leaves[0].component->threads.empty());
   nameLeaves();
 }
@@ -115,7 +116,7 @@ std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model
 std::optional<SystemModel> flattenIsolated(StringRef name, ArrayRef<Value> arguments, const Model &model,
                                            Evaluator &evaluator, const FlatteningOptions &options) {
   SystemModel system;
-  system.isAlone = system.isPart = true;
+  system.isDefinitionInIsolation = system.isPartOfLargerSystem = true;
   SystemFlattener flattener(model, evaluator, system, options);
   DefinitionRef definition = *model.findDefinition(name);
   if (definition.kind == DefinitionKind::Composite && !options.staysWhole(model.composites[definition.index]))
@@ -130,7 +131,7 @@ std::optional<SystemModel> flattenIsolated(StringRef name, ArrayRef<Value> argum
   return system;
 }
 
-bool readAndWriteBuffer(ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model) {
+bool leavesReadAndWriteBuffer(ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model) {
   auto isUsed = [&](uint32_t end, std::vector<uint32_t> ComponentModel::*used) {
     std::vector<LabelId> names = labelsInSystem(model.channels[end].label, buffer, *model.labels);
     for (const SystemLeaf &leaf : leaves)
@@ -147,12 +148,13 @@ bool readAndWriteBuffer(ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, c
 SystemLeaf &SystemFlattener::addLeaf(SMRange range) {
   SystemLeaf &leaf = system.leaves.emplace_back();
   leaf.range = range;
-  leaf.store = store;
-  leaf.operand = operandCount == 0 ? 0 : operandCount - 1;
+  leaf.operationStorage = store;
+  leaf.topLevelOperandIndex = operandCount == 0 ? 0 : operandCount - 1;
   return leaf;
 }
 
-/// Gives each leaf a unique name, and adds the leaves for threads, buffers and shared variables. A property can refer to a leaf by its name, unless the name has a suffix such as `#2`.
+/// Gives each leaf a unique name, and adds the leaves for threads, buffers and shared variables. A property can refer
+/// to a leaf by its name, unless the name has a suffix such as `#2`.
 void SystemFlattener::nameLeaves() {
   addThreads();
   std::map<std::string, unsigned> prefixes, full;
@@ -187,7 +189,7 @@ void SystemFlattener::nameLeaves() {
   }
   addBuffers();
   addMirrors();
-  addProviders(system);
+  addSharedVariableProviders(system);
   restrictInitialValues(system, diagnostics);
   hideWholeChannels();
 }
@@ -202,28 +204,29 @@ void SystemFlattener::hideWholeChannels() {
     DynamicAPInt count = channel.messageCount();
     std::map<std::pair<const LabelOperation *, LabelId>, std::set<LabelId>> named;
     for (const ExtendedLabel &longer : listed) {
-      std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.parts);
-      LabelId name = labels.intern(labels.path(longer.label).drop_back(longer.parts.size()));
+      std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.suffix);
+      LabelId name = labels.intern(labels.path(longer.label).drop_back(longer.suffix.size()));
       std::set<LabelId> &all = named[{longer.operation, name}];
-      if (longer.operation->scope == 0 || !values || !channel.carries(*values) || !all.insert(longer.label).second ||
-          count != std::ssize(all))
+      if (longer.operation->hidingScope == 0 || !values || !channel.carries(*values) ||
+          !all.insert(longer.label).second || count != std::ssize(all))
         continue;
       LabelOperation &hiding = *find_if(*store, [&](const LabelOperation &one) { return &one == longer.operation; });
-      hiding.wholeChannels.emplace_back(channel).label = name;
+      hiding.fullyListedChannels.emplace_back(channel).label = name;
       if (channel.buffer) {
         hiding.labels.push_back(name);
-        hiding.listed = LabelMatcher(model.labels, hiding.labels);
+        hiding.listedLabelMatcher = LabelMatcher(model.labels, hiding.labels);
       }
     }
   };
   for (const SystemLeaf &leaf : system.leaves)
-    if (leaf.component && system.scopes != 0)
+    if (leaf.component && system.hidingScopeCount != 0)
       for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
         widen(leaf, model.channels[number]);
 }
 
-/// Returns a predicate that is true for the label of a shared channel, `c`, and for its messages, such as `c.1`. It is false for other labels, even if they start with a shared channel's name.
-static std::function<bool(LabelId)> testOfSharedChannels(const Model &model) {
+/// Returns a predicate that is true for the label of a shared channel, `c`, and for its messages, such as `c.1`. It is
+/// false for other labels, even if they start with a shared channel's name.
+static std::function<bool(LabelId)> makeSharedChannelPredicate(const Model &model) {
   DenseSet<LabelId> isShared(model.unprefixed.begin(), model.unprefixed.end());
   // Maps each channel's label to the channel if it is shared, and otherwise to an empty optional.
   auto channels = std::make_shared<DenseMap<LabelId, std::optional<ChannelModel>>>();
@@ -242,11 +245,12 @@ static std::function<bool(LabelId)> testOfSharedChannels(const Model &model) {
 /// Returns a Prefix or Share operation without its labels, which the caller adds.
 LabelOperation SystemFlattener::prefixing(LabelOperation::Kind kind) {
   if (!isExemptFromPrefix && !model.unprefixed.empty())
-    isExemptFromPrefix = testOfSharedChannels(model);
+    isExemptFromPrefix = makeSharedChannelPredicate(model);
   return {.kind = kind, .isExemptFromPrefix = isExemptFromPrefix};
 }
 
-/// Splits `{a, b}::P` for one label: returns a copy of the leaf for each prefix, `{a}::P` and `{b}::P`. A `::` that applies after the label is hidden is not split.
+/// Splits `{a, b}::P` for one label: returns a copy of the leaf for each prefix, `{a}::P` and `{b}::P`. A `::` that
+/// applies after the label is hidden is not split.
 std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelId label) {
   LabelTable &labels = *model.labels;
   std::vector<SystemLeaf> copies{leaf};
@@ -264,7 +268,8 @@ std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelI
   return copies;
 }
 
-/// Adds one buffer leaf for each label that a buffered channel has in the system. The buffer gets the prefixes, relabellings and hidings of its first reader, or else of its first writer.
+/// Adds one buffer leaf for each label that a buffered channel has in the system. The buffer gets the prefixes,
+/// relabellings and hidings of its first reader, or else of its first writer.
 void SystemFlattener::addBuffers() {
   std::vector<SystemLeaf> buffers;
   std::set<LabelId> known;
@@ -285,9 +290,9 @@ void SystemFlattener::addBuffers() {
             continue;
           known.insert(names.begin(), names.end());
           leaf.prefix.clear();
-          traceLabelRenaming(input, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+          traceLabelRenaming(input, leaf, *model.labels, [&](ArrayRef<LabelId> labelAtLevel, size_t hiddenAt) {
             if (leaf.prefix.empty())
-              leaf.prefix = model.labels->path(way[hiddenAt]);
+              leaf.prefix = model.labels->path(labelAtLevel[hiddenAt]);
           });
           leaf.name = sourceName(leaf.prefix);
           if (!taken.insert(leaf.name).second)
@@ -295,7 +300,7 @@ void SystemFlattener::addBuffers() {
           leaf.component = buffer;
           leaf.definition = buffer->declaredName;
           leaf.arguments.clear();
-          if (!system.isAlone || readAndWriteBuffer(system.leaves, leaf, model))
+          if (!system.isDefinitionInIsolation || leavesReadAndWriteBuffer(system.leaves, leaf, model))
             buffers.push_back(std::move(leaf));
         }
       }
@@ -306,14 +311,14 @@ void SystemFlattener::addBuffers() {
 // Composites
 //===----------------------------------------------------------------------===//
 
-bool isComposedFirst(const CompositeModel &composite) {
+bool mustStayOneLeaf(const CompositeModel &composite) {
   const ModifierSet &m = composite.modifiers;
   return composite.prioritySet || m.minimal || m.deterministic || m.property || m.compose ||
          composite.control != ControlKind::None || !composite.deferredErrors.empty();
 }
 
-void reportEndless(const CompositeModel &composite, StringRef instance, const StringSet<> &around,
-                   DiagnosticEngine &diagnostics) {
+void reportEndlessNesting(const CompositeModel &composite, StringRef instance, const StringSet<> &around,
+                          DiagnosticEngine &diagnostics) {
   bool inItself = any_of(around.keys(), [&](StringRef outer) { return outer.split('(').first == composite.name.text; });
   diagnostics
       .error(composite.name.range, "'" + composite.name.text + "' " +
@@ -343,7 +348,7 @@ bool SystemFlattener::admitsComponents(const CompositeModel &definition) {
 bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value> arguments) {
   std::string instance = instanceName(definition.name.text, arguments, *model.labels);
   if (around.size() >= MaxInstanceDepth || !around.insert(instance).second) {
-    reportEndless(definition, instance, around, diagnostics);
+    reportEndlessNesting(definition, instance, around, diagnostics);
     return false;
   }
   if (analyzer && !admitsComponents(definition))
@@ -359,18 +364,19 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
   if (good && analyzer && arguments.empty() && !around.empty())
     analyzer->nestedComposites.insert(&definition);
   if (good && !around.empty())
-    apply(first, {.kind = LabelOperation::Kind::Enclose,
-                  .instance = instance,
+    apply(first, {.kind = LabelOperation::Kind::CompositeBoundary,
+                  .compositeInstanceName = instance,
                   .environment = {env.begin(), env.begin() + definition.parameters.size()}});
   return good;
 }
 
-/// Builds the label matcher of a hiding. An `@` additionally exposes the rendezvous channels of the library's primitives, because a primitive is a shared variable, and hiding must not separate the threads that use it.
+/// Builds the label matcher of a hiding. An `@` additionally exposes the rendezvous channels of the library's
+/// primitives, because a primitive is a shared variable, and hiding must not separate the threads that use it.
 void SystemFlattener::completeHiding(LabelOperation &hiding) const {
   for (const ChannelModel &channel : model.channels)
     if (hiding.kind == LabelOperation::Kind::Expose && isRendezvous(channel.type))
       hiding.labels.push_back(channel.label);
-  hiding.listed = LabelMatcher(model.labels, hiding.labels);
+  hiding.listedLabelMatcher = LabelMatcher(model.labels, hiding.labels);
 }
 
 bool SystemFlattener::hide(const CompositeModel &definition, const Environment &env, size_t first) {
@@ -380,7 +386,7 @@ bool SystemFlattener::hide(const CompositeModel &definition, const Environment &
   operation.kind = definition.hiding->expose ? LabelOperation::Kind::Expose : LabelOperation::Kind::Hide;
   if (!evaluator.expandSet(*definition.hiding->set, env, operation.labels))
     return false;
-  operation.scope = ++system.scopes;
+  operation.hidingScope = ++system.hidingScopeCount;
   completeHiding(operation);
   operation.environment.assign(env.begin(), env.end());
   apply(first, std::move(operation));
@@ -389,7 +395,7 @@ bool SystemFlattener::hide(const CompositeModel &definition, const Environment &
 
 void SystemFlattener::apply(size_t first, LabelOperation operation) {
   operation.composite = current;
-  operation.isRepeated = isRepeated;
+  operation.isInsideForall = isRepeated;
   const LabelOperation *shared = &store->emplace_back(std::move(operation));
   for (size_t i = first; i < system.leaves.size(); ++i)
     system.leaves[i].operations.push_back(shared);
@@ -429,7 +435,8 @@ bool SystemFlattener::countInstances(const CompositeBodyModel &forall, Environme
   });
 }
 
-/// Adds the leaves of a composite's body and applies its label operations from the inside out: one copy for each prefix (`a:`), then sharing (`{a, b}::`), then relabelling.
+/// Adds the leaves of a composite's body and applies its label operations from the inside out: one copy for each prefix
+/// (`a:`), then sharing (`{a, b}::`), then relabelling.
 bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &env) {
   size_t first = system.leaves.size();
   const LabelTable &labels = *model.labels;
@@ -500,7 +507,7 @@ bool SystemFlattener::reference(const CompositeBodyModel &content, const Environ
   }
   const ComponentModel *component = nullptr;
   if (content.target == DefinitionKind::Component) {
-    component = analyzer ? analyzer->componentInstance(content.name, arguments)
+    component = analyzer ? analyzer->findOrCompileComponent(content.name, arguments)
                          : model.findComponent(content.name.text, arguments);
     if (!component)
       return false;
@@ -569,7 +576,7 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
 }
 
 /// Describes what a channel carries, and its buffer, for a message.
-static std::string kindOf(const ChannelModel &channel, bool withRanges) {
+static std::string describeChannelType(const ChannelModel &channel, bool withRanges) {
   if (!channel.isOperation())
     return "values of type " + toString(withRanges || channel.buffer ? channel.type : channel.type.valueType()) +
            (channel.buffer ? " " + channel.buffer->name : "");
@@ -580,15 +587,17 @@ static std::string kindOf(const ChannelModel &channel, bool withRanges) {
          join(parameters, ", ") + ")";
 }
 
-/// Rejects renaming or hiding a single value, such as `c.1`, of a channel or an operation. A system with buffers, operations or shared variables supports that only for all values together. `reported` keeps each label from being reported twice.
-static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
-                          std::set<LabelId> &reported, DiagnosticEngine &diagnostics) {
+/// Rejects renaming or hiding a single value, such as `c.1`, of a channel or an operation. A system with buffers,
+/// operations or shared variables supports that only for all values together. `reported` keeps each label from being
+/// reported twice.
+static void refuseRenamedSingleValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
+                                      std::set<LabelId> &reported, DiagnosticEngine &diagnostics) {
   for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, labels))
-    if (LabelPath path = labels.path(longer.label); channel.valuesNamed(longer.parts)) {
+    if (LabelPath path = labels.path(longer.label); channel.valuesNamed(longer.suffix)) {
       if (reported.insert(longer.label).second)
         diagnostics.error(
             leaf.range,
-            "'" + sourceName(path) + "' is one value of '" + sourceName(path.drop_back(longer.parts.size())) +
+            "'" + sourceName(path) + "' is one value of '" + sourceName(path.drop_back(longer.suffix.size())) +
                 "'; a system with operations, buffers or shared variables renames and hides only all of them");
       return;
     }
@@ -622,21 +631,22 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
     auto add = [&](uint32_t number, bool reads) {
       const ChannelModel &channel = model.channels[number];
       if (system.hasProvidersOrBuffers)
-        checkNoValues(leaf, channel, *model.labels, reportedValues, diagnostics);
-      traceLabelRenaming(channel.label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+        refuseRenamedSingleValues(leaf, channel, *model.labels, reportedValues, diagnostics);
+      traceLabelRenaming(channel.label, leaf, *model.labels, [&](ArrayRef<LabelId> labelAtLevel, size_t hiddenAt) {
         for (size_t i = 0; i < hiddenAt; ++i)
-          if (leaf.operations[i]->kind == LabelOperation::Kind::Enclose &&
-              innerNames.try_emplace({way.back(), leaf.operations[i]}, way[i]).first->second != way[i])
-            apart.insert(way.back());
+          if (leaf.operations[i]->kind == LabelOperation::Kind::CompositeBoundary &&
+              innerNames.try_emplace({labelAtLevel.back(), leaf.operations[i]}, labelAtLevel[i]).first->second !=
+                  labelAtLevel[i])
+            apart.insert(labelAtLevel.back());
       });
       for (LabelId label : labelsInSystem(channel.label, leaf, *model.labels)) {
         const ChannelModel &first = *firstChannels.try_emplace(label, &channel).first->second;
-        if (kindOf(first, false) != kindOf(channel, false))
+        if (describeChannelType(first, false) != describeChannelType(channel, false))
           diagnostics
               .error(system.range, "in '" + system.name + "' the channels '" + first.name + "' and '" + channel.name +
                                        "' become one, and their types differ")
-              .note(first.range, "this one carries " + kindOf(first, true))
-              .note(channel.range, "and this one " + kindOf(channel, true));
+              .note(first.range, "this one carries " + describeChannelType(first, true))
+              .note(channel.range, "and this one " + describeChannelType(channel, true));
         if (!system.hasProvidersOrBuffers && model.labels->isTagged(label) && !channel.message)
           continue;
         ChannelUse &use = uses[label];
@@ -653,7 +663,8 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
   }
   for (const auto &[unwritten, input] : uses)
     for (auto output = uses.begin();
-         input.declared->buffer && input.writers.empty() && !system.isAlone && output != uses.end(); ++output)
+         input.declared->buffer && input.writers.empty() && !system.isDefinitionInIsolation && output != uses.end();
+         ++output)
       if (output->second.declared->buffer == input.declared->buffer && output->second.readers.empty()) {
         diagnostics
             .warning(Warning::OpenChannel, input.declared->range,

@@ -23,7 +23,7 @@ std::string instanceName(StringRef name, ArrayRef<Value> arguments, const LabelT
 
 /// Returns the name of a leaf with the prefixes of its first `levels` operations, outermost first. Unless `goesInside`
 /// is set, it stops at the first nested composite.
-static std::string spelledLeaf(const SystemLeaf &leaf, const LabelTable &labels, size_t levels, bool goesInside) {
+static std::string prefixedLeafName(const SystemLeaf &leaf, const LabelTable &labels, size_t levels, bool goesInside) {
   std::string name;
   for (const LabelOperation &operation : make_pointee_range(reverse(ArrayRef(leaf.operations).take_front(levels)))) {
     auto texts = map_range(operation.labels, [&](LabelId label) { return labels.text(label); });
@@ -31,81 +31,84 @@ static std::string spelledLeaf(const SystemLeaf &leaf, const LabelTable &labels,
       name += join(texts, "") + ":";
     else if (operation.kind == LabelOperation::Kind::Share)
       name += "{" + join(texts, ",") + "}::";
-    else if (operation.kind == LabelOperation::Kind::Enclose && !goesInside)
-      return name + operation.instance;
-    else if (operation.kind == LabelOperation::Kind::Enclose)
-      (name += operation.instance) += '.';
+    else if (operation.kind == LabelOperation::Kind::CompositeBoundary && !goesInside)
+      return name + operation.compositeInstanceName;
+    else if (operation.kind == LabelOperation::Kind::CompositeBoundary)
+      (name += operation.compositeInstanceName) += '.';
   }
   return name + instanceName(leaf.definition, leaf.arguments, labels);
 }
 
 std::string SystemLeaf::ltsaName(const LabelTable &labels) const {
-  return spelledLeaf(*this, labels, operations.size(), /*goesInside=*/true);
+  return prefixedLeafName(*this, labels, operations.size(), /*goesInside=*/true);
 }
 
 std::string SystemLeaf::operandName(const LabelTable &labels, size_t levels) const {
-  return spelledLeaf(*this, labels, levels, /*goesInside=*/false);
+  return prefixedLeafName(*this, labels, levels, /*goesInside=*/false);
 }
 
 /// Whether an operation leaves a label unchanged. A hidden label still gets prefixes, so that a trace shows its owner,
 /// but no other operation applies to it.
-static bool leavesAlone(const LabelOperation &operation, bool isHidden) {
-  return operation.kind == LabelOperation::Kind::Enclose ||
+static bool leavesLabelUnchanged(const LabelOperation &operation, bool isHidden) {
+  return operation.kind == LabelOperation::Kind::CompositeBoundary ||
          (isHidden && operation.kind != LabelOperation::Kind::Prefix);
 }
 
-static bool isListedBy(const LabelOperation &hiding, LabelId label, const LabelTable &labels) {
-  return hiding.listed.matches(label) || any_of(hiding.wholeChannels, [&](const ChannelModel &channel) {
+static bool isListedInHiding(const LabelOperation &hiding, LabelId label, const LabelTable &labels) {
+  return hiding.listedLabelMatcher.matches(label) ||
+         any_of(hiding.fullyListedChannels, [&](const ChannelModel &channel) {
            return label == channel.label ||
                   (labels.covers(channel.label, label) && channel.messageNamed(labels.after(channel.label, label)));
          });
 }
 
-static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, LabelId label, LabelTable &labels) {
+static SmallVector<LabelId, 2> labelsAfterOperation(const LabelOperation &operation, LabelId label,
+                                                    LabelTable &labels) {
   using Kind = LabelOperation::Kind;
   SmallVector<LabelId, 2> images;
   if (operation.kind == Kind::Relabel)
     operation.relabelling.apply(label, images);
   else if (operation.isExemptFromPrefix && operation.isExemptFromPrefix(label))
     return {label};
-  else if (operation.scope == 0)
+  else if (operation.hidingScope == 0)
     for (LabelId prefix : operation.labels)
       images.push_back(labels.prefixed(labels.path(prefix), label));
-  else if (isListedBy(operation, label, labels) == (operation.kind == Kind::Expose))
+  else if (isListedInHiding(operation, label, labels) == (operation.kind == Kind::Expose))
     images.push_back(label);
   else
-    images.push_back(labels.scoped(label, operation.scope));
+    images.push_back(labels.scoped(label, operation.hidingScope));
   return images;
 }
 
 void traceLabelRenaming(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
                         function_ref<void(ArrayRef<LabelId>, size_t)> visit) {
   size_t count = leaf.operations.size();
-  SmallVector<LabelId, 8> way(count + 1);
+  SmallVector<LabelId, 8> labelAtLevel(count + 1);
   SmallVector<std::tuple<size_t, LabelId, size_t>, 4> pending{{0, label, count}};
   while (!pending.empty()) {
     auto [level, name, hiddenAt] = pending.pop_back_val();
-    way[level] = name;
-    while (level < count && leavesAlone(*leaf.operations[level], hiddenAt < level))
-      way[++level] = name;
+    labelAtLevel[level] = name;
+    while (level < count && leavesLabelUnchanged(*leaf.operations[level], hiddenAt < level))
+      labelAtLevel[++level] = name;
     if (level == count) {
-      visit(way, hiddenAt);
+      visit(labelAtLevel, hiddenAt);
       continue;
     }
     const LabelOperation &operation = *leaf.operations[level];
-    SmallVector<LabelId, 2> images = imagesUnder(operation, name, labels);
+    SmallVector<LabelId, 2> images = labelsAfterOperation(operation, name, labels);
     for (LabelId image : reverse(images))
-      pending.emplace_back(level + 1, image, operation.scope != 0 && image != name ? level : hiddenAt);
+      pending.emplace_back(level + 1, image, operation.hidingScope != 0 && image != name ? level : hiddenAt);
   }
 }
 
 std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels) {
   SmallSetVector<LabelId, 4> images;
-  traceLabelRenaming(label, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { images.insert(way.back()); });
+  traceLabelRenaming(label, leaf, labels,
+                     [&](ArrayRef<LabelId> labelAtLevel, size_t) { images.insert(labelAtLevel.back()); });
   return {images.begin(), images.end()};
 }
 
-bool isDeclaredClearing(LabelId action, const Model &model) {
+bool isBufferClearAction(LabelId action, const Model &model) {
   LabelPath owner = model.labels->path(action).drop_back();
   std::optional<LabelId> name = owner.empty() ? std::nullopt : model.labels->find(owner);
   std::optional<uint32_t> channel = name ? model.findChannel(*name) : std::nullopt;
@@ -113,20 +116,22 @@ bool isDeclaredClearing(LabelId action, const Model &model) {
   return buffer && buffer->alphabet.front() == action;
 }
 
-bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels) {
-  if (!leaf.component || !isDeclaredClearing(action, model))
+bool clearsBufferAfterRenaming(LabelId action, LabelId label, const SystemLeaf &leaf, const Model &model,
+                               size_t levels) {
+  if (!leaf.component || !isBufferClearAction(action, model))
     return false;
   LabelTable &labels = *model.labels;
   LabelId input = labels.intern(labels.path(action).drop_back());
   LabelPath verb = labels.after(input, action);
   bool isFound = false;
-  traceLabelRenaming(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
-    if (way[std::min(levels, way.size() - 1)] != label)
+  traceLabelRenaming(action, leaf, labels, [&](ArrayRef<LabelId> labelAtLevel, size_t hiddenAt) {
+    if (labelAtLevel[std::min(levels, labelAtLevel.size() - 1)] != label)
       return;
-    traceLabelRenaming(input, leaf, labels, [&](ArrayRef<LabelId> wayOfInput, size_t inputHiddenAt) {
-      // Once the `clear` action or its channel is hidden, later renaming cannot separate the two. So compare them at the first hiding.
+    traceLabelRenaming(input, leaf, labels, [&](ArrayRef<LabelId> inputLabelAtLevel, size_t inputHiddenAt) {
+      // Once the `clear` action or its channel is hidden, later renaming cannot separate the two. So compare them at
+      // the first hiding.
       size_t level = std::min({levels, hiddenAt, inputHiddenAt});
-      isFound |= labels.path(way[level]).equals(joinedPath(labels.path(wayOfInput[level]), verb));
+      isFound |= labels.path(labelAtLevel[level]).equals(joinedPath(labels.path(inputLabelAtLevel[level]), verb));
     });
   });
   return isFound;
@@ -134,11 +139,11 @@ bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Mod
 
 std::vector<ExtendedLabel> extendedLabelsOf(LabelId action, const SystemLeaf &leaf, LabelTable &labels) {
   std::vector<ExtendedLabel> found;
-  traceLabelRenaming(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
-    for (auto [operation, name] : zip(leaf.operations, way)) {
-      if (is_contained(map_range(operation->wholeChannels, std::mem_fn(&ChannelModel::label)), name))
+  traceLabelRenaming(action, leaf, labels, [&](ArrayRef<LabelId> labelAtLevel, size_t) {
+    for (auto [operation, name] : zip(leaf.operations, labelAtLevel)) {
+      if (is_contained(map_range(operation->fullyListedChannels, std::mem_fn(&ChannelModel::label)), name))
         continue;
-      std::vector<LabelId> listed = operation->scope != 0 ? operation->labels : std::vector<LabelId>();
+      std::vector<LabelId> listed = operation->hidingScope != 0 ? operation->labels : std::vector<LabelId>();
       append_range(listed, make_first_range(operation->oldToNew));
       for (LabelId label : listed)
         if (label != name && labels.covers(name, label))

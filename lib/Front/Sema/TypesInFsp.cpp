@@ -1,6 +1,8 @@
 //===- TypesInFsp.cpp - Typed constants in the expressions of FSP ---------===//
 //
-// FSP's evaluator has no types: `/` rounds a real, bits do not wrap around, and a member of an `enum` equals no number. It also evaluates some expressions in components, and its result must not silently differ from that of typed code. Where it would, a guard is evaluated as typed code instead, and an index or an argument is rejected.
+// FSP's evaluator has no types: `/` rounds a real, bits do not wrap around, and a member of an `enum` equals no number.
+// It also evaluates some expressions in components, and its result must not silently differ from that of typed code.
+// Where it would, a guard is evaluated as typed code instead, and an index or an argument is rejected.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +17,7 @@ namespace {
 /// Finds an operator whose result depends on types, which FSP's evaluator ignores.
 class TypedOperandFinder {
 public:
-  enum class Kind { Unknown, Number, Member, Bits, Real };
+  enum class Kind { Unknown, Number, EnumMember, Bits, Real };
 
   explicit TypedOperandFinder(const Analyzer &analyzer) : analyzer(analyzer) {}
 
@@ -26,7 +28,7 @@ public:
       variables.push_back(kindOf(hasValue ? analyzer.environment[slot] : variable.example));
     }
     kindOf(e, variables);
-    return found;
+    return firstTypeDependentOperator;
   }
 
 private:
@@ -34,8 +36,9 @@ private:
     if (!value || value->isNumber())
       return value ? Kind::Number : Kind::Unknown;
     // Each member of an `enum` is a constant that has its own name as its value.
-    const Analyzer::Entry *member = analyzer.lookup(analyzer.constants, analyzer.model->labels->text(value->label()));
-    return member && member->constant == *value ? Kind::Member : Kind::Unknown;
+    const Analyzer::Entry *member =
+        analyzer.lookupVisible(analyzer.constants, analyzer.model->labels->text(value->label()));
+    return member && member->fspValue == *value ? Kind::EnumMember : Kind::Unknown;
   }
 
   Kind kindOf(const Expression &e, ArrayRef<Kind> variables) {
@@ -70,9 +73,9 @@ private:
     bool isEquality = e.op == ExprOp::Equal || e.op == ExprOp::NotEqual;
     bool mayWrap =
         is_contained({ExprOp::Minus, ExprOp::Add, ExprOp::Subtract, ExprOp::Multiply, ExprOp::ShiftLeft}, e.op);
-    if (!found && ((isEquality && has(Kind::Member) && a != b && !has(Kind::Unknown)) ||
-                   (e.op == ExprOp::Divide && has(Kind::Real)) || (mayWrap && has(Kind::Bits))))
-      found = &e;
+    if (!firstTypeDependentOperator && ((isEquality && has(Kind::EnumMember) && a != b && !has(Kind::Unknown)) ||
+                                        (e.op == ExprOp::Divide && has(Kind::Real)) || (mayWrap && has(Kind::Bits))))
+      firstTypeDependentOperator = &e;
     bool isTruth = isEquality || is_contained({ExprOp::Not, ExprOp::Or, ExprOp::And, ExprOp::Less, ExprOp::LessEqual,
                                                ExprOp::Greater, ExprOp::GreaterEqual},
                                               e.op);
@@ -80,12 +83,12 @@ private:
   }
 
   const Analyzer &analyzer;
-  const Expression *found = nullptr;
+  const Expression *firstTypeDependentOperator = nullptr;
 };
 
 } // namespace
 
-static bool usesVariableFrom(size_t first, const ast::Expr &e, const Scope &scope) {
+static bool usesVariableFromSlot(size_t first, const ast::Expr &e, const Scope &scope) {
   return anySubexpression(e, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
@@ -96,8 +99,8 @@ static bool usesVariableFrom(size_t first, const ast::Expr &e, const Scope &scop
 static bool namesTypedConstant(const ast::Expr &e, const Analyzer &analyzer) {
   return anySubexpression(e, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
-    const Analyzer::Entry *constant = name ? analyzer.lookup(analyzer.constants, name->name) : nullptr;
-    return constant && constant->isExact;
+    const Analyzer::Entry *constant = name ? analyzer.lookupVisible(analyzer.constants, name->name) : nullptr;
+    return constant && constant->hasExactArithmetic;
   });
 }
 
@@ -114,11 +117,11 @@ bool Analyzer::refusesTypedOperand(const Expression &e, size_t known) {
   return found != nullptr;
 }
 
-bool Analyzer::refusesDifferentValue(const ast::Expr &e, const Expression &resolved, size_t known) {
+bool Analyzer::refusesIfFspValueDiffers(const ast::Expr &e, const Expression &resolved, size_t known) {
   bool hasTypedOperand = TypedOperandFinder(*this).find(resolved, known) != nullptr;
   if (!hasTypedOperand && !namesTypedConstant(e, *this))
     return false;
-  if (usesVariableFrom(known, e, scope))
+  if (usesVariableFromSlot(known, e, scope))
     return refusesTypedOperand(resolved, known);
   Environment values = environment;
   values.resize(std::max<size_t>(values.size(), scope.slotCount()));
@@ -127,19 +130,19 @@ bool Analyzer::refusesDifferentValue(const ast::Expr &e, const Expression &resol
   diagnostics.takeSince(mark);
   if (!hasTypedOperand)
     return plain && !evaluator.evaluateExactly(resolved, values);
-  ir::ExprRef data = plain ? computedAsData(e, DataType()) : nullptr;
+  ir::ExprRef data = plain ? evaluateAsComponentCode(e, DataType()) : nullptr;
   return !(data && data->constant->front() == Rational(DynamicAPInt(*plain))) && refusesTypedOperand(resolved, known);
 }
 
-bool Analyzer::refusesDifferentLabel(const ast::LabelElement &label, const LabelPattern &pattern, size_t known) {
+bool Analyzer::refusesIfFspLabelDiffers(const ast::LabelElement &label, const LabelPattern &pattern, size_t known) {
   for (auto [written, part] : zip(label.parts, pattern.parts))
     if (isSingleIndex(written) && part.index.kind == IndexPattern::Kind::Expression &&
-        refusesDifferentValue(*written.index.low, *part.index.low, known))
+        refusesIfFspValueDiffers(*written.index.low, *part.index.low, known))
       return true;
   return false;
 }
 
-std::optional<Rational> Analyzer::exactNumber(const ast::Expr &e) {
+std::optional<Rational> Analyzer::evaluateExactNumber(const ast::Expr &e) {
   auto asInFsp = [&]() -> std::optional<int32_t> {
     unsigned errors = diagnostics.errorCount();
     const Expression *resolved = resolve(e);
@@ -156,7 +159,7 @@ std::optional<Rational> Analyzer::exactNumber(const ast::Expr &e) {
   std::optional<int32_t> number = asInFsp();
   if (!number) {
     diagnostics.takeSince(mark);
-    if (ir::ExprRef data = computedAsData(e, DataType()))
+    if (ir::ExprRef data = evaluateAsComponentCode(e, DataType()))
       return data->constant->front();
     number = asInFsp();
   }

@@ -1,6 +1,7 @@
 //===- UnusedCode.cpp - The check of code that the model never uses -------===//
 //
-// A file-level function is type-checked only when it is called, and an action of an automaton only when the values of indices and guards lead to it. The remaining code is checked here, once. An error in that code is only a remark.
+// A file-level function is type-checked only when it is called, and an action of an automaton only when the values of
+// indices and guards lead to it. The remaining code is checked here, once. An error in that code is only a remark.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,15 +20,17 @@ namespace tenon {
 
 namespace {
 
-/// Type-checks code that the model never uses. The code is checked as a part of a component if `checksAsComponent` is set, and otherwise as a condition.
-class UnusedUnit final : public UnitChecker {
+/// Type-checks code that the model never uses. The code is checked as a part of a component if `checksAsComponent` is
+/// set, and otherwise as a condition.
+class UnusedCodeChecker final : public UnitChecker {
 public:
-  UnusedUnit(Analyzer &copy, const Analyzer &original, const ast::Definition &definition, bool hasPorts)
-      : UnitChecker(copy, copy.diagnostics), original(original), definition(definition), hasPorts(hasPorts) {}
+  UnusedCodeChecker(Analyzer &copy, const Analyzer &original, const ast::Definition &definition, bool hasPorts)
+      : UnitChecker(copy, copy.diagnostics), originalAnalyzer(original), definition(definition),
+        checksAsComponent(hasPorts) {}
 
   void run() {
     if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition)) {
-      check(*global->function, {}, values.checkContext);
+      checkCalledFunction(*global->function, {}, exprChecker.checkContext);
       return;
     }
     const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
@@ -36,7 +39,7 @@ public:
       if (const auto *function = node.as<ast::FunctionStatement>(); function && !function->isOperation)
         functions[function->name.name] = function;
       else if (const auto *local = node.as<ast::LocalProcess>())
-        states.insert(local->name.name);
+        localProcessNames.insert(local->name.name);
     });
     ast::forEachChild(&definition, [&](ast::Node node) {
       if (const auto *declare = node.as<ast::DeclareStatement>())
@@ -52,15 +55,16 @@ public:
     return variables.contains(name) ? &variables.at(name) : nullptr;
   }
   const ast::FunctionStatement *ownFunction(StringRef name) const override { return functions.lookup(name); }
-  ComponentPorts *ports() override { return hasPorts ? &ownPorts : nullptr; }
+  ComponentPorts *ports() override { return checksAsComponent ? &ownPorts : nullptr; }
 
-  ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &) override {
-    const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
-    return variable ? use(variable, name.range) : nullptr;
+  ir::ExprRef useSharedVariable(const ast::Identifier &name, const CheckContext &) override {
+    const ir::VariableRef &variable = analyzer.sharedDeclarations->at(name.name).variable;
+    return variable ? variableExpr(variable, name.range) : nullptr;
   }
 
-  /// Unused code belongs to no system, so a path such as `Client.x` cannot be resolved. Reports only the paths that are wrong in every system.
-  ir::ExprRef valueInComponent(const ast::PathExpr &path, ExprChecker &checker) override {
+  /// Unused code belongs to no system, so a path such as `Client.x` cannot be resolved. Reports only the paths that are
+  /// wrong in every system.
+  ir::ExprRef checkPathIntoComponent(const ast::PathExpr &path, ExprChecker &checker) override {
     if (analyzer.hasUnsharedBuffer(path.root.name))
       return nullptr;
     if (isa<ast::ComponentDefinition>(definition) || all_of(path.steps, std::mem_fn(&ast::PathStep::index)))
@@ -69,7 +73,7 @@ public:
   }
 
   void refuseStoreIntoComponent(SMRange where, StringRef owner) override {
-    reportUnknown({owner, where}, "variable", values, {});
+    reportUnknown({owner, where}, "variable", exprChecker, {});
   }
 
   void reportUnknown(const ast::Identifier &name, StringRef what, const ExprChecker &,
@@ -84,7 +88,7 @@ public:
 private:
   void reportMissing(const ast::Identifier &name, StringRef what, WordUse use) {
     Diagnostic &error = diagnostics.error(name.range, "no " + what + " named '" + name.name + "'");
-    if (StringRef advice = foreignAdvice(use, name.name); !advice.empty())
+    if (StringRef advice = adviceForForeignWord(use, name.name); !advice.empty())
       error.note(advice);
   }
 
@@ -95,9 +99,9 @@ private:
 
   /// A file-level function sees the parameters of all components, since any of them might call it.
   void declareParameters(const ast::FunctionStatement &function) override {
-    if (!analyzer.functionOrders.contains(&function))
+    if (!analyzer.sourceOrderOfFunction.contains(&function))
       return bindParameters(cast<ast::ComponentDefinition>(definition).parameters);
-    for (const auto &caller : original.componentDefinitions)
+    for (const auto &caller : originalAnalyzer.componentDefinitions)
       for (const ast::Parameter &parameter : caller.second->parameters)
         if (Slot slot;
             !analyzer.constants.contains(parameter.name.name) && !analyzer.scope.find(parameter.name.name, slot))
@@ -106,7 +110,7 @@ private:
 
   void declareOwnVariable(const ast::Declaration &declaration) {
     for (const ast::Declarator &item : declaration.items) {
-      std::optional<DataType> type = StatementChecker(values).declaredType(declaration, item);
+      std::optional<DataType> type = StatementChecker(exprChecker).declaredType(declaration, item);
       variables[item.name.name] = {
           item.name, type ? ir::newVariable(item.name.name, *type, ir::Storage::Own, item.name.range) : nullptr};
     }
@@ -114,11 +118,11 @@ private:
 
   /// Binds the variables of a label to their first values, and returns the resulting label. An empty range is no error
   /// here, since it may be the reason why the code is unused.
-  std::optional<LabelId> firstOf(const ast::LabelElement &label) {
+  std::optional<LabelId> bindFirstLabel(const ast::LabelElement &label) {
     const LabelPattern *pattern = analyzer.resolve(label);
     analyzer.environment.resize(analyzer.scope.slotCount());
     std::optional<LabelId> first;
-    values.attempt([&] {
+    exprChecker.checkTentatively([&] {
       analyzer.evaluator.expand(*pattern, analyzer.environment, [&](LabelId one) {
         first = one;
         return false;
@@ -128,44 +132,47 @@ private:
   }
 
   void checkValue(const ast::Expr &e) {
-    if (anySubexpression(e, [&](const ast::Expr &part) { return values.isData(part); }))
-      values.check(e);
+    if (anySubexpression(e, [&](const ast::Expr &part) { return exprChecker.isDataExpression(part); }))
+      exprChecker.check(e);
     else
       analyzer.resolve(e);
   }
 
   void checkAction(const ast::Action &action) {
-    StatementChecker statements(values, /*isInAutomaton=*/true);
+    StatementChecker statements(exprChecker, /*isInAutomaton=*/true);
     if (action.statement)
-      statements.nested(*action.statement);
+      statements.checkInNewScope(*action.statement);
     if (!action.label)
       return;
     ArrayRef<ast::LabelPart> parts = action.label->parts;
     ast::SimpleStatement step = asSimpleStatement(action);
-    bool hasData = action.kind == ast::Action::Kind::Assign || values.isQueue(parts.front().name) ||
-                   any_of(parts, [&](const ast::LabelPart &part) { return values.isDataIndex(part); });
-    if (parts.size() == 1 && values.isDataIndex(parts.front()))
-      values.condition(*parts.front().index.low, "a constraint");
-    else if (hasPorts && hasData &&
+    bool hasData = action.kind == ast::Action::Kind::Assign || exprChecker.isSharedChannel(parts.front().name) ||
+                   any_of(parts, [&](const ast::LabelPart &part) { return exprChecker.isDataIndex(part); });
+    if (parts.size() == 1 && exprChecker.isDataIndex(parts.front()))
+      exprChecker.checkAsCondition(*parts.front().index.low, "a constraint");
+    else if (checksAsComponent && hasData &&
              none_of(parts, [](const ast::LabelPart &part) { return part.index.variable.has_value(); }))
-      statements.step(step, step.range);
-    else if (std::optional<LabelId> label = firstOf(*action.label); label && (action.place || action.value))
-      statements.communication(step, std::make_shared<const ir::Name>(ir::Name{{{{*label}}}, action.label->range}));
+      statements.checkSimpleStatement(step, step.range);
+    else if (std::optional<LabelId> label = bindFirstLabel(*action.label); label && (action.place || action.value))
+      statements.checkSendOrReceive(step,
+                                    std::make_shared<const ir::Name>(ir::Name{{{{*label}}}, action.label->range}));
   }
 
-  /// Checks the children of a node. Actions that the model does use are checked again without diagnostics, only to declare their index variables.
+  /// Checks the children of a node. Actions that the model does use are checked again without diagnostics, only to
+  /// declare their index variables.
   void visit(ast::Node node) {
     Scope::ScopeGuard region(analyzer.scope);
-    if (const auto *reference = node.as<ast::ReferenceBody>();
-        reference && !isReserved(reference->target.name) && !states.contains(reference->target.name))
-      reportUnknown(reference->target, "local process", values, {});
+    if (const auto *reference = node.as<ast::ReferenceBody>(); reference &&
+                                                               !isReservedProcessName(reference->target.name) &&
+                                                               !localProcessNames.contains(reference->target.name))
+      reportUnknown(reference->target, "local process", exprChecker, {});
     forEachChild(node, [&](ast::Node child) {
-      if (const auto *action = child.as<ast::Action>(); action && original.reached.contains(action))
-        values.attempt([&] { checkAction(*action); });
+      if (const auto *action = child.as<ast::Action>(); action && originalAnalyzer.checkedSyntaxNodes.contains(action))
+        exprChecker.checkTentatively([&] { checkAction(*action); });
       else if (action)
         checkAction(*action);
       else if (const auto *index = child.as<ast::IndexSpec>())
-        firstOf({index->range, ast::LabelPart{ast::LabelPart::Kind::Index, index->range, {}, nullptr, *index}});
+        bindFirstLabel({index->range, ast::LabelPart{ast::LabelPart::Kind::Index, index->range, {}, nullptr, *index}});
       else if (const auto *e = child.as<ast::Expr>())
         checkValue(*e);
       else
@@ -173,15 +180,16 @@ private:
     });
   }
 
-  const Analyzer &original;
+  const Analyzer &originalAnalyzer;
   const ast::Definition &definition;
-  bool hasPorts;
-  ComponentModel dropped;
-  ComponentPorts ownPorts{analyzer, dropped};
-  ExprChecker values{*this, {.defersFailures = true, .isUnused = true, .lacksCaller = true}};
+  bool checksAsComponent;
+  ComponentModel scratchComponent;
+  ComponentPorts ownPorts{analyzer, scratchComponent};
+  ExprChecker exprChecker{*this,
+                          {.defersFailuresToRunTime = true, .isResultDiscarded = true, .isCheckedWithoutCaller = true}};
   StringMap<DataSymbol> variables;
   StringMap<const ast::FunctionStatement *> functions;
-  StringSet<> states;
+  StringSet<> localProcessNames;
 };
 
 } // namespace
@@ -192,19 +200,19 @@ static bool hasUnusedCode(const ast::Definition &definition, const Analyzer &ana
   if (!analyzer.options.meanings && analyzer.isInLibrary(definition.range))
     return false;
   if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition))
-    return !global->function->isOperation && !analyzer.reached.contains(global->function);
+    return !global->function->isOperation && !analyzer.checkedSyntaxNodes.contains(global->function);
   bool isFound = false;
   if (isa<ast::ComponentDefinition>(definition) ||
       analyzer.observerDefinitions.lookup(definition.name.name) == &definition)
     ast::walk(&definition, [&](ast::Node node) {
       const auto *action = node.as<ast::Action>();
-      isFound |= node.is<ast::IfBody>() || (action && !analyzer.reached.contains(action));
+      isFound |= node.is<ast::IfBody>() || (action && !analyzer.checkedSyntaxNodes.contains(action));
       return node.is<ast::Definition, ast::LocalProcess, ast::ProcessBody, ast::Alternative>();
     });
   return isFound;
 }
 
-static void remarkOnCallersNames(const ast::Definition &function, Analyzer &analyzer) {
+static void remarkOnUsesOfCallerParameters(const ast::Definition &function, Analyzer &analyzer) {
   ast::walk(&function, [&](ast::Node node) {
     const auto *name = node.as<ast::NameExpr>();
     auto hasIt = [&](const auto &component) {
@@ -225,8 +233,8 @@ static void remarkOnCallersNames(const ast::Definition &function, Analyzer &anal
 
 /// Returns the errors in unused code. Works on a copy of the analyzer, so that this code adds no labels or operations
 /// to the model.
-static std::vector<Diagnostic> mistakesInUnused(ArrayRef<const ast::Definition *> definitions,
-                                                const Analyzer &original) {
+static std::vector<Diagnostic> findErrorsInUnusedCode(ArrayRef<const ast::Definition *> definitions,
+                                                      const Analyzer &original) {
   SemaOptions options = original.options;
   options.labels = std::make_shared<LabelTable>();
   for (LabelId label = 1; label < original.model->labels->size(); ++label)
@@ -235,19 +243,20 @@ static std::vector<Diagnostic> mistakesInUnused(ArrayRef<const ast::Definition *
   Analyzer copy(options, found, original.declarations);
   copy.model->channels = original.model->channels;
   copy.model->unprefixed = original.model->unprefixed;
-  copy.channelNumbers = original.channelNumbers;
-  copy.operations = original.operations;
+  copy.channelIndexOfLabel = original.channelIndexOfLabel;
+  copy.operationSignatures = original.operationSignatures;
   copy.componentDefinitions = original.componentDefinitions;
-  copy.orders = original.orders;
-  copy.maxWaiters = original.maxWaiters;
-  copy.libraryBuffers = original.libraryBuffers;
+  copy.sourceOrderOfDefinition = original.sourceOrderOfDefinition;
+  copy.condWaiterSlots = original.condWaiterSlots;
+  copy.librarySourceBufferIds = original.librarySourceBufferIds;
   auto check = [&](const ast::Definition &definition, bool hasPorts) {
     copy.scope = Scope();
     copy.environment.clear();
-    copy.order = isa<ast::FunctionDefinition>(definition) ? SIZE_MAX : original.orders.lookup(&definition);
-    UnusedUnit(copy, original, definition, hasPorts).run();
-    append_range(copy.unusedMistakes, found.takeSince(0));
-    return std::exchange(copy.unusedMistakes, {});
+    copy.currentSourceOrder =
+        isa<ast::FunctionDefinition>(definition) ? SIZE_MAX : original.sourceOrderOfDefinition.lookup(&definition);
+    UnusedCodeChecker(copy, original, definition, hasPorts).run();
+    append_range(copy.errorsInUnusedCode, found.takeSince(0));
+    return std::exchange(copy.errorsInUnusedCode, {});
   };
   std::vector<Diagnostic> mistakes;
   for (const ast::Definition *definition : definitions)
@@ -264,11 +273,11 @@ void Analyzer::checkUnusedCode(ArrayRef<const ast::Definition *> definitions) {
     if (hasUnusedCode(*definition, *this))
       unused.push_back(definition);
     if (isa<ast::FunctionDefinition>(definition))
-      remarkOnCallersNames(*definition, *this);
+      remarkOnUsesOfCallerParameters(*definition, *this);
   }
   if (!unused.empty())
-    append_range(unusedMistakes, mistakesInUnused(unused, *this));
-  for (const Diagnostic &mistake : unusedMistakes)
+    append_range(errorsInUnusedCode, findErrorsInUnusedCode(unused, *this));
+  for (const Diagnostic &mistake : errorsInUnusedCode)
     if (mistake.severity == Severity::Error && !isInLibrary(mistake.range))
       diagnostics.remark(Warning::UnknownName, mistake.range, mistake.message)
           .note("this is no error only because the code is never used, at least with the present constants");

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static bool isOfPlainFsp(const ast::Definition &definition, Analyzer &analyzer) {
+static bool isPlainFspDefinition(const ast::Definition &definition, Analyzer &analyzer) {
   if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition))
     return !analyzer.isObserver(*process);
   if (isa<ast::CompositeDefinition>(definition))
@@ -20,17 +20,17 @@ static bool isOfPlainFsp(const ast::Definition &definition, Analyzer &analyzer) 
   return isa<ast::ProgressDefinition, ast::MenuDefinition, ast::AnimationDefinition, ast::SpecDefinition>(definition);
 }
 
-void refuseWrappedNumbers(ArrayRef<const ast::Definition *> definitions, Analyzer &analyzer) {
-  if (analyzer.wraps.empty() || analyzer.componentDefinitions.empty())
+void refuseFspOverflows(ArrayRef<const ast::Definition *> definitions, Analyzer &analyzer) {
+  if (analyzer.overflowSourceRanges.empty() || analyzer.componentDefinitions.empty())
     return;
   std::vector<const ast::Definition *> candidates;
   copy_if(definitions, std::back_inserter(candidates),
-          [&](const ast::Definition *definition) { return !isOfPlainFsp(*definition, analyzer); });
+          [&](const ast::Definition *definition) { return !isPlainFspDefinition(*definition, analyzer); });
   auto usesValues = [](const ast::Definition &definition) {
     return !isa<ast::ConstDefinition, ast::RangeDefinition, ast::SetDefinition, ast::MacroDefinition>(definition);
   };
   for (const ast::Definition *definition : neededDefinitions(candidates, usesValues))
-    for (SMRange wrap : analyzer.wraps)
+    for (SMRange wrap : analyzer.overflowSourceRanges)
       if (definition->range.Start.getPointer() <= wrap.Start.getPointer() &&
           wrap.End.getPointer() <= definition->range.End.getPointer())
         analyzer.diagnostics

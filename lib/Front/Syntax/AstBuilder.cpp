@@ -18,7 +18,7 @@ AstBuilder::Definitions AstBuilder::definitions(P::DefinitionContext *rule) {
   dialect = Dialect::Fsp;
   Definitions all = rule->typedConstDef ? typedConstants(rule->typedConstDef)
                     : rule->typeDef     ? typeDefinitions(rule->typeDef)
-                                        : Definitions{bareDefinition(rule)};
+                                        : Definitions{singleDefinition(rule)};
   for (auto [position, one] : llvm::enumerate(all)) {
     one->given = rule->given != nullptr;
     one->hasSemicolon = rule->ending != nullptr;
@@ -29,7 +29,7 @@ AstBuilder::Definitions AstBuilder::definitions(P::DefinitionContext *rule) {
   return all;
 }
 
-Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
+Definition *AstBuilder::singleDefinition(P::DefinitionContext *rule) {
   if (rule->modelDef)
     return modelDefinition(rule->modelDef);
   if (rule->constDef)
@@ -101,7 +101,7 @@ Definition *AstBuilder::rangeDefinition(P::RangeDefinitionContext *rule) {
 }
 
 Definition *AstBuilder::setDefinition(P::SetDefinitionContext *rule) {
-  return context.create<SetDefinition>(range(rule), identifier(rule->name), braces(rule->value));
+  return context.create<SetDefinition>(range(rule), identifier(rule->name), bracedLabelSet(rule->value));
 }
 
 Definition *AstBuilder::modelDefinition(P::ModelDefinitionContext *rule) {
@@ -195,7 +195,7 @@ static GoalDefinition::GoalKind goalKindOf(size_t word) {
   }
 }
 
-void AstBuilder::reachTarget(P::ReachTargetContext *rule, GoalDefinition &goal) {
+void AstBuilder::setReachTarget(P::ReachTargetContext *rule, GoalDefinition &goal) {
   if (rule->condition) {
     dialect = Dialect::Property;
     goal.condition = expr(rule->condition);
@@ -231,7 +231,7 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
       range(rule), goalKindOf(token(rule->relation ? rule->relation : rule->start).type));
   definition->asksForAll = rule->relation && token(rule->relation).isImplied;
   if (rule->wanted)
-    reachTarget(rule->wanted, *definition);
+    setReachTarget(rule->wanted, *definition);
   if (rule->fairness) {
     Identifier word = definition->fairness.emplace(identifier(rule->fairness));
     if (word.name != "weak" && word.name != "on" && word.name != "off")
@@ -245,7 +245,7 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
   definition->assumptions = contractClauses(*rule, TokenType::Assumes);
   definition->guarantees = contractClauses(*rule, TokenType::Guarantees);
   definition->followed = contractClauses(*rule, TokenType::Follows);
-  mapping(rule, *definition);
+  setRefinementMapping(rule, *definition);
   if (rule->system)
     definition->system = identifier(rule->system);
   if (rule->property)
@@ -260,8 +260,8 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
     definition->every = identifier(rule->sizeName);
   if (rule->leastSize) {
     llvm::SaveAndRestore<Dialect> small(dialect, Dialect::Fsp);
-    definition->everyFrom = integer(rule->leastSize);
-    definition->everyTo = rule->lastSize ? integer(rule->lastSize) : nullptr;
+    definition->everyFrom = integerLiteral(rule->leastSize);
+    definition->everyTo = rule->lastSize ? integerLiteral(rule->lastSize) : nullptr;
   }
   if (rule->expectation)
     definition->expectation = token(rule->expectation).type == TokenType::Holds ? GoalDefinition::Expectation::Holds
@@ -280,7 +280,7 @@ llvm::ArrayRef<Parameter> AstBuilder::parameters(P::ParametersContext *rule) {
   return context.copy(result);
 }
 
-std::optional<HidingClause> AstBuilder::hiding(P::HidingContext *rule) {
+std::optional<HidingClause> AstBuilder::hidingClause(P::HidingContext *rule) {
   if (!rule)
     return std::nullopt;
   return HidingClause{range(rule), token(rule->kind).type == TokenType::At, set(rule->labels)};
@@ -293,7 +293,7 @@ std::optional<HidingClause> AstBuilder::hiding(P::HidingContext *rule) {
 AstBuilder::DepthScope::DepthScope(AstBuilder &owner, size_t by, const antlr4::Token *where)
     : builder(owner), levels(by) {
   builder.depth += levels;
-  if (exceeded() && !builder.depthReported) {
+  if (exceedsDepthLimit() && !builder.depthReported) {
     builder.depthReported = true;
     builder.diagnostics
         .error(builder.range(where), "this expression has too many levels of operators (the limit is " +
@@ -302,7 +302,7 @@ AstBuilder::DepthScope::DepthScope(AstBuilder &owner, size_t by, const antlr4::T
   }
 }
 
-bool AstBuilder::DepthScope::exceeded() const {
+bool AstBuilder::DepthScope::exceedsDepthLimit() const {
   return builder.depth > MaxExpressionDepth;
 }
 
@@ -357,7 +357,8 @@ static std::pair<BinaryOperator, unsigned> binaryOperator(size_t type) {
 }
 
 template <typename OperandRule>
-const Expr *AstBuilder::operators(const std::vector<OperandRule *> &operands, const std::vector<antlr4::Token *> &ops) {
+const Expr *AstBuilder::binaryOperatorChain(const std::vector<OperandRule *> &operands,
+                                            const std::vector<antlr4::Token *> &ops) {
   if (ops.empty())
     return operand(operands.front());
   auto precedence = [&](size_t i) { return binaryOperator(token(ops[i]).type).second; };
@@ -368,7 +369,7 @@ const Expr *AstBuilder::operators(const std::vector<OperandRule *> &operands, co
                                       [](size_t left, size_t, size_t right) { return std::max(left, right) + 1; });
   }
   DepthScope scope(*this, levels, operands.front()->start);
-  if (scope.exceeded())
+  if (scope.exceedsDepthLimit())
     return operand(operands.front());
 
   llvm::SmallVector<const Expr *, 4> built;
@@ -389,9 +390,9 @@ const Expr *AstBuilder::operators(const std::vector<OperandRule *> &operands, co
 
 /// Reports invalid prefix operators. Plain FSP allows only one, as LTSA does. Expressions with data reject adjacent
 /// signs, as in `--x` and `x-- - y`, because C gives them another meaning.
-void AstBuilder::checkSigns(llvm::ArrayRef<antlr4::Token *> signs) {
+void AstBuilder::checkPrefixOperators(llvm::ArrayRef<antlr4::Token *> signs) {
   if (signs.size() == 1 && token(signs.front()).type == TokenType::Tilde)
-    refuseOutsideData(range(signs.front()), "the operator `~`");
+    rejectInPlainFsp(range(signs.front()), "the operator `~`");
   if (signs.size() < 2)
     return;
   if (dialect == Dialect::Fsp) {
@@ -424,7 +425,8 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
   const antlr4::Token *first = rule->signs.empty() ? rule->start : tokens.get(token(rule->signs.back()).index + 1);
   const Expr *result = nullptr;
   if constexpr (std::is_same_v<OperandRule, P::DataOperandContext>) {
-    // In `a[i][1..2][j]`, the variable's path ends before the slice. The slice and the later selectors apply to a value.
+    // In `a[i][1..2][j]`, the variable's path ends before the slice. The slice and the later selectors apply to a
+    // value.
     auto slice = llvm::find_if(rule->steps,
                                [&](P::PathStepContext *step) { return step->high && !rule->args && !rule->postfix; });
     rule->parts.insert(rule->parts.begin(), slice, rule->steps.end());
@@ -432,13 +434,13 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
     const antlr4::Token *last = !rule->parts.empty() ? tokens.get(token(rule->parts.front()->start).index - 1)
                                 : rule->tested       ? tokens.get(token(rule->tested).index - 2)
                                                      : rule->stop;
-    result = partsOf(unsignedOperand(rule, span(first, last)), rule->parts);
+    result = applySelectors(operandWithoutPrefix(rule, span(first, last)), rule->parts);
     if (rule->tested)
       result = containerExpr(span(first, rule->stop), ContainerExpr::Form::Is, rule->tested, {result});
   } else {
-    result = unsignedOperand(rule, span(first, rule->stop));
+    result = operandWithoutPrefix(rule, span(first, rule->stop));
   }
-  if (scope.exceeded())
+  if (scope.exceedsDepthLimit())
     return result;
   llvm::ArrayRef<antlr4::Token *> signs = rule->signs;
   if (signs.size() >= 2 && dialect == Dialect::Component && llvm::isa<NameExpr, PathExpr>(result)) {
@@ -449,56 +451,56 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
       signs = signs.drop_back(2);
     }
   }
-  checkSigns(signs);
+  checkPrefixOperators(signs);
   for (const antlr4::Token *sign : llvm::reverse(signs))
     result = context.create<UnaryExpr>(span(sign, rule->stop), unaryOperator(token(sign).type), result);
   return result;
 }
 
-template <typename OperandRule> const Expr *AstBuilder::unsignedOperand(OperandRule *rule, llvm::SMRange where) {
+template <typename OperandRule> const Expr *AstBuilder::operandWithoutPrefix(OperandRule *rule, llvm::SMRange where) {
   constexpr bool IsData = std::is_same_v<OperandRule, P::DataOperandContext>;
   const Expr *result = nullptr;
   if constexpr (IsData) {
     if (rule->decimal) {
-      refuseOutsideData(range(rule->decimal), "a decimal number");
+      rejectInPlainFsp(range(rule->decimal), "a decimal number");
       result = context.create<DecimalExpr>(range(rule->decimal), tokens.spelling(token(rule->decimal)));
     } else if (rule->postfix) {
-      const Expr *changed = path(rule, span(rule->name, tokens.get(token(rule->postfix).index - 1)));
+      const Expr *changed = nameOrPathOrCall(rule, span(rule->name, tokens.get(token(rule->postfix).index - 1)));
       result = builtinCall(where, CallForm::Postfix, identifier(rule->postfix), {changed});
     } else if (rule->spawned) {
       result = spawnCall(rule->spawned);
     } else if (rule->any) {
-      result = anyValue(rule, where);
+      result = anyCall(rule, where);
     } else if (rule->name) {
-      result = path(rule, where);
+      result = nameOrPathOrCall(rule, where);
     } else if (rule->quantifier) {
-      refuseOutsideData(range(rule->quantifier), "a quantifier");
+      rejectInPlainFsp(range(rule->quantifier), "a quantifier");
       llvm::ArrayRef<IndexSpec> indices = indexSpecs(rule->indices, /*isOverData=*/true);
       QuantifierExpr *whole = quantifier(rule, where, indices, rule->quantified ? operand(rule->quantified) : nullptr);
-      whole->otherwise = rule->otherwise.empty() ? nullptr : operators(rule->otherwise, rule->ops);
+      whole->otherwise = rule->otherwise.empty() ? nullptr : binaryOperatorChain(rule->otherwise, rule->ops);
       result = whole;
     } else if (rule->tag) {
       result = containerExpr(where, ContainerExpr::Form::Tagged, rule->tag, exprs(rule->items));
     } else if (rule->counted) {
       result = context.create<UnaryExpr>(where, UnaryOperator::Size, operand(rule->counted));
-    } else if (rule->list) {
+    } else if (rule->printExprList) {
       result = context.create<ListExpr>(where, exprs(rule->items));
     }
   } else if (rule->name) {
     result = context.create<NameExpr>(identifier(rule->name));
-  } else if (rule->macro) {
-    auto *call = context.create<CallExpr>(where, identifier(rule->macro), nullptr, exprs(rule->args->items));
+  } else if (rule->printMacro) {
+    auto *call = context.create<CallExpr>(where, identifier(rule->printMacro), nullptr, exprs(rule->args->items));
     call->label = calleeLabel(call->callee, {});
     result = call;
   }
   if (result)
     ;
-  else if (rule->integer)
-    result = integer(rule->integer);
+  else if (rule->integerLiteral)
+    result = integerLiteral(rule->integerLiteral);
   else if (rule->inner)
     result = context.create<ParenExpr>(where, expr(rule->inner));
-  else if (rule->constant)
-    result = context.create<LabelConstantExpr>(where, label(rule->constant));
+  else if (rule->printConstant)
+    result = context.create<LabelConstantExpr>(where, label(rule->printConstant));
   else if (rule->sizeOf)
     result = context.create<SetSizeExpr>(where, set(rule->sizeOf));
   else
@@ -511,12 +513,12 @@ const Expr *AstBuilder::expr(P::ExprContext *rule) {
 }
 
 const Expr *AstBuilder::expr(P::AdditiveContext *rule) {
-  return operators(rule->operands, rule->ops);
+  return binaryOperatorChain(rule->operands, rule->ops);
 }
 
 /// Reports the construct `what`, such as a call, if the current definition is plain FSP. The grammar cannot reject
 /// such constructs, because FSP's indices, bounds and guards share its rules with the expressions of components.
-void AstBuilder::refuseOutsideData(llvm::SMRange where, const llvm::Twine &what) {
+void AstBuilder::rejectInPlainFsp(llvm::SMRange where, const llvm::Twine &what) {
   if (dialect == Dialect::Fsp)
     diagnostics.error(where, what + " cannot be used here")
         .note("expressions of FSP have the operators `|| && | ^ & == != < <= > >= << >> + - * / % !` on numbers; more "
@@ -526,20 +528,20 @@ void AstBuilder::refuseOutsideData(llvm::SMRange where, const llvm::Twine &what)
 const Expr *AstBuilder::expr(P::DataExprContext *rule) {
   for (const antlr4::Token *op : rule->ops)
     if (token(op).type == TokenType::StarStar)
-      refuseOutsideData(range(op), "the operator `**`");
+      rejectInPlainFsp(range(op), "the operator `**`");
   const Expr *front = conditionalExpr(rule);
   if (!rule->implies)
     return front;
   DepthScope scope(*this, 2, rule->start);
-  return scope.exceeded() ? front : implication(front, range(rule->implies), expr(rule->consequence));
+  return scope.exceedsDepthLimit() ? front : implication(front, range(rule->implies), expr(rule->consequence));
 }
 
 template <typename ExprRule> const Expr *AstBuilder::conditionalExpr(ExprRule *rule) {
-  const Expr *condition = operators(rule->operands, rule->ops);
+  const Expr *condition = binaryOperatorChain(rule->operands, rule->ops);
   if (!rule->whenTrue)
     return condition;
   DepthScope scope(*this, 1, rule->start);
-  if (scope.exceeded())
+  if (scope.exceedsDepthLimit())
     return condition;
   const Expr *whenTrue = expr(rule->whenTrue);
   const Expr *whenFalse = expr(rule->whenFalse);
@@ -569,13 +571,13 @@ llvm::ArrayRef<PathStep> AstBuilder::pathSteps(const std::vector<P::PathStepCont
 }
 
 /// Builds an operand that starts with a name: a plain name, a path such as `a[i].x`, or a call.
-const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
+const Expr *AstBuilder::nameOrPathOrCall(P::DataOperandContext *rule, llvm::SMRange where) {
   Identifier root = identifier(rule->name);
   llvm::ArrayRef<PathStep> steps = pathSteps(rule->steps);
   if (rule->args) {
     bool isBits = root.name == "bits" && steps.size() == 1 && steps[0].index;
     if (!steps.empty() || token(rule->name).type == TokenType::Lower)
-      refuseOutsideData(where, "a call");
+      rejectInPlainFsp(where, "a call");
     auto *call = context.create<CallExpr>(where, root, isBits ? steps[0].index : nullptr, exprs(rule->args->items));
     if (!isBits && !(steps.empty() && (root.name == "int" || root.name == "real")))
       call->label = calleeLabel(root, steps);
@@ -598,7 +600,7 @@ const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
     name->isDeclaredType = !name->mayNameType() && token(rule->name).type == TokenType::Upper;
     return name;
   }
-  refuseOutsideData(steps.front().range, steps.front().index ? "an element of an array" : "a name with a dot");
+  rejectInPlainFsp(steps.front().range, steps.front().index ? "an element of an array" : "a name with a dot");
   return context.create<PathExpr>(where, root, steps);
 }
 
@@ -625,7 +627,7 @@ LabelElement *AstBuilder::calleeLabel(Identifier root, llvm::ArrayRef<PathStep> 
   return result;
 }
 
-const Expr *AstBuilder::integer(antlr4::Token *t) {
+const Expr *AstBuilder::integerLiteral(antlr4::Token *t) {
   llvm::StringRef spelling = tokens.spelling(token(t)), digits = spelling;
   unsigned radix = 10;
   if (digits.size() > 1 && digits[0] == '0') {
@@ -677,9 +679,9 @@ LabelPart AstBuilder::namePart(antlr4::Token *name, bool dotBefore) {
   return part;
 }
 
-template <typename PartRule> static grammar::TenonParser::BracesContext *listed(PartRule *rule) {
-  if constexpr (requires { rule->listed; })
-    return rule->listed;
+template <typename PartRule> static grammar::TenonParser::BracesContext *listedBracesOf(PartRule *rule) {
+  if constexpr (requires { rule->listedBracesOf; })
+    return rule->listedBracesOf;
   else
     return nullptr;
 }
@@ -698,10 +700,10 @@ template <typename PartRule> LabelPart AstBuilder::labelPart(PartRule *rule, boo
   }
   part.kind = LabelPart::Kind::Set;
   llvm::ArrayRef<P::SetContext *> sets = rule->sets;
-  if (P::BracesContext *first = listed(rule)) {
-    part.set = difference(braces(first), sets);
+  if (P::BracesContext *first = listedBracesOf(rule)) {
+    part.set = labelSetDifference(bracedLabelSet(first), sets);
   } else {
-    part.set = difference(set(sets.front()), sets.drop_front());
+    part.set = labelSetDifference(set(sets.front()), sets.drop_front());
   }
   return part;
 }
@@ -723,11 +725,11 @@ template const LabelElement *AstBuilder::label(P::ConstantLabelContext *);
 
 const LabelSet *AstBuilder::set(P::SetContext *rule) {
   if (rule->listed)
-    return braces(rule->listed);
+    return bracedLabelSet(rule->listed);
   return context.create<LabelSet>(range(rule), identifier(rule->name));
 }
 
-const LabelSet *AstBuilder::braces(P::BracesContext *rule) {
+const LabelSet *AstBuilder::bracedLabelSet(P::BracesContext *rule) {
   std::vector<const LabelElement *> elements;
   elements.reserve(rule->items.size());
   for (P::LabelContext *item : rule->items)
@@ -735,9 +737,9 @@ const LabelSet *AstBuilder::braces(P::BracesContext *rule) {
   return context.create<LabelSet>(range(rule), context.copy(elements));
 }
 
-const LabelSet *AstBuilder::difference(const LabelSet *left, llvm::ArrayRef<P::SetContext *> subtracted) {
+const LabelSet *AstBuilder::labelSetDifference(const LabelSet *left, llvm::ArrayRef<P::SetContext *> subtracted) {
   DepthScope scope(*this, subtracted.size(), subtracted.empty() ? nullptr : subtracted.front()->start);
-  if (scope.exceeded())
+  if (scope.exceedsDepthLimit())
     return left;
   for (P::SetContext *rule : subtracted) {
     const LabelSet *right = set(rule);
@@ -763,7 +765,7 @@ IndexSpec AstBuilder::indexSpec(P::IndexSpecContext *rule, bool isOverData) {
   addFilter(spec, rule, isOverData);
   if (rule->listed) {
     spec.kind = IndexSpec::Kind::Set;
-    spec.set = difference(braces(rule->listed), rule->minus);
+    spec.set = labelSetDifference(bracedLabelSet(rule->listed), rule->minus);
     return spec;
   }
   if (rule->variable && !rule->high && rule->low->start == rule->low->stop &&
@@ -786,7 +788,8 @@ IndexSpec AstBuilder::indexSpec(P::IndexSpecContext *rule, bool isOverData) {
       return spec;
     }
     spec.kind = IndexSpec::Kind::Set;
-    spec.set = difference(context.create<LabelSet>(name->range, Identifier{name->name, name->range}), rule->minus);
+    spec.set =
+        labelSetDifference(context.create<LabelSet>(name->range, Identifier{name->name, name->range}), rule->minus);
     spec.low = nullptr;
   } else if (spec.variable && !isUpperName(spec.low) && (!isOverData || llvm::isa<IntegerExpr>(spec.low))) {
     diagnostics.error(spec.low->range, "expected a range or a set for the variable `" + spec.variable->name + "`")
@@ -866,7 +869,7 @@ Definition *AstBuilder::process(P::ProcessDefinitionContext *rule, Modifiers mod
     definition->hasRelabels = true;
     definition->relabels = relabelClauses(rule->renaming->clauses);
   }
-  definition->hiding = hiding(rule->hide);
+  definition->hiding = hidingClause(rule->hide);
   return definition;
 }
 
@@ -898,18 +901,18 @@ LocalProcess AstBuilder::localProcess(P::LocalProcessContext *rule) {
 
 const ProcessBody *AstBuilder::body(P::BodyContext *rule) {
   if (rule->ref)
-    return reference(rule->ref);
-  return rule->cond ? conditional(rule->cond) : choice(rule->options);
+    return processReference(rule->ref);
+  return rule->cond ? conditionalBody(rule->cond) : choice(rule->options);
 }
 
-const ProcessBody *AstBuilder::conditional(P::ConditionalContext *rule) {
+const ProcessBody *AstBuilder::conditionalBody(P::ConditionalContext *rule) {
   std::vector<IfBody::Branch> branches;
   branches.reserve(rule->conditions.size());
   for (size_t i = 0; i < rule->conditions.size(); ++i) {
     const Expr *condition = expr(rule->conditions[i]);
     branches.push_back({condition, body(rule->bodies[i])});
   }
-  const ProcessBody *otherwise = rule->otherwiseReference ? reference(rule->otherwiseReference)
+  const ProcessBody *otherwise = rule->otherwiseReference ? processReference(rule->otherwiseReference)
                                  : rule->otherwiseChoice  ? choice(rule->otherwiseChoice)
                                                           : nullptr;
   return context.create<IfBody>(range(rule), context.copy(branches), otherwise);
@@ -934,7 +937,7 @@ const ProcessBody *AstBuilder::choice(P::ChoiceContext *rule) {
   return context.create<ChoiceBody>(range(rule), context.copy(alternatives));
 }
 
-const ProcessBody *AstBuilder::reference(P::ReferenceContext *rule) {
+const ProcessBody *AstBuilder::processReference(P::ReferenceContext *rule) {
   std::vector<SequentialCall> calls;
   for (P::CallContext *item : rule->calls) {
     calls.push_back({identifier(item->name), arguments(item->args), item->args != nullptr});
@@ -964,7 +967,7 @@ Definition *AstBuilder::composite(P::CompositeDefinitionContext *rule, Modifiers
     definition->priority =
         PriorityClause{span(rule->priority, rule->priorityLabels->stop),
                        token(rule->priority).type == TokenType::ShiftRight, set(rule->priorityLabels)};
-  definition->hiding = hiding(rule->hide);
+  definition->hiding = hidingClause(rule->hide);
   return definition;
 }
 
@@ -1065,7 +1068,7 @@ static TemporalBinary temporalOperator(size_t type) {
 
 const FormulaNode *AstBuilder::formulaOperators(P::FormulaAtomContext *rule) {
   DepthScope scope(*this, rule->ops.size(), rule->start);
-  if (scope.exceeded())
+  if (scope.exceedsDepthLimit())
     return formula(rule->operands.front());
 
   auto combine = [&](const FormulaNode *left, size_t op, const FormulaNode *right) -> const FormulaNode * {
@@ -1223,9 +1226,9 @@ const Action *AstBuilder::action(P::OperationContext *rule) {
                  : op == TokenType::Bang   ? Action::Kind::Write
                                            : Action::Kind::Assign;
   if (action->kind == Action::Kind::Assign)
-    action->label = asPlace(action->label);
+    action->label = asAssignmentTarget(action->label);
   if (rule->place)
-    action->place = asPlace(label(rule->place));
+    action->place = asAssignmentTarget(label(rule->place));
   if (rule->value)
     action->value = expr(rule->value);
   if (dialect == Dialect::Component)
@@ -1249,7 +1252,7 @@ const Action *AstBuilder::action(P::OperationContext *rule) {
 
 /// Turns the `[3]` in the types `0..N[3]` and `0..(N-1)[3]` into an array size. The parser reads it as an index into
 /// the last operand of the upper bound.
-void AstBuilder::detachSizes(P::DataTypeContext *type) {
+void AstBuilder::detachArraySizes(P::DataTypeContext *type) {
   llvm::SmallVector<antlr4::ParserRuleContext *, 4> around;
   P::DataExprContext *bound = type->base->high;
   for (; bound->whenFalse; bound = bound->whenFalse)
@@ -1280,7 +1283,7 @@ TypeName AstBuilder::dataType(P::DataTypeContext *rule) {
     type.member = context.create<TypeName>(dataType(base->member));
   } else if (base->low) {
     type.kind = TypeName::Kind::Range;
-    detachSizes(rule);
+    detachArraySizes(rule);
     type.low = expr(base->low);
     type.high = expr(base->high);
   } else {
@@ -1547,7 +1550,7 @@ SimpleStatement AstBuilder::simpleStatement(P::SimpleStatementContext *rule) {
   if (op == TokenType::Postfix)
     op = identifier(rule->op).name == "++" ? TokenType::Plus : TokenType::Minus;
   if (rule->place)
-    simple.place = asPlace(label(rule->place));
+    simple.place = asAssignmentTarget(label(rule->place));
   simple.value = assignedValue(rule->chain);
   if (op == TokenType::Question) {
     simple.kind = Kind::Read;
@@ -1555,7 +1558,7 @@ SimpleStatement AstBuilder::simpleStatement(P::SimpleStatementContext *rule) {
     simple.kind = Kind::Write;
   } else {
     simple.kind = simple.value ? Kind::Assign : Kind::Step;
-    simple.target = asPlace(simple.target);
+    simple.target = asAssignmentTarget(simple.target);
     simple.colon = op == TokenType::ColonEqual;
     if (!simple.colon && op != TokenType::Equal)
       simple.op = operatorOf(op);

@@ -25,13 +25,13 @@ public:
   using Definitions = llvm::SmallVector<ast::Definition *, 1>;
   /// There is one for each name that the text defines.
   Definitions definitions(grammar::TenonParser::DefinitionContext *rule);
-  const ast::LabelSet *braces(grammar::TenonParser::BracesContext *rule);
+  const ast::LabelSet *bracedLabelSet(grammar::TenonParser::BracesContext *rule);
 
 private:
   using P = grammar::TenonParser;
 
   // Definitions.
-  ast::Definition *bareDefinition(P::DefinitionContext *rule);
+  ast::Definition *singleDefinition(P::DefinitionContext *rule);
   ast::Definition *constDefinition(P::ConstDefinitionContext *rule);
   ast::Definition *rangeDefinition(P::RangeDefinitionContext *rule);
   ast::Definition *setDefinition(P::SetDefinitionContext *rule);
@@ -42,18 +42,18 @@ private:
   ast::Definition *formulaDefinition(P::FormulaDefinitionContext *rule);
   ast::Definition *goalDefinition(P::GoalDefinitionContext *rule);
   llvm::ArrayRef<ast::GoalDefinition::Clause> contractClauses(const P::GoalDefinitionContext &rule, size_t word);
-  void reachTarget(P::ReachTargetContext *rule, ast::GoalDefinition &goal);
+  void setReachTarget(P::ReachTargetContext *rule, ast::GoalDefinition &goal);
   ast::Definition *macroDefinition(P::MacroDefinitionContext *rule);
   ast::Definition *specDefinition(P::SpecDefinitionContext *rule);
   llvm::ArrayRef<ast::Identifier> identifiers(const std::vector<antlr4::Token *> &names);
   llvm::ArrayRef<ast::Parameter> parameters(P::ParametersContext *rule);
-  std::optional<ast::HidingClause> hiding(P::HidingContext *rule);
+  std::optional<ast::HidingClause> hidingClause(P::HidingContext *rule);
 
   // Channels, components, statements.
   ast::Definition *channelDefinition(P::ChannelDefinitionContext *rule);
   ast::Definition *componentDefinition(P::ComponentDefinitionContext *rule);
   ast::Formal formal(P::FormalContext *rule);
-  void detachSizes(P::DataTypeContext *type);
+  void detachArraySizes(P::DataTypeContext *type);
   ast::TypeName dataType(P::DataTypeContext *rule);
   ast::Declaration declaration(P::DeclarationContext *rule);
   ast::Definition *sharedDefinition(P::SharedDefinitionContext *rule, llvm::SMRange whole);
@@ -67,7 +67,7 @@ private:
   const ast::Statement *namedStep(P::StatementContext *rule);
   const ast::Statement *whenStatement(P::StatementContext *rule);
   const ast::Expr *implication(const ast::Expr *premise, llvm::SMRange sign, const ast::Expr *consequence);
-  void mapping(P::GoalDefinitionContext *rule, ast::GoalDefinition &goal);
+  void setRefinementMapping(P::GoalDefinitionContext *rule, ast::GoalDefinition &goal);
   const ast::Statement *keywordStatement(P::StatementContext *rule);
   const ast::Statement *loop(P::StatementContext *rule);
   const ast::Statement *synchronizedStatement(P::StatementContext *rule);
@@ -78,7 +78,7 @@ private:
   // The forms of C, and `spawn` (FormsOfC.cpp).
   Definitions typedConstants(P::TypedConstDefinitionContext *rule);
   Definitions typeDefinitions(P::TypeDefinitionContext *rule);
-  Definitions typedefOfBraces(P::TypeDefinitionContext *rule);
+  Definitions structOrEnumTypedef(P::TypeDefinitionContext *rule);
   /// The value of `e`, or of `y = z = e`. It is null for an empty chain.
   const ast::Expr *assignedValue(llvm::ArrayRef<P::DataExprContext *> chain);
   ast::Definition *enumDefinition(P::EnumDefinitionContext *rule);
@@ -87,15 +87,15 @@ private:
   ast::CallExpr *builtinCall(llvm::SMRange where, ast::CallForm form, ast::Identifier callee,
                              const std::vector<const ast::Expr *> &arguments);
   const ast::CallExpr *spawnCall(P::SpawnCallContext *rule);
-  const ast::Expr *anyValue(P::DataOperandContext *rule, llvm::SMRange where);
-  const ast::LabelElement *asPlace(const ast::LabelElement *label);
+  const ast::Expr *anyCall(P::DataOperandContext *rule, llvm::SMRange where);
+  const ast::LabelElement *asAssignmentTarget(const ast::LabelElement *label);
 
   // FormsOfData.cpp
   ast::Definition *structDefinition(P::StructDefinitionContext *rule);
   const ast::Expr *containerExpr(llvm::SMRange where, ast::ContainerExpr::Form form, const antlr4::Token *tag,
                                  const std::vector<const ast::Expr *> &operands);
   /// The members, elements and slices of a value.
-  const ast::Expr *partsOf(const ast::Expr *whole, llvm::ArrayRef<P::PathStepContext *> rules);
+  const ast::Expr *applySelectors(const ast::Expr *whole, llvm::ArrayRef<P::PathStepContext *> rules);
   void addFilter(ast::IndexSpec &spec, P::IndexSpecContext *rule, bool isOverData);
   ast::QuantifierExpr *quantifier(P::DataOperandContext *rule, llvm::SMRange where,
                                   llvm::ArrayRef<ast::IndexSpec> indices, const ast::Expr *operand);
@@ -107,9 +107,9 @@ private:
   ast::Definition *composite(P::CompositeDefinitionContext *rule, ast::Modifiers modifiers, llvm::SMRange range);
   ast::LocalProcess localProcess(P::LocalProcessContext *rule);
   const ast::ProcessBody *body(P::BodyContext *rule);
-  const ast::ProcessBody *conditional(P::ConditionalContext *rule);
+  const ast::ProcessBody *conditionalBody(P::ConditionalContext *rule);
   const ast::ProcessBody *choice(P::ChoiceContext *rule);
-  const ast::ProcessBody *reference(P::ReferenceContext *rule);
+  const ast::ProcessBody *processReference(P::ReferenceContext *rule);
   const ast::CompositeBody *compositeBody(P::CompositeBodyContext *rule);
   const ast::CompositeBody *compositeOperand(P::CompositeOperandContext *rule);
   const ast::FormulaNode *formula(P::FormulaContext *rule);
@@ -122,23 +122,24 @@ private:
   const ast::Expr *expr(P::AdditiveContext *rule);
   const ast::Expr *expr(P::DataExprContext *rule);
   template <typename OperandRule>
-  const ast::Expr *operators(const std::vector<OperandRule *> &operands, const std::vector<antlr4::Token *> &ops);
+  const ast::Expr *binaryOperatorChain(const std::vector<OperandRule *> &operands,
+                                       const std::vector<antlr4::Token *> &ops);
   template <typename OperandRule> const ast::Expr *operand(OperandRule *rule);
-  template <typename OperandRule> const ast::Expr *unsignedOperand(OperandRule *rule, llvm::SMRange where);
-  void checkSigns(llvm::ArrayRef<antlr4::Token *> signs);
+  template <typename OperandRule> const ast::Expr *operandWithoutPrefix(OperandRule *rule, llvm::SMRange where);
+  void checkPrefixOperators(llvm::ArrayRef<antlr4::Token *> signs);
   llvm::ArrayRef<ast::PathStep> pathSteps(const std::vector<P::PathStepContext *> &rules);
   template <typename ExprRule> const ast::Expr *conditionalExpr(ExprRule *rule);
-  const ast::Expr *path(P::DataOperandContext *rule, llvm::SMRange where);
+  const ast::Expr *nameOrPathOrCall(P::DataOperandContext *rule, llvm::SMRange where);
   ast::LabelElement *calleeLabel(ast::Identifier root, llvm::ArrayRef<ast::PathStep> steps);
-  void refuseOutsideData(llvm::SMRange where, const llvm::Twine &what);
-  const ast::Expr *integer(antlr4::Token *token);
+  void rejectInPlainFsp(llvm::SMRange where, const llvm::Twine &what);
+  const ast::Expr *integerLiteral(antlr4::Token *token);
   template <typename ExprRule> llvm::ArrayRef<const ast::Expr *> exprs(const std::vector<ExprRule *> &rules);
   llvm::ArrayRef<const ast::Expr *> arguments(P::ArgumentsContext *rule);
   template <typename LabelRule> const ast::LabelElement *label(LabelRule *rule);
   template <typename PartRule> ast::LabelPart labelPart(PartRule *rule, bool dotBefore);
   ast::LabelPart namePart(antlr4::Token *name, bool dotBefore);
   const ast::LabelSet *set(P::SetContext *rule);
-  const ast::LabelSet *difference(const ast::LabelSet *left, llvm::ArrayRef<P::SetContext *> subtracted);
+  const ast::LabelSet *labelSetDifference(const ast::LabelSet *left, llvm::ArrayRef<P::SetContext *> subtracted);
   ast::IndexSpec indexSpec(P::IndexSpecContext *rule, bool isOverData = false);
   llvm::ArrayRef<ast::IndexSpec> indexSpecs(const std::vector<P::IndexSpecContext *> &rules, bool isOverData = false);
   const ast::RelabelClause *relabelClause(P::RelabelClauseContext *rule);
@@ -161,7 +162,7 @@ private:
     ~DepthScope() { builder.depth -= levels; }
     DepthScope(const DepthScope &) = delete;
     DepthScope &operator=(const DepthScope &) = delete;
-    bool exceeded() const;
+    bool exceedsDepthLimit() const;
 
   private:
     AstBuilder &builder;

@@ -9,15 +9,16 @@
 namespace tenon {
 
 bool SyntaxErrorReporter::typedefSlips() {
-  size_t word = phraseAtError().begin;
+  size_t word = statementAtError().begin;
   if (type(word) == T::Lower && text(word) == "typedef" && word != first) {
     error(word, "a `typedef` stands outside of components and functions").note("move it to the top of the file");
-    skipPhrase(phraseAtError());
+    skipStatement(statementAtError());
     return true;
   }
   if (type(first) != T::Typedef || inside(P::RuleEnumDefinition))
     return false;
-  llvm::StringRef advice = at == first + 1 || at == first + 2 ? foreignAdvice(WordUse::Type, text(first + 1)) : "";
+  llvm::StringRef advice =
+      at == first + 1 || at == first + 2 ? adviceForForeignWord(WordUse::Type, text(first + 1)) : "";
   if (at > first + 2 && wants(T::Semicolon))
     error(placeAfter(at - 1), "expected `;` at the end of the `typedef`");
   else if (type(first + 1) == T::Lower && !advice.empty())
@@ -172,7 +173,7 @@ bool SyntaxErrorReporter::bareGuard() {
 }
 
 void SyntaxErrorReporter::unknownType(size_t i) {
-  llvm::StringRef advice = foreignAdvice(WordUse::Type, text(i));
+  llvm::StringRef advice = adviceForForeignWord(WordUse::Type, text(i));
   error(i, "unknown type " + quoted(i))
       .note(advice.empty() ? "the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records"
                            : advice);
@@ -226,7 +227,7 @@ size_t SyntaxErrorReporter::componentEnd(size_t begin, bool &isClosed) const {
       return i;
     }
   }
-  return tokens.last();
+  return tokens.eofIndex();
 }
 
 /// Of what looks like the header of a process: whether it is one, and no assignment within a component.
@@ -261,7 +262,7 @@ bool SyntaxErrorReporter::missingSemicolon() {
       (!open.empty() && type(open.back()) == T::LeftParen))
     return false;
   // Before the name that begins the next line, `++` is read as a sum and a sign.
-  for (size_t i = at, begin = phraseAtError().begin; i > begin + 2; --i)
+  for (size_t i = at, begin = statementAtError().begin; i > begin + 2; --i)
     if (beginsLine(i) && is(i - 1, {T::Plus, T::Minus}) && type(i - 2) == type(i - 1) && adjacent(i - 2)) {
       error(placeAfter(i - 1), "expected `;` at the end of the statement");
       insert(i, T::Semicolon);

@@ -9,17 +9,18 @@
 
 namespace tenon {
 
-bool SyntaxErrorReporter::conditionSlips() {
+bool SyntaxErrorReporter::diagnoseConditionMistakes() {
   if (text(first) == "shared" && text(first + 1) == "durable" && !is(first + 2, {T::Equal, T::Semicolon})) {
     error(first + 1, "a shared variable needs no `durable`, because a restart does not change it");
     return true;
   }
-  return unmarkedDefinition() || conditionOperator() || conditionEnd() || goalWords() || targetSlips();
+  return diagnoseUnrecognizedDefinition() || diagnoseOperatorInCondition() || diagnoseConditionEnd() ||
+         diagnoseGoalKeywords() || diagnoseReachesTarget();
 }
 
-size_t SyntaxErrorReporter::conditionEndFrom(size_t i) const {
+size_t SyntaxErrorReporter::findConditionEnd(size_t i) const {
   while (!atEnd(i) && type(i) != T::Semicolon && !endsDefinition(i) && !isDefinitionStart(tokens, i))
-    i = behind(i);
+    i = afterTokenOrBrackets(i);
   return i;
 }
 
@@ -29,7 +30,7 @@ Diagnostic &SyntaxErrorReporter::adviseInvariant(Diagnostic &found, size_t keywo
   size_t body = keyword + (isNamed ? 3 : 1);
   body += type(body) == T::Always || text(body) == "always";
   std::string head = "invariant " + (isNamed ? text(keyword + 1).str() : "Safe") + " = ";
-  advise(found, head + text(body, conditionEndFrom(body)) + ";", "invariant Safe = x <= 1;",
+  advise(found, head + text(body, findConditionEnd(body)) + ";", "invariant Safe = x <= 1;",
          " for a condition that holds in every state");
   if (isNamed && type(keyword) == T::Assert)
     found.note("within a formula, a condition stands in brackets: `[]([x == 1] -> <>[x == 0])`");
@@ -38,7 +39,7 @@ Diagnostic &SyntaxErrorReporter::adviseInvariant(Diagnostic &found, size_t keywo
 
 /// Diagnoses a condition written as a property or formula: `property P = x == 0;`, `assert A = x == 0;`, `assert(x ==
 /// 0);`.
-bool SyntaxErrorReporter::conditionAsProperty() {
+bool SyntaxErrorReporter::diagnoseConditionAsProperty() {
   auto compares = [&](size_t i) {
     return is(i, {T::EqualEqual, T::NotEqual, T::Less, T::LessEqual, T::Greater, T::GreaterEqual});
   };
@@ -52,7 +53,7 @@ bool SyntaxErrorReporter::conditionAsProperty() {
     adviseInvariant(error(first, "outside of components, `assert` defines a formula with a name"), first);
   } else if (type(first) == T::Property) {
     bool isCondition = type(first + 3) == T::Bang;
-    for (size_t i = first + 2, end = conditionEndFrom(i); i < end; ++i) {
+    for (size_t i = first + 2, end = findConditionEnd(i); i < end; ++i) {
       if (is(i, {T::Arrow, T::If, T::When}) && !is(first + 3, {T::Always, T::Eventually}))
         return false;
       isCondition |= compares(i) || is(i, {T::AmpAmp, T::Always, T::Eventually}) ||
@@ -65,13 +66,13 @@ bool SyntaxErrorReporter::conditionAsProperty() {
   } else {
     return false;
   }
-  resumeAt = conditionEndFrom(first + 1 + (type(first) == T::Property));
+  resumeAt = findConditionEnd(first + 1 + (type(first) == T::Property));
   resumeAt += is(resumeAt, {T::Semicolon, T::Dot});
   return true;
 }
 
 /// Diagnoses a definition whose first word was not recognized as a keyword, because of a mistake in what follows.
-bool SyntaxErrorReporter::unmarkedDefinition() {
+bool SyntaxErrorReporter::diagnoseUnrecognizedDefinition() {
   if (inside(P::RuleStatement) && type(at - 1) == T::Lower &&
       (text(at - 1) == "invariant" || text(at - 1) == "shared") && !beginsLine(at) &&
       is(at - 2, {T::LeftBrace, T::RightBrace, T::Semicolon})) {
@@ -106,7 +107,7 @@ bool SyntaxErrorReporter::unmarkedDefinition() {
   } else if (text(at) == "shared" && type(at + 1) == T::Lower) {
     error(at + 1, "expected a type before " + quoted(at + 1)).note("write `shared 0..3 " + text(at + 1) + " = 0;`");
   } else if (text(at) == "check" && type(at + 1) == T::Lower) {
-    reportGoalWord(at + 1);
+    reportWrongGoalKeyword(at + 1);
   } else {
     return false;
   }
@@ -122,7 +123,7 @@ bool SyntaxErrorReporter::isInCondition() const {
 }
 
 /// Diagnoses operators of temporal formulas, Promela and TLA+ in a condition.
-bool SyntaxErrorReporter::conditionOperator() {
+bool SyntaxErrorReporter::diagnoseOperatorInCondition() {
   if (!isInCondition())
     return false;
   auto isPair = [&](size_t i, size_t left, size_t right) {
@@ -172,7 +173,7 @@ bool SyntaxErrorReporter::conditionOperator() {
   return type(at) == T::Colon && type(at + 1) == T::Lower && adjacent(at - 1) && adjacent(at) && replaces(at, 1, ".");
 }
 
-bool SyntaxErrorReporter::conditionEnd() {
+bool SyntaxErrorReporter::diagnoseConditionEnd() {
   if (within({P::RuleFluentDefinition}) && type(at - 1) == T::Equal && !atEnd(at)) {
     error(at, "expected `<` or `[` after `=`, found " + quoted(at))
         .note("a fluent is defined by actions, as in `<enter, leave>`, or by a condition in brackets, as in `[t.x == "
@@ -205,7 +206,7 @@ bool SyntaxErrorReporter::conditionEnd() {
 }
 
 /// Reports that token `i` is not the expected keyword of a `check`, such as `deadlockfree` or `satisfies`.
-void SyntaxErrorReporter::reportGoalWord(size_t i) {
+void SyntaxErrorReporter::reportWrongGoalKeyword(size_t i) {
   static constexpr llvm::StringRef Before[] = {"deadlockfree", "errorfree", "stuckfree", "racefree"};
   static constexpr llvm::StringRef Between[] = {"satisfies", "reaches", "refines", "simulates"};
   bool isFirst = i == first + 1;
@@ -227,7 +228,7 @@ void SyntaxErrorReporter::reportGoalWord(size_t i) {
             "P;`, `check errorfree S;` or `check deadlockfree S;`");
 }
 
-bool SyntaxErrorReporter::goalWords() {
+bool SyntaxErrorReporter::diagnoseGoalKeywords() {
   if (!within({P::RuleGoalDefinition, P::RuleMethod}) && !(within({P::RuleReachTarget}) && wants(T::Semicolon)))
     return false;
   auto has = [&](size_t word) {
@@ -252,12 +253,12 @@ bool SyntaxErrorReporter::goalWords() {
              !is(first + 1, {T::DeadlockFree, T::ErrorFree, T::StuckFree, T::RaceFree})) {
     if (!is(first + 1, {T::Satisfies, T::Reaches, T::Refines, T::Simulates}))
       return false;
-    reportGoalWord(first + 1);
+    reportWrongGoalKeyword(first + 1);
   } else if (type(first) == T::Check && at == first + 2 && isUpper(first + 1) &&
              (atEnd(at) || type(at) == T::Dot || isDefinitionStart(tokens, at))) {
     error(placeAfter(at - 1), "expected `;` at the end of the goal");
   } else if (type(first) == T::Check && at == first + 2 && isUpper(first + 1)) {
-    reportGoalWord(at);
+    reportWrongGoalKeyword(at);
   } else if (type(at - 1) == T::Fair) {
     error(at, "expected `weak`, `on` or `off` after `fair`, found " + quoted(at));
   } else if (type(at) == T::Lower && type(at + 1) == T::Fair && has(T::Satisfies)) {
@@ -282,7 +283,7 @@ bool SyntaxErrorReporter::goalWords() {
   return true;
 }
 
-bool SyntaxErrorReporter::targetSlips() {
+bool SyntaxErrorReporter::diagnoseReachesTarget() {
   if (type(first) != T::Check || type(first + 2) != T::Reaches || isInCondition() ||
       !within({P::RuleGoalDefinition, P::RuleReachTarget, P::RuleActionLabel}))
     return false;

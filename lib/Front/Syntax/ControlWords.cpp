@@ -41,7 +41,7 @@ static std::optional<MemberForm> formOfMember(llvm::StringRef word) {
 /// Marks the member names of a `controllerSpec`, starting at the first token inside its braces. An unknown member is
 /// marked like a known one, so that a later error can name it.
 static void markSpecMembers(TokenBuffer &tokens, size_t i) {
-  for (size_t depth = 1; depth > 0 && i < tokens.last() && !isDefinitionStart(tokens, i); ++i) {
+  for (size_t depth = 1; depth > 0 && i < tokens.eofIndex() && !isDefinitionStart(tokens, i); ++i) {
     size_t type = tokens.at(i).type;
     depth = depth + (type == TokenType::LeftBrace) - (type == TokenType::RightBrace);
     if (type != TokenType::Lower || tokens.at(i + 1).type != TokenType::Equal ||
@@ -91,7 +91,7 @@ ast::Definition *AstBuilder::specDefinition(P::SpecDefinitionContext *rule) {
     member.word = identifier(item->word);
     member.items = identifiers(item->items);
     if (!item->sets.empty())
-      member.labels = difference(set(item->sets.front()), llvm::ArrayRef(item->sets).drop_front());
+      member.labels = labelSetDifference(set(item->sets.front()), llvm::ArrayRef(item->sets).drop_front());
     member.form = member.labels                                    ? MemberForm::Labels
                   : token(item->word).type == TokenType::NamesWord ? MemberForm::Names
                                                                    : static_cast<MemberForm>(member.items.size());
@@ -109,7 +109,7 @@ ast::Definition *AstBuilder::specDefinition(P::SpecDefinitionContext *rule) {
 }
 
 /// Diagnoses common mistakes in the definition and the use of a `controllerSpec`.
-bool SyntaxErrorReporter::specSlips() {
+bool SyntaxErrorReporter::diagnoseControllerSpec() {
   size_t rule = rules.empty() ? size_t{P::RuleFile} : rules.front();
   if (rule == P::RuleSpecUse) {
     error(at,

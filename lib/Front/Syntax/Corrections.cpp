@@ -24,29 +24,30 @@ void Corrections::propose(llvm::SMRange where, const llvm::Twine &problem, const
   auto offset = [&](llvm::SMLoc place) { return static_cast<size_t>(place.getPointer() - tokens.source().data()); };
   size_t begin = offset(where.Start), end = offset(where.End);
   llvm::StringRef written = tokens.source().slice(begin, end).split('\n').first.rtrim();
-  pending.push_back(
+  pendingProposals.push_back(
       {&diagnostics.error(where, "unexpected `" + written + "`"), problem.str(), advice.str(), begin, end});
 }
 
-void Corrections::confirm() {
-  for (const Proposal &proposal : std::exchange(pending, {}))
+void Corrections::confirmPending() {
+  for (const Proposal &proposal : std::exchange(pendingProposals, {}))
     proposal.showProblemAndAdvice();
 }
 
-bool Corrections::noteParserStop(size_t wrong, bool inStatements) {
-  if (pending.empty())
+bool Corrections::handleNextError(size_t wrong, bool inStatements) {
+  if (pendingProposals.empty())
     return true;
-  if (wrong == 0 || tokens.at(wrong - 1).begin < pending.back().end)
+  if (wrong == 0 || tokens.at(wrong - 1).begin < pendingProposals.back().end)
     return false;
-  pending.back().showProblem();
-  for (size_t i = wrong; inStatements && !pending.empty() && i-- > 0 && tokens.at(i).begin >= pending.back().end;)
+  pendingProposals.back().showProblem();
+  for (size_t i = wrong;
+       inStatements && !pendingProposals.empty() && i-- > 0 && tokens.at(i).begin >= pendingProposals.back().end;)
     if (tokens.at(i).type == TokenType::Semicolon)
-      confirm();
+      confirmPending();
   return true;
 }
 
-void Corrections::abandon(size_t from) {
-  std::erase_if(pending, [&](const Proposal &proposal) { return proposal.begin >= from; });
+void Corrections::discardPendingFrom(size_t from) {
+  std::erase_if(pendingProposals, [&](const Proposal &proposal) { return proposal.begin >= from; });
 }
 
 namespace {
@@ -64,9 +65,9 @@ struct SuggestedText {
 
 } // namespace
 
-size_t Corrections::typeOf(llvm::StringRef word) {
+size_t Corrections::tokenTypeOf(llvm::StringRef word) {
   SuggestedText text(word);
-  return text.tokens.last() == 1 ? text.tokens.at(0).type : size_t{TokenType::Unexpected};
+  return text.tokens.eofIndex() == 1 ? text.tokens.at(0).type : size_t{TokenType::Unexpected};
 }
 
 bool Corrections::parses(llvm::StringRef definitions) {

@@ -16,22 +16,23 @@ class Corrections {
 public:
   Corrections(const TokenBuffer &buffer, DiagnosticEngine &engine) : tokens(buffer), diagnostics(engine) {}
 
-  /// Reports a syntax error whose tokens the caller corrects. The message is just "unexpected …" until the correction is
-  /// confirmed. Then `problem` becomes the message and `advice` its note, or `advice` the message if `problem` is empty.
+  /// Reports a syntax error whose tokens the caller corrects. The message is just "unexpected …" until the correction
+  /// is confirmed. Then `problem` becomes the message and `advice` its note, or `advice` the message if `problem` is
+  /// empty.
   void propose(llvm::SMRange where, const llvm::Twine &problem, const llvm::Twine &advice);
 
   /// Shows the messages of all pending corrections. Called once the corrected definition has parsed.
-  void confirm();
+  void confirmPending();
   /// Handles a further syntax error, at token `wrong`. Among statements, that confirms the pending corrections if a `;`
   /// lies between them and the error. Returns false if the parser did not get past the last correction, a wrong guess.
-  bool noteParserStop(size_t wrong, bool inStatements);
+  bool handleNextError(size_t wrong, bool inStatements);
   /// Discards the unconfirmed corrections that begin at or after the byte offset `from`.
-  void abandon(size_t from = 0);
+  void discardPendingFrom(size_t from = 0);
 
   /// Returns true if a suggested text parses. The text must consist of whole definitions.
   static bool parses(llvm::StringRef definitions);
   /// Returns the token type of a text that is a single token.
-  static size_t typeOf(llvm::StringRef word);
+  static size_t tokenTypeOf(llvm::StringRef word);
 
 private:
   struct Proposal {
@@ -45,7 +46,7 @@ private:
 
   const TokenBuffer &tokens;
   DiagnosticEngine &diagnostics;
-  std::vector<Proposal> pending;
+  std::vector<Proposal> pendingProposals;
 };
 
 } // namespace tenon

@@ -99,7 +99,7 @@ bool SyntaxErrorReporter::strayToken() {
       return true;
     }
     if (isUpper(at + 1)) {
-      unknownKeyword(at);
+      reportUnknownKeyword(at);
       return true;
     }
     return false;

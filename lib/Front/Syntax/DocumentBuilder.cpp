@@ -15,23 +15,23 @@ namespace tenon::layout {
 using namespace ast;
 
 /// Prints a keyword followed by a space.
-void DocumentBuilder::word(StringRef keyword) {
+void DocumentBuilder::printKeywordAndSpace(StringRef keyword) {
   out.text(keyword);
   out.space();
 }
 
-void DocumentBuilder::header(StringRef keyword, const Identifier &name) {
-  word(keyword);
+void DocumentBuilder::printKeywordAndName(StringRef keyword, const Identifier &name) {
+  printKeywordAndSpace(keyword);
   out.text(name.name);
 }
 
-void DocumentBuilder::equation(StringRef keyword, const Identifier &name) {
-  header(keyword, name);
+void DocumentBuilder::printKeywordNameEquals(StringRef keyword, const Identifier &name) {
+  printKeywordAndName(keyword, name);
   out.space();
-  word("=");
+  printKeywordAndSpace("=");
 }
 
-void DocumentBuilder::quoted(const Identifier &file) {
+void DocumentBuilder::printQuotedFileName(const Identifier &file) {
   if (const char *start = file.range.Start.getPointer())
     return out.text(StringRef(start, file.range.End.getPointer() - start));
   out.text("\"");
@@ -76,7 +76,7 @@ static StringRef spellingOf(TemporalUnary op) {
 }
 
 /// Prints a chain of one operator in a loop, because the left-nested tree can be too deep for recursion.
-void DocumentBuilder::binaryFormula(const BinaryFormula &formula) {
+void DocumentBuilder::printBinaryFormula(const BinaryFormula &formula) {
   SmallVector<const BinaryFormula *, 8> chain;
   const FormulaNode *first = &formula;
   for (const BinaryFormula *link = &formula; link && link->op == formula.op; link = dyn_cast<BinaryFormula>(first)) {
@@ -84,48 +84,48 @@ void DocumentBuilder::binaryFormula(const BinaryFormula &formula) {
     first = link->lhs;
   }
   auto group = out.group();
-  this->formula(*first);
+  this->printFormula(*first);
   for (const BinaryFormula *link : reverse(chain)) {
     out.line(PartLine);
-    word(spellingOf(link->op));
-    this->formula(*link->rhs);
+    printKeywordAndSpace(spellingOf(link->op));
+    this->printFormula(*link->rhs);
   }
 }
 
-void DocumentBuilder::formula(const FormulaNode &formula) {
+void DocumentBuilder::printFormula(const FormulaNode &formula) {
   switch (formula.kind()) {
   case FormulaNode::Kind::Unary: {
     const auto &unary = cast<UnaryFormula>(formula);
     out.text(spellingOf(unary.op));
     if (unary.op == TemporalUnary::Next)
       out.space();
-    return this->formula(*unary.operand);
+    return this->printFormula(*unary.operand);
   }
   case FormulaNode::Kind::Binary:
-    return binaryFormula(cast<BinaryFormula>(formula));
+    return printBinaryFormula(cast<BinaryFormula>(formula));
   case FormulaNode::Kind::Quantifier: {
     const auto &quantifier = cast<QuantifierFormula>(formula);
-    word(quantifier.universal ? "forall" : "exists");
-    indices(quantifier.indices);
+    printKeywordAndSpace(quantifier.universal ? "forall" : "exists");
+    printIndices(quantifier.indices);
     out.space();
-    return this->formula(*quantifier.operand);
+    return this->printFormula(*quantifier.operand);
   }
   case FormulaNode::Kind::Rigid:
-    word("rigid");
-    return expr(*cast<RigidFormula>(formula).value);
+    printKeywordAndSpace("rigid");
+    return printExpr(*cast<RigidFormula>(formula).value);
   case FormulaNode::Kind::Name: {
     const auto &reference = cast<NameFormula>(formula);
     out.text(reference.name.name);
-    indices(reference.indices);
-    return arguments(reference.arguments, reference.hasArguments);
+    printIndices(reference.indices);
+    return printArguments(reference.arguments, reference.hasArguments);
   }
   case FormulaNode::Kind::Action:
-    return label(*cast<ActionFormula>(formula).label);
+    return printLabel(*cast<ActionFormula>(formula).label);
   case FormulaNode::Kind::Paren: {
     out.text("(");
     {
       auto align = out.align();
-      this->formula(*cast<ParenFormula>(formula).inner);
+      this->printFormula(*cast<ParenFormula>(formula).inner);
     }
     return out.text(")");
   }
@@ -136,97 +136,100 @@ void DocumentBuilder::formula(const FormulaNode &formula) {
 // Other definitions
 //===----------------------------------------------------------------------===//
 
-void DocumentBuilder::progress(const ProgressDefinition &progress) {
-  header("progress", progress.name);
-  indices(progress.indices);
+void DocumentBuilder::printProgress(const ProgressDefinition &progress) {
+  printKeywordAndName("progress", progress.name);
+  printIndices(progress.indices);
   out.space();
-  word("=");
+  printKeywordAndSpace("=");
   if (progress.condition) {
-    word("if");
-    label(*progress.condition);
+    printKeywordAndSpace("if");
+    printLabel(*progress.condition);
     out.space();
-    word("then");
+    printKeywordAndSpace("then");
   }
-  label(*progress.labels);
+  printLabel(*progress.labels);
 }
 
-void DocumentBuilder::animation(const AnimationDefinition &animation) {
+void DocumentBuilder::printAnimation(const AnimationDefinition &animation) {
   auto group = out.group();
-  equation("animation", animation.name);
-  quoted(animation.file);
+  printKeywordNameEquals("animation", animation.name);
+  printQuotedFileName(animation.file);
   if (animation.target) {
     out.line(PartLine);
-    header("target", *animation.target);
+    printKeywordAndName("target", *animation.target);
   }
   if (animation.hasParts) {
     out.line(PartLine);
-    word("compose");
+    printKeywordAndSpace("compose");
     out.text("{");
     for (const AnimationDefinition::Part &part : animation.parts) {
       if (&part != animation.parts.begin()) {
         out.fill();
-        word("||");
+        printKeywordAndSpace("||");
       }
       out.text(part.name.name);
       if (part.hasRelabels) {
         out.text("/");
-        relabels(part.relabels);
+        printRelabels(part.relabels);
       }
     }
     out.text("}");
   }
   if (animation.hasActions) {
     out.line(PartLine);
-    word("actions");
-    relabels(animation.actions);
+    printKeywordAndSpace("actions");
+    printRelabels(animation.actions);
   }
   if (animation.hasControls) {
     out.line(PartLine);
-    word("controls");
-    relabels(animation.controls);
+    printKeywordAndSpace("controls");
+    printRelabels(animation.controls);
   }
 }
 
-void DocumentBuilder::fluent(const FluentDefinition &fluent) {
+void DocumentBuilder::printFluent(const FluentDefinition &fluent) {
   auto group = out.group();
-  header("fluent", fluent.name);
-  indices(fluent.indices);
+  printKeywordAndName("fluent", fluent.name);
+  printIndices(fluent.indices);
   out.space();
-  word("=");
+  printKeywordAndSpace("=");
   if (fluent.condition)
-    return list("[", fluent.condition, "]");
+    return printExprList("[", fluent.condition, "]");
   {
     out.text("<");
     auto align = out.align();
-    label(*fluent.starting);
+    printLabel(*fluent.starting);
     out.terminator(",");
     out.fill();
-    label(*fluent.ending);
+    printLabel(*fluent.ending);
     out.text(">");
   }
   if (fluent.initially) {
     out.fill();
-    word("initially");
-    expr(*fluent.initially);
+    printKeywordAndSpace("initially");
+    printExpr(*fluent.initially);
   }
 }
 
-void DocumentBuilder::formulaDefinition(const FormulaDefinition &definition) {
+void DocumentBuilder::printFormulaDefinition(const FormulaDefinition &definition) {
   auto group = out.group();
-  header(definition.property ? "ltl_property" : definition.constraint ? "constraint" : "assert", definition.name);
-  parameters(definition.parameters);
+  printKeywordAndName(definition.property     ? "ltl_property"
+                      : definition.constraint ? "constraint"
+                                              : "assert",
+                      definition.name);
+  printParameters(definition.parameters);
   out.space();
   out.text("=");
   out.line(WidthLine);
-  formula(*definition.formula);
+  printFormula(*definition.formula);
   if (definition.extension) {
     out.fill();
-    word("+");
-    set(*definition.extension);
+    printKeywordAndSpace("+");
+    printLabelSet(*definition.extension);
   }
 }
 
-void DocumentBuilder::names(StringRef open, ArrayRef<Identifier> items, StringRef close) {
+void DocumentBuilder::printNameList(StringRef open, ArrayRef<Identifier> items, StringRef close) {
   out.text(open);
   auto align = out.align();
   auto group = out.group();
@@ -240,20 +243,20 @@ void DocumentBuilder::names(StringRef open, ArrayRef<Identifier> items, StringRe
   out.text(close);
 }
 
-void DocumentBuilder::macro(const MacroDefinition &macro) {
-  header(macro.isDirective ? "#define" : "def", macro.name);
-  names("(", macro.formals, ")");
+void DocumentBuilder::printMacro(const MacroDefinition &macro) {
+  printKeywordAndName(macro.isDirective ? "#define" : "def", macro.name);
+  printNameList("(", macro.formals, ")");
   out.space();
   if (!macro.isDirective)
-    word("=");
-  expr(*macro.value);
+    printKeywordAndSpace("=");
+  printExpr(*macro.value);
 }
 
-void DocumentBuilder::spec(const SpecDefinition &spec) {
+void DocumentBuilder::printControllerSpec(const SpecDefinition &spec) {
   using Form = SpecDefinition::Member::Form;
   out.loose = {","};
   auto group = out.group();
-  equation("controllerSpec", spec.name);
+  printKeywordNameEquals("controllerSpec", spec.name);
   out.text("{");
   for (auto indent = out.indent(2); const SpecDefinition::Member &member : spec.members) {
     out.line(ItemLine);
@@ -261,33 +264,33 @@ void DocumentBuilder::spec(const SpecDefinition &spec) {
     if (member.form == Form::Flag)
       continue;
     out.space();
-    word("=");
+    printKeywordAndSpace("=");
     if (member.labels)
-      set(*member.labels);
+      printLabelSet(*member.labels);
     else if (member.form == Form::Number)
       out.text(member.items.front().name);
     else
-      names("{", member.items, "}");
+      printNameList("{", member.items, "}");
   }
   out.line(BodyLine);
   out.text("}");
 }
 
-void DocumentBuilder::specUse(const SpecUse &use) {
+void DocumentBuilder::printControllerSpecUse(const SpecUse &use) {
   if (use.before) {
     out.text("!");
-    set(*use.before);
+    printLabelSet(*use.before);
   }
   out.text("~");
-  names("{", use.name, "}");
+  printNameList("{", use.name, "}");
   if (use.after) {
     out.text("|");
-    set(*use.after);
+    printLabelSet(*use.after);
   }
 }
 
 /// Prints the name of a checking method token by token, since a name such as `asym-learn` consists of several tokens.
-void DocumentBuilder::method(StringRef spelling) {
+void DocumentBuilder::printMethodName(StringRef spelling) {
   for (bool first = true; !spelling.empty(); first = false) {
     auto [name, rest] = spelling.split('-');
     if (!first)
@@ -297,13 +300,13 @@ void DocumentBuilder::method(StringRef spelling) {
   }
 }
 
-void DocumentBuilder::contract(const GoalDefinition &contract) {
+void DocumentBuilder::printContract(const GoalDefinition &contract) {
   auto group = out.group();
-  header("contract", contract.subject);
-  parameters(contract.parameters);
+  printKeywordAndName("contract", contract.subject);
+  printParameters(contract.parameters);
   auto clauses = [&](StringRef keyword, ArrayRef<GoalDefinition::Clause> items) {
     out.line({.flatSpace = true, .sticky = true});
-    word(keyword);
+    printKeywordAndSpace(keyword);
     auto align = out.align();
     auto own = out.group();
     for (const GoalDefinition::Clause &clause : items) {
@@ -311,8 +314,8 @@ void DocumentBuilder::contract(const GoalDefinition &contract) {
         out.terminator(",");
         out.fill();
       }
-      clause.condition ? list("[", clause.condition, "]") : out.text(clause.name.name);
-      arguments(clause.arguments, !clause.arguments.empty());
+      clause.condition ? printExprList("[", clause.condition, "]") : out.text(clause.name.name);
+      printArguments(clause.arguments, !clause.arguments.empty());
     }
   };
   std::map<const char *, std::pair<StringRef, ArrayRef<GoalDefinition::Clause>>> inOrder;
@@ -324,60 +327,60 @@ void DocumentBuilder::contract(const GoalDefinition &contract) {
     clauses(entry.second.first, entry.second.second);
 }
 
-void DocumentBuilder::goal(const GoalDefinition &goal) {
+void DocumentBuilder::printGoal(const GoalDefinition &goal) {
   switch (goal.goal) {
   case GoalDefinition::GoalKind::Contract:
-    contract(goal);
+    printContract(goal);
     break;
   case GoalDefinition::GoalKind::DeadlockFree:
   case GoalDefinition::GoalKind::ErrorFree:
   case GoalDefinition::GoalKind::StuckFree:
   case GoalDefinition::GoalKind::RaceFree:
     if (goal.asksForAll) {
-      header("check", goal.subject);
+      printKeywordAndName("check", goal.subject);
       break;
     }
-    word("check");
-    header(goal.goal == GoalDefinition::GoalKind::DeadlockFree ? "deadlockfree"
-           : goal.goal == GoalDefinition::GoalKind::ErrorFree  ? "errorfree"
-           : goal.goal == GoalDefinition::GoalKind::RaceFree   ? "racefree"
-                                                               : "stuckfree",
-           goal.subject);
+    printKeywordAndSpace("check");
+    printKeywordAndName(goal.goal == GoalDefinition::GoalKind::DeadlockFree ? "deadlockfree"
+                        : goal.goal == GoalDefinition::GoalKind::ErrorFree  ? "errorfree"
+                        : goal.goal == GoalDefinition::GoalKind::RaceFree   ? "racefree"
+                                                                            : "stuckfree",
+                        goal.subject);
     break;
   case GoalDefinition::GoalKind::Reaches:
-    header("check", goal.subject);
+    printKeywordAndName("check", goal.subject);
     out.space();
-    word("reaches");
-    goal.target ? formula(*goal.target) : list("[", goal.condition, "]");
+    printKeywordAndSpace("reaches");
+    goal.target ? printFormula(*goal.target) : printExprList("[", goal.condition, "]");
     break;
   case GoalDefinition::GoalKind::Satisfies:
   case GoalDefinition::GoalKind::Refines:
   case GoalDefinition::GoalKind::Simulates:
-    header("check", goal.subject);
+    printKeywordAndName("check", goal.subject);
     out.space();
-    header(goal.goal == GoalDefinition::GoalKind::Satisfies ? "satisfies"
-           : goal.goal == GoalDefinition::GoalKind::Refines ? "refines"
-                                                            : "simulates",
-           goal.property);
+    printKeywordAndName(goal.goal == GoalDefinition::GoalKind::Satisfies ? "satisfies"
+                        : goal.goal == GoalDefinition::GoalKind::Refines ? "refines"
+                                                                         : "simulates",
+                        goal.property);
     break;
   case GoalDefinition::GoalKind::Interface:
-    header("interface", goal.subject);
+    printKeywordAndName("interface", goal.subject);
     out.space();
-    header("for", goal.property);
+    printKeywordAndName("for", goal.property);
     break;
   case GoalDefinition::GoalKind::Repair:
-    header("repair", goal.subject);
+    printKeywordAndName("repair", goal.subject);
     out.space();
-    header("in", goal.system);
+    printKeywordAndName("in", goal.system);
     out.space();
-    header("for", goal.property);
+    printKeywordAndName("for", goal.property);
     break;
   }
   if (!goal.mapping.empty())
-    mapping(goal);
+    printRefinementMapping(goal);
   auto fairness = [&] {
     out.space();
-    header("fair", *goal.fairness);
+    printKeywordAndName("fair", *goal.fairness);
   };
   bool isFairnessLast =
       goal.fairness && goal.method && goal.method->range.Start.getPointer() < goal.fairness->range.Start.getPointer();
@@ -385,25 +388,25 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
     fairness();
   if (goal.method) {
     out.space();
-    word("using");
-    method(goal.method->name);
+    printKeywordAndSpace("using");
+    printMethodName(goal.method->name);
   }
   if (isFairnessLast)
     fairness();
   if (goal.every) {
     out.space();
-    header("every", *goal.every);
+    printKeywordAndName("every", *goal.every);
   }
   if (goal.everyFrom) {
     out.text("=");
-    expr(*goal.everyFrom);
+    printExpr(*goal.everyFrom);
     out.text("..");
   }
   if (goal.everyTo)
-    expr(*goal.everyTo);
+    printExpr(*goal.everyTo);
   if (goal.expectation != GoalDefinition::Expectation::None) {
     out.space();
-    word("expect");
+    printKeywordAndSpace("expect");
     out.text(goal.expectation == GoalDefinition::Expectation::Holds     ? "holds"
              : goal.expectation == GoalDefinition::Expectation::Vacuous ? "vacuous"
                                                                         : "violated");
@@ -411,83 +414,83 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
   out.terminator(";");
 }
 
-void DocumentBuilder::include(const IncludeDefinition &include) {
+void DocumentBuilder::printInclude(const IncludeDefinition &include) {
   out.loose = {";"};
-  word("include");
+  printKeywordAndSpace("include");
   if (!include.isLibrary)
-    return quoted(include.file);
+    return printQuotedFileName(include.file);
   out.text("<");
   out.text(include.file.name);
   out.text(">");
 }
 
-void DocumentBuilder::definition(const Definition &definition) {
+void DocumentBuilder::printDefinition(const Definition &definition) {
   if (definition.given)
-    word("given");
+    printKeywordAndSpace("given");
   if (definition.isInTypedef || isa<TypedefDefinition>(definition))
-    return typeDefinition(definition);
+    return printTypeDefinition(definition);
   if (const auto *record = dyn_cast<StructDefinition>(&definition))
-    return this->record(*record);
+    return this->printRecord(*record);
   if (const auto *function = dyn_cast<FunctionDefinition>(&definition))
-    return this->function(*function->function);
+    return this->printFunction(*function->function);
   if (const auto *process = dyn_cast<ProcessDefinition>(&definition))
-    return this->process(*process);
+    return this->printProcess(*process);
   if (const auto *composite = dyn_cast<CompositeDefinition>(&definition))
-    return this->composite(*composite);
+    return this->printComposite(*composite);
   if (const auto *component = dyn_cast<ComponentDefinition>(&definition))
-    return this->component(*component);
+    return this->printComponent(*component);
   if (const auto *set = dyn_cast<SetDefinition>(&definition); set && set->isEnum())
-    return enumeration(*set);
+    return printEnumeration(*set);
   if (const auto *spec = dyn_cast<SpecDefinition>(&definition))
-    return this->spec(*spec);
+    return this->printControllerSpec(*spec);
   auto indent = out.indent(2);
   switch (definition.kind()) {
   case Definition::Kind::Const:
-    return constant(cast<ConstDefinition>(definition));
+    return printConstant(cast<ConstDefinition>(definition));
   case Definition::Kind::Range:
-    equation("range", definition.name);
-    expr(*cast<RangeDefinition>(definition).low);
+    printKeywordNameEquals("range", definition.name);
+    printExpr(*cast<RangeDefinition>(definition).low);
     out.text("..");
-    return expr(*cast<RangeDefinition>(definition).high);
+    return printExpr(*cast<RangeDefinition>(definition).high);
   case Definition::Kind::Set:
-    equation("set", definition.name);
-    return set(*cast<SetDefinition>(definition).value);
+    printKeywordNameEquals("set", definition.name);
+    return printLabelSet(*cast<SetDefinition>(definition).value);
   case Definition::Kind::Process:
   case Definition::Kind::Composite:
     return;
   case Definition::Kind::Progress:
-    return progress(cast<ProgressDefinition>(definition));
+    return printProgress(cast<ProgressDefinition>(definition));
   case Definition::Kind::Menu:
-    equation("menu", definition.name);
-    return label(*cast<MenuDefinition>(definition).labels);
+    printKeywordNameEquals("menu", definition.name);
+    return printLabel(*cast<MenuDefinition>(definition).labels);
   case Definition::Kind::Animation:
-    return animation(cast<AnimationDefinition>(definition));
+    return printAnimation(cast<AnimationDefinition>(definition));
   case Definition::Kind::Fluent:
-    return fluent(cast<FluentDefinition>(definition));
+    return printFluent(cast<FluentDefinition>(definition));
   case Definition::Kind::Formula:
-    return formulaDefinition(cast<FormulaDefinition>(definition));
+    return printFormulaDefinition(cast<FormulaDefinition>(definition));
   case Definition::Kind::Import:
-    equation("import", definition.name);
-    return quoted(cast<ImportDefinition>(definition).file);
+    printKeywordNameEquals("import", definition.name);
+    return printQuotedFileName(cast<ImportDefinition>(definition).file);
   case Definition::Kind::Include:
-    return include(cast<IncludeDefinition>(definition));
+    return printInclude(cast<IncludeDefinition>(definition));
   case Definition::Kind::Goal:
-    return goal(cast<GoalDefinition>(definition));
+    return printGoal(cast<GoalDefinition>(definition));
   case Definition::Kind::Channel:
-    return channel(cast<ChannelDefinition>(definition));
+    return printChannel(cast<ChannelDefinition>(definition));
   case Definition::Kind::Shared:
-    shared(cast<SharedDefinition>(definition));
+    printSharedDefinition(cast<SharedDefinition>(definition));
     return out.terminator(";");
   case Definition::Kind::Restriction:
-    word(cast<RestrictionDefinition>(definition).word());
-    expr(*cast<RestrictionDefinition>(definition).condition);
+    printKeywordAndSpace(cast<RestrictionDefinition>(definition).word());
+    printExpr(*cast<RestrictionDefinition>(definition).condition);
     return out.terminator(";");
   case Definition::Kind::Invariant:
-    equation("invariant", definition.name);
-    expr(*cast<InvariantDefinition>(definition).condition);
+    printKeywordNameEquals("invariant", definition.name);
+    printExpr(*cast<InvariantDefinition>(definition).condition);
     return out.terminator(";");
   case Definition::Kind::Macro:
-    return macro(cast<MacroDefinition>(definition));
+    return printMacro(cast<MacroDefinition>(definition));
   case Definition::Kind::Spec:
   case Definition::Kind::Component:
   case Definition::Kind::Struct:
@@ -504,9 +507,9 @@ void DocumentBuilder::definition(const Definition &definition) {
 namespace {
 struct OperatorStyle {
   StringRef spelling;
-  unsigned level; ///< The precedence, where a lower level binds more weakly.
+  unsigned precedence; ///< The precedence, where a lower level binds more weakly.
   /// Whether the operator has spaces around it. Arithmetic operators have none.
-  bool isSpaced() const { return level < 8; }
+  bool isSpaced() const { return precedence < 8; }
 };
 } // namespace
 
@@ -581,40 +584,41 @@ static bool startsWithSign(const Expr *e) {
 }
 
 /// Whether an expression begins with `x++` or `++x`, or their forms with `--`. A preceding sign then needs a space.
-static bool counts(const Expr &expr) {
+static bool startsWithIncrement(const Expr &expr) {
   if (const auto *binary = dyn_cast<BinaryExpr>(&expr))
-    return counts(*binary->lhs);
+    return startsWithIncrement(*binary->lhs);
   const auto *call = dyn_cast<CallExpr>(&expr);
   return call && call->label && (call->label->form == CallForm::Prefix || call->label->form == CallForm::Postfix);
 }
 
-void DocumentBuilder::binary(const BinaryExpr &expr) {
+void DocumentBuilder::printBinary(const BinaryExpr &expr) {
   if (expr.premise)
-    return implication(expr);
+    return printImplication(expr);
   SmallVector<const BinaryExpr *, 8> chain;
   const Expr *first = &expr;
-  unsigned level = styleOf(expr.op).level;
-  for (const BinaryExpr *link = &expr; link && styleOf(link->op).level == level; link = dyn_cast<BinaryExpr>(first)) {
+  unsigned level = styleOf(expr.op).precedence;
+  for (const BinaryExpr *link = &expr; link && styleOf(link->op).precedence == level;
+       link = dyn_cast<BinaryExpr>(first)) {
     chain.push_back(link);
     first = link->lhs;
   }
   auto group = out.group();
-  this->expr(*first);
+  this->printExpr(*first);
   auto indent = out.indent(2);
   for (const BinaryExpr *link : reverse(chain)) {
     OperatorStyle style = styleOf(link->op);
-    bool spaced = style.isSpaced() || startsWithSign(link->rhs) || counts(*link->rhs) ||
-                  counts(isa<BinaryExpr>(link->lhs) ? *cast<BinaryExpr>(link->lhs)->rhs : *link->lhs);
+    bool spaced = style.isSpaced() || startsWithSign(link->rhs) || startsWithIncrement(*link->rhs) ||
+                  startsWithIncrement(isa<BinaryExpr>(link->lhs) ? *cast<BinaryExpr>(link->lhs)->rhs : *link->lhs);
     if (spaced)
       out.fill();
     out.text(style.spelling);
     if (spaced)
       out.space();
-    this->expr(*link->rhs);
+    this->printExpr(*link->rhs);
   }
 }
 
-void DocumentBuilder::expr(const Expr &expr) {
+void DocumentBuilder::printExpr(const Expr &expr) {
   switch (expr.kind()) {
   case Expr::Kind::Integer:
     return out.text(cast<IntegerExpr>(expr).spelling);
@@ -622,72 +626,72 @@ void DocumentBuilder::expr(const Expr &expr) {
     return out.text(cast<NameExpr>(expr).name);
   case Expr::Kind::LabelConstant:
     out.text("'");
-    return label(*cast<LabelConstantExpr>(expr).label);
+    return printLabel(*cast<LabelConstantExpr>(expr).label);
   case Expr::Kind::SetSize:
     out.text("#");
-    return set(*cast<SetSizeExpr>(expr).set);
+    return printLabelSet(*cast<SetSizeExpr>(expr).set);
   case Expr::Kind::SetElement:
     out.text("@");
     out.text("(");
-    set(*cast<SetElementExpr>(expr).set);
+    printLabelSet(*cast<SetElementExpr>(expr).set);
     out.terminator(",");
     out.space();
-    this->expr(*cast<SetElementExpr>(expr).position);
+    this->printExpr(*cast<SetElementExpr>(expr).position);
     return out.text(")");
   case Expr::Kind::Unary:
-    return unary(cast<UnaryExpr>(expr));
+    return printUnary(cast<UnaryExpr>(expr));
   case Expr::Kind::Binary:
-    return binary(cast<BinaryExpr>(expr));
+    return printBinary(cast<BinaryExpr>(expr));
   case Expr::Kind::Paren:
     out.text("(");
-    this->expr(*cast<ParenExpr>(expr).inner);
+    this->printExpr(*cast<ParenExpr>(expr).inner);
     return out.text(")");
   case Expr::Kind::Decimal:
     return out.text(cast<DecimalExpr>(expr).spelling);
   case Expr::Kind::Path:
     out.text(cast<PathExpr>(expr).root.name);
-    return pathSteps(cast<PathExpr>(expr).steps);
+    return printPathSteps(cast<PathExpr>(expr).steps);
   case Expr::Kind::Part:
-    this->expr(*cast<PartExpr>(expr).whole);
-    return pathSteps(cast<PartExpr>(expr).steps);
+    this->printExpr(*cast<PartExpr>(expr).whole);
+    return printPathSteps(cast<PartExpr>(expr).steps);
   case Expr::Kind::List:
-    return list("{", cast<ListExpr>(expr).items, "}");
+    return printExprList("{", cast<ListExpr>(expr).items, "}");
   case Expr::Kind::Quantifier:
-    return quantifier(cast<QuantifierExpr>(expr));
+    return printQuantifier(cast<QuantifierExpr>(expr));
   case Expr::Kind::Container:
-    return container(cast<ContainerExpr>(expr));
+    return printContainer(cast<ContainerExpr>(expr));
   case Expr::Kind::Call:
-    return call(cast<CallExpr>(expr));
+    return printCall(cast<CallExpr>(expr));
   case Expr::Kind::Conditional: {
     const auto &conditional = cast<ConditionalExpr>(expr);
     auto group = out.group();
     auto indent = out.indent(2);
-    this->expr(*conditional.condition);
+    this->printExpr(*conditional.condition);
     out.fill();
-    word("?");
-    this->expr(*conditional.whenTrue);
+    printKeywordAndSpace("?");
+    this->printExpr(*conditional.whenTrue);
     out.fill();
-    word(":");
-    return this->expr(*conditional.whenFalse);
+    printKeywordAndSpace(":");
+    return this->printExpr(*conditional.whenFalse);
   }
   }
 }
 
 /// Prints a prefix operator. `- -n` needs its space, because `--` is a different operator.
-void DocumentBuilder::unary(const UnaryExpr &expr) {
+void DocumentBuilder::printUnary(const UnaryExpr &expr) {
   out.text(spellingOf(expr.op));
   const auto *inner = dyn_cast<UnaryExpr>(expr.operand);
-  if (((inner && inner->op == expr.op) || counts(*expr.operand)) &&
+  if (((inner && inner->op == expr.op) || startsWithIncrement(*expr.operand)) &&
       (expr.op == UnaryOperator::Plus || expr.op == UnaryOperator::Minus))
     out.space();
-  this->expr(*expr.operand);
+  this->printExpr(*expr.operand);
 }
 
-void DocumentBuilder::pathSteps(ArrayRef<PathStep> steps) {
+void DocumentBuilder::printPathSteps(ArrayRef<PathStep> steps) {
   for (const PathStep &step : steps) {
     if (step.index) {
       out.text("[");
-      expr(*step.index);
+      printExpr(*step.index);
       out.text("]");
     } else {
       out.text(".");
@@ -696,28 +700,28 @@ void DocumentBuilder::pathSteps(ArrayRef<PathStep> steps) {
   }
 }
 
-void DocumentBuilder::call(const CallExpr &call) {
+void DocumentBuilder::printCall(const CallExpr &call) {
   if (call.label && call.label->form != CallForm::Plain)
-    return builtinCall(call);
+    return printBuiltinCall(call);
   if (call.label)
-    label(*call.label);
+    printLabel(*call.label);
   else
     out.text(call.callee.name);
   if (call.width) {
     out.text("[");
-    expr(*call.width);
+    printExpr(*call.width);
     out.text("]");
   }
-  arguments(call.arguments, /*written=*/true);
+  printArguments(call.arguments, /*written=*/true);
 }
 
 /// Prints an argument list, or nothing if the source has no parentheses.
-void DocumentBuilder::arguments(ArrayRef<const Expr *> arguments, bool written) {
+void DocumentBuilder::printArguments(ArrayRef<const Expr *> arguments, bool written) {
   if (written)
-    list("(", arguments, ")");
+    printExprList("(", arguments, ")");
 }
 
-void DocumentBuilder::list(StringRef open, ArrayRef<const Expr *> items, StringRef close) {
+void DocumentBuilder::printExprList(StringRef open, ArrayRef<const Expr *> items, StringRef close) {
   out.text(open);
   auto align = out.align();
   auto group = out.group();
@@ -726,7 +730,7 @@ void DocumentBuilder::list(StringRef open, ArrayRef<const Expr *> items, StringR
       out.terminator(",");
       out.fill();
     }
-    expr(*item);
+    printExpr(*item);
   }
   out.text(close);
 }
@@ -735,36 +739,36 @@ void DocumentBuilder::list(StringRef open, ArrayRef<const Expr *> items, StringR
 // Labels
 //===----------------------------------------------------------------------===//
 
-void DocumentBuilder::index(const IndexSpec &index) {
+void DocumentBuilder::printIndex(const IndexSpec &index) {
   if (index.variable) {
     out.text(index.variable->name);
     out.text(":");
   }
   if (index.kind == IndexSpec::Kind::Set)
-    return set(*index.set);
-  expr(*index.low);
+    return printLabelSet(*index.set);
+  printExpr(*index.low);
   if (index.kind == IndexSpec::Kind::Range) {
     out.text("..");
-    expr(*index.high);
+    printExpr(*index.high);
   }
 }
 
-void DocumentBuilder::indices(ArrayRef<IndexSpec> indices) {
+void DocumentBuilder::printIndices(ArrayRef<IndexSpec> indices) {
   for (const IndexSpec &spec : indices) {
     out.text("[");
     if (!spec.tag.name.empty())
-      word(spec.tag.name);
-    index(spec);
+      printKeywordAndSpace(spec.tag.name);
+    printIndex(spec);
     if (spec.filter) {
       out.space();
-      word("if");
-      expr(*spec.filter);
+      printKeywordAndSpace("if");
+      printExpr(*spec.filter);
     }
     out.text("]");
   }
 }
 
-void DocumentBuilder::label(const LabelElement &label) {
+void DocumentBuilder::printLabel(const LabelElement &label) {
   for (const LabelPart &part : label.parts) {
     if (part.dotBefore)
       out.text(".");
@@ -773,16 +777,16 @@ void DocumentBuilder::label(const LabelElement &label) {
       out.text(part.name);
       break;
     case LabelPart::Kind::Set:
-      set(*part.set);
+      printLabelSet(*part.set);
       break;
     case LabelPart::Kind::Index:
-      indices(part.index);
+      printIndices(part.index);
       break;
     }
   }
 }
 
-void DocumentBuilder::set(const LabelSet &set) {
+void DocumentBuilder::printLabelSet(const LabelSet &set) {
   SmallVector<const LabelSet *, 4> subtracted;
   const LabelSet *first = &set;
   for (; first->kind == LabelSet::Kind::Difference; first = first->left)
@@ -799,30 +803,30 @@ void DocumentBuilder::set(const LabelSet &set) {
           out.terminator(",");
           out.fill();
         }
-        label(*element);
+        printLabel(*element);
       }
     }
     out.text("}");
   }
   for (const LabelSet *right : reverse(subtracted)) {
     out.text("\\");
-    this->set(*right);
+    this->printLabelSet(*right);
   }
 }
 
-void DocumentBuilder::relabel(const RelabelClause &clause) {
+void DocumentBuilder::printRelabel(const RelabelClause &clause) {
   if (!clause.isForall()) {
-    label(*clause.newLabel);
+    printLabel(*clause.newLabel);
     out.text("/");
-    return label(*clause.oldLabel);
+    return printLabel(*clause.oldLabel);
   }
-  word("forall");
-  indices(clause.indices);
+  printKeywordAndSpace("forall");
+  printIndices(clause.indices);
   out.space();
-  relabels(clause.clauses);
+  printRelabels(clause.clauses);
 }
 
-void DocumentBuilder::relabels(ArrayRef<const RelabelClause *> clauses) {
+void DocumentBuilder::printRelabels(ArrayRef<const RelabelClause *> clauses) {
   auto align = out.align();
   auto group = out.group();
   out.text("{");
@@ -834,19 +838,19 @@ void DocumentBuilder::relabels(ArrayRef<const RelabelClause *> clauses) {
         out.terminator(",");
         out.line(ItemLine);
       }
-      relabel(*clause);
+      printRelabel(*clause);
     }
   }
   out.line(ClosingLine);
   out.text("}");
 }
 
-void DocumentBuilder::hiding(const std::optional<HidingClause> &hiding) {
+void DocumentBuilder::printHiding(const std::optional<HidingClause> &hiding) {
   if (!hiding)
     return;
   out.line(PartLine);
-  word(hiding->expose ? "@" : "\\");
-  set(*hiding->set);
+  printKeywordAndSpace(hiding->expose ? "@" : "\\");
+  printLabelSet(*hiding->set);
 }
 
 //===----------------------------------------------------------------------===//
@@ -858,20 +862,20 @@ using namespace llvm;
 // Processes
 //===----------------------------------------------------------------------===//
 
-void DocumentBuilder::modifiers(const Modifiers &modifiers) {
+void DocumentBuilder::printModifiers(const Modifiers &modifiers) {
   if (modifiers.deterministic)
-    word("deterministic");
+    printKeywordAndSpace("deterministic");
   if (modifiers.minimal)
-    word("minimal");
+    printKeywordAndSpace("minimal");
   if (modifiers.compose)
-    word("compose");
+    printKeywordAndSpace("compose");
   if (modifiers.property)
-    word("property");
+    printKeywordAndSpace("property");
   if (modifiers.observer)
-    word("observer");
+    printKeywordAndSpace("observer");
 }
 
-void DocumentBuilder::parameters(ArrayRef<Parameter> parameters) {
+void DocumentBuilder::printParameters(ArrayRef<Parameter> parameters) {
   if (parameters.empty())
     return;
   out.text("(");
@@ -883,58 +887,58 @@ void DocumentBuilder::parameters(ArrayRef<Parameter> parameters) {
       out.fill();
     }
     if (parameter.variable) {
-      formal(*parameter.variable);
+      printFormal(*parameter.variable);
       continue;
     }
     out.text(parameter.name.name);
     out.text("=");
-    expr(*parameter.defaultValue);
+    printExpr(*parameter.defaultValue);
   }
   out.text(")");
 }
 
-void DocumentBuilder::localProcess(const ProcessDefinition &process, size_t position) {
+void DocumentBuilder::printLocalProcess(const ProcessDefinition &process, size_t position) {
   const LocalProcess &local = process.locals[position];
   if (position != 0)
-    return localProcess(local);
+    return printLocalProcess(local);
   auto group = out.group();
-  modifiers(process.modifiers);
+  printModifiers(process.modifiers);
   if (local.idle)
-    word("idle");
+    printKeywordAndSpace("idle");
   out.text(local.name.name);
-  parameters(process.parameters);
+  printParameters(process.parameters);
   if (local.accepting)
     out.text("@");
-  indices(local.indices);
-  processBody(*local.body);
+  printIndices(local.indices);
+  printEqualsAndBody(*local.body);
 }
 
-void DocumentBuilder::localProcess(const LocalProcess &local) {
+void DocumentBuilder::printLocalProcess(const LocalProcess &local) {
   auto group = out.group();
   if (local.idle) {
     if (!is_contained(out.loose, "idle"))
       out.loose.push_back("idle");
-    word("idle");
+    printKeywordAndSpace("idle");
   }
   if (local.mark != LocalProcess::Mark::None)
-    word(local.mark == LocalProcess::Mark::Accept ? "accept" : "reject");
+    printKeywordAndSpace(local.mark == LocalProcess::Mark::Accept ? "accept" : "reject");
   out.text(local.name.name);
   if (local.accepting)
     out.text("@");
-  indices(local.indices);
-  processBody(*local.body);
+  printIndices(local.indices);
+  printEqualsAndBody(*local.body);
 }
 
 /// Prints the `=` and the body of a local process.
-void DocumentBuilder::processBody(const ProcessBody &content) {
+void DocumentBuilder::printEqualsAndBody(const ProcessBody &content) {
   auto indent = out.indent(2);
   out.line(WidthLine);
-  word("=");
+  printKeywordAndSpace("=");
   const auto *options = dyn_cast<ChoiceBody>(&content);
-  body(content, /*withGroup=*/!options || options->alternatives.size() == 1);
+  printBodyExpression(content, /*withGroup=*/!options || options->alternatives.size() == 1);
 }
 
-void DocumentBuilder::process(const ProcessDefinition &process) {
+void DocumentBuilder::printProcess(const ProcessDefinition &process) {
   {
     auto indent = out.indent(process.modifiers.observer ? 2 : 0);
     for (size_t i = 0; i != process.locals.size(); ++i) {
@@ -942,7 +946,7 @@ void DocumentBuilder::process(const ProcessDefinition &process) {
         out.terminator(",");
         out.hardLine();
       }
-      localProcess(process, i);
+      printLocalProcess(process, i);
     }
   }
   {
@@ -950,55 +954,55 @@ void DocumentBuilder::process(const ProcessDefinition &process) {
     auto indent = out.indent(2);
     if (process.extension) {
       out.line(PartLine);
-      word("+");
-      set(*process.extension);
+      printKeywordAndSpace("+");
+      printLabelSet(*process.extension);
     }
     if (process.hasRelabels) {
       out.line(PartLine);
-      word("/");
-      relabels(process.relabels);
+      printKeywordAndSpace("/");
+      printRelabels(process.relabels);
     }
-    hiding(process.hiding);
+    printHiding(process.hiding);
   }
-  fullStop(process);
+  printDefinitionEnd(process);
 }
 
-void DocumentBuilder::body(const ProcessBody &body, bool withGroup) {
+void DocumentBuilder::printBodyExpression(const ProcessBody &body, bool withGroup) {
   switch (body.kind()) {
   case ProcessBody::Kind::Reference:
-    return reference(cast<ReferenceBody>(body));
+    return printReference(cast<ReferenceBody>(body));
   case ProcessBody::Kind::If:
-    return conditional(cast<IfBody>(body), [this](const ProcessBody &inner) { this->body(inner); });
+    return printConditional(cast<IfBody>(body), [this](const ProcessBody &inner) { this->printBodyExpression(inner); });
   case ProcessBody::Kind::Choice:
-    return choice(cast<ChoiceBody>(body), withGroup);
+    return printChoice(cast<ChoiceBody>(body), withGroup);
   }
 }
 
-void DocumentBuilder::reference(const ReferenceBody &body) {
+void DocumentBuilder::printReference(const ReferenceBody &body) {
   for (const SequentialCall &call : body.calls) {
     out.text(call.name.name);
-    arguments(call.arguments, call.hasArguments);
+    printArguments(call.arguments, call.hasArguments);
     out.text(";");
   }
   out.text(body.target.name);
   for (const Expr *position : body.indices) {
     out.text("[");
-    expr(*position);
+    printExpr(*position);
     out.text("]");
   }
 }
 
 /// Prints `if … then … else …` for a process or a composite.
-template <typename If, typename Body> void DocumentBuilder::conditional(const If &conditional, Body &&printBody) {
+template <typename If, typename Body> void DocumentBuilder::printConditional(const If &conditional, Body &&printBody) {
   auto align = out.align();
   auto group = out.group();
   for (const auto &branch : conditional.branches) {
     if (&branch != conditional.branches.begin()) {
       out.line(PartLine);
-      word("else");
+      printKeywordAndSpace("else");
     }
-    word("if");
-    expr(*branch.condition);
+    printKeywordAndSpace("if");
+    printExpr(*branch.condition);
     out.space();
     out.text("then");
     auto indent = out.indent(2);
@@ -1016,7 +1020,7 @@ template <typename If, typename Body> void DocumentBuilder::conditional(const If
 
 /// Prints a choice `(a -> P | b -> Q)`. Without `withGroup`, the choice has no layout group of its own, and breaks
 /// into lines whenever the enclosing group does.
-void DocumentBuilder::choice(const ChoiceBody &body, bool withGroup) {
+void DocumentBuilder::printChoice(const ChoiceBody &body, bool withGroup) {
   auto align = out.align();
   std::optional<Document::Scope> group;
   if (withGroup)
@@ -1033,24 +1037,24 @@ void DocumentBuilder::choice(const ChoiceBody &body, bool withGroup) {
       out.brokenSpace(1);
     else
       out.space(/*sticky=*/true);
-    alternative(*option);
+    printAlternative(*option);
   }
   out.line(ClosingLine);
   out.text(")");
 }
 
-void DocumentBuilder::alternative(const Alternative &alternative) {
+void DocumentBuilder::printAlternative(const Alternative &alternative) {
   auto group = out.group();
   if (alternative.guard) {
-    word("when");
-    expr(*alternative.guard);
+    printKeywordAndSpace("when");
+    printExpr(*alternative.guard);
     out.space();
   }
   auto indent = out.indent(2);
   for (const Action *step : alternative.actions) {
     if (step != alternative.actions.front())
       out.fill();
-    action(*step);
+    printAction(*step);
     out.space();
     out.text("->");
   }
@@ -1058,7 +1062,7 @@ void DocumentBuilder::alternative(const Alternative &alternative) {
     out.fill();
   else
     out.line(WidthLine);
-  body(*alternative.body);
+  printBodyExpression(*alternative.body);
 }
 
 //===----------------------------------------------------------------------===//
@@ -1074,19 +1078,19 @@ static const Decoration *decorationOf(const CompositeBody &body) {
 }
 
 /// Prints a composite. Its relabelling, priority and hiding clauses go on one line, or each on its own.
-void DocumentBuilder::composite(const CompositeDefinition &composite) {
+void DocumentBuilder::printComposite(const CompositeDefinition &composite) {
   {
     auto group = out.group();
-    modifiers(composite.modifiers);
+    printModifiers(composite.modifiers);
     if (!composite.control.name.empty())
-      word(composite.control.name);
+      printKeywordAndSpace(composite.control.name);
     out.text("||");
     out.text(composite.name.name);
-    parameters(composite.parameters);
+    printParameters(composite.parameters);
     auto indent = out.indent(2);
     out.line(WidthLine);
-    word("=");
-    compositeBody(*composite.body, /*outermost=*/true);
+    printKeywordAndSpace("=");
+    printCompositeBody(*composite.body, /*outermost=*/true);
   }
   {
     auto group = out.group();
@@ -1094,63 +1098,64 @@ void DocumentBuilder::composite(const CompositeDefinition &composite) {
     const Decoration *decoration = decorationOf(*composite.body);
     if (decoration && decoration->hasRelabels) {
       out.line(PartLine);
-      word("/");
-      relabels(decoration->relabels);
+      printKeywordAndSpace("/");
+      printRelabels(decoration->relabels);
     }
     if (composite.priority) {
       out.line(PartLine);
-      word(composite.priority->low ? ">>" : "<<");
-      set(*composite.priority->set);
+      printKeywordAndSpace(composite.priority->low ? ">>" : "<<");
+      printLabelSet(*composite.priority->set);
     }
-    hiding(composite.hiding);
+    printHiding(composite.hiding);
     if (composite.spec)
-      specUse(*composite.spec);
+      printControllerSpecUse(*composite.spec);
   }
-  fullStop(composite);
+  printDefinitionEnd(composite);
 }
 
-void DocumentBuilder::prefix(const Decoration &decoration) {
+void DocumentBuilder::printLabelPrefix(const Decoration &decoration) {
   if (decoration.share) {
-    label(*decoration.share);
+    printLabel(*decoration.share);
     out.text("::");
   }
   if (decoration.prefix) {
-    label(*decoration.prefix);
+    printLabel(*decoration.prefix);
     out.text(":");
   }
 }
 
 /// Prints the body of a composite. If `outermost`, omits the relabelling, which printComposite() prints together with
 /// the priority and hiding clauses.
-void DocumentBuilder::compositeBody(const CompositeBody &body, bool outermost) {
+void DocumentBuilder::printCompositeBody(const CompositeBody &body, bool outermost) {
   switch (body.kind()) {
   case CompositeBody::Kind::If:
-    return conditional(cast<CompositeIf>(body), [this](const CompositeBody &inner) { compositeBody(inner, false); });
+    return printConditional(cast<CompositeIf>(body),
+                            [this](const CompositeBody &inner) { printCompositeBody(inner, false); });
   case CompositeBody::Kind::Forall:
-    word("forall");
-    indices(cast<CompositeForall>(body).indices);
+    printKeywordAndSpace("forall");
+    printIndices(cast<CompositeForall>(body).indices);
     out.space();
-    return compositeBody(*cast<CompositeForall>(body).body, false);
+    return printCompositeBody(*cast<CompositeForall>(body).body, false);
   case CompositeBody::Kind::Parallel:
-    parallel(cast<CompositeParallel>(body), /*withGroup=*/!outermost);
+    printParallel(cast<CompositeParallel>(body), /*withGroup=*/!outermost);
     break;
   case CompositeBody::Kind::Instance: {
     const auto &instance = cast<CompositeInstance>(body);
-    prefix(instance.decoration);
+    printLabelPrefix(instance.decoration);
     out.text(instance.name.name);
-    arguments(instance.arguments, instance.hasArguments);
+    printArguments(instance.arguments, instance.hasArguments);
     break;
   }
   }
   const Decoration *decoration = decorationOf(body);
   if (!outermost && decoration->hasRelabels) {
     out.text("/");
-    relabels(decoration->relabels);
+    printRelabels(decoration->relabels);
   }
 }
 
-void DocumentBuilder::parallel(const CompositeParallel &body, bool withGroup) {
-  prefix(body.decoration);
+void DocumentBuilder::printParallel(const CompositeParallel &body, bool withGroup) {
+  printLabelPrefix(body.decoration);
   auto align = out.align();
   std::optional<Document::Scope> group;
   if (withGroup)
@@ -1167,7 +1172,7 @@ void DocumentBuilder::parallel(const CompositeParallel &body, bool withGroup) {
       out.brokenSpace(2);
     else
       out.space(/*sticky=*/true);
-    compositeBody(*operand, false);
+    printCompositeBody(*operand, false);
   }
   out.line(ClosingLine);
   out.text(")");
@@ -1177,11 +1182,11 @@ void DocumentBuilder::parallel(const CompositeParallel &body, bool withGroup) {
 // The layout of channels and components
 //===----------------------------------------------------------------------===//
 
-void DocumentBuilder::channel(const ChannelDefinition &channel) {
+void DocumentBuilder::printChannel(const ChannelDefinition &channel) {
   auto group = out.group();
   if (channel.isShared)
-    word("shared");
-  word("channel");
+    printKeywordAndSpace("shared");
+  printKeywordAndSpace("channel");
   {
     auto align = out.align();
     for (const LabelElement *name : channel.names) {
@@ -1189,17 +1194,17 @@ void DocumentBuilder::channel(const ChannelDefinition &channel) {
         out.terminator(",");
         out.fill();
       }
-      label(*name);
+      printLabel(*name);
     }
   }
   out.space();
-  word(":");
-  type(channel.type);
+  printKeywordAndSpace(":");
+  printType(channel.type);
   if (channel.capacity) {
     out.loose = {"lossy", "duplicating", "reordering", ","};
     out.space();
-    word("buffer");
-    expr(*channel.capacity);
+    printKeywordAndSpace("buffer");
+    printExpr(*channel.capacity);
   }
   for (auto [isSet, trait] : {std::pair(channel.lossy, "lossy"), std::pair(channel.duplicating, "duplicating"),
                               std::pair(channel.reordering, "reordering")})
@@ -1211,44 +1216,44 @@ void DocumentBuilder::channel(const ChannelDefinition &channel) {
 }
 
 /// Prints one action of a process: a label, a send, a receive, an assignment, a condition or a statement.
-void DocumentBuilder::action(const Action &action) {
+void DocumentBuilder::printAction(const Action &action) {
   switch (action.kind) {
   case Action::Kind::Label:
-    return label(*action.label);
+    return printLabel(*action.label);
   case Action::Kind::Statement:
     if (const auto *call = dyn_cast<StepStatement>(action.statement))
-      return simple(call->step);
-    return statement(*action.statement);
+      return printSimpleStatement(call->step);
+    return printStatement(*action.statement);
   case Action::Kind::Else:
     out.text("[");
     out.text("else");
     return out.text("]");
   case Action::Kind::Read:
-    label(*action.label);
+    printLabel(*action.label);
     out.text("?");
-    return label(*action.place);
+    return printLabel(*action.place);
   case Action::Kind::Write:
-    label(*action.label);
+    printLabel(*action.label);
     out.text("!");
-    return expr(*action.value);
+    return printExpr(*action.value);
   case Action::Kind::Assign:
-    label(*action.label);
+    printLabel(*action.label);
     out.space();
-    word(":=");
-    return expr(*action.value);
+    printKeywordAndSpace(":=");
+    return printExpr(*action.value);
   }
 }
 
-void DocumentBuilder::record(const StructDefinition &record) {
+void DocumentBuilder::printRecord(const StructDefinition &record) {
   if (!record.alternatives.empty())
     out.loose = {";", ","};
   auto group = out.group();
   out.text(record.alternatives.empty() ? "struct" : "union");
-  nameBeforeBraces(record);
-  members(record.alternatives.empty() ? record.members : ArrayRef<Declaration>(), record.alternatives);
+  printNameBeforeBraces(record);
+  printMembers(record.alternatives.empty() ? record.members : ArrayRef<Declaration>(), record.alternatives);
 }
 
-void DocumentBuilder::members(ArrayRef<Declaration> all, ArrayRef<StructDefinition::Alternative> alternatives) {
+void DocumentBuilder::printMembers(ArrayRef<Declaration> all, ArrayRef<StructDefinition::Alternative> alternatives) {
   out.space();
   out.text("{");
   {
@@ -1257,11 +1262,11 @@ void DocumentBuilder::members(ArrayRef<Declaration> all, ArrayRef<StructDefiniti
       out.line(ItemLine);
       auto group = out.group();
       out.text(alternative.tag.name);
-      members(alternative.members, {});
+      printMembers(alternative.members, {});
     }
     for (const Declaration &member : all) {
       out.line(ItemLine);
-      declaration(member);
+      printDeclaration(member);
       out.terminator(";");
     }
   }
@@ -1269,25 +1274,25 @@ void DocumentBuilder::members(ArrayRef<Declaration> all, ArrayRef<StructDefiniti
   out.text("}");
 }
 
-void DocumentBuilder::crash(const ComponentDefinition &component) {
+void DocumentBuilder::printCrashClause(const ComponentDefinition &component) {
   if (!component.crash.isValid())
     return;
   out.loose.append({"or", "crash", "restart", ".", ";"});
   out.space();
-  word("or");
+  printKeywordAndSpace("or");
   out.text(component.restarts ? "restart" : "crash");
   if (!component.isAutomaton)
     out.terminator(";");
 }
 
 /// Prints a block, on one line if the source has it on one line and it fits.
-void DocumentBuilder::shortBlock(ArrayRef<const Statement *> items) {
+void DocumentBuilder::printShortBlock(ArrayRef<const Statement *> items) {
   out.text("{");
   {
     auto indent = out.indent(2);
     for (const Statement *item : items) {
       out.line(ItemLine);
-      statement(*item);
+      printStatement(*item);
     }
   }
   if (!items.empty())
@@ -1297,13 +1302,13 @@ void DocumentBuilder::shortBlock(ArrayRef<const Statement *> items) {
 
 /// Prints a component. If it has only declarations, they may stay on the line of its name. Statements get their own
 /// lines.
-void DocumentBuilder::component(const ComponentDefinition &component) {
+void DocumentBuilder::printComponent(const ComponentDefinition &component) {
   auto outer = out.group();
   {
     auto group = out.group();
-    word("component");
+    printKeywordAndSpace("component");
     out.text(component.name.name);
-    parameters(component.parameters);
+    printParameters(component.parameters);
     if (component.hasEmptyList) {
       out.text("(");
       if (component.saysVoid)
@@ -1314,28 +1319,28 @@ void DocumentBuilder::component(const ComponentDefinition &component) {
     bool onlyDeclares =
         component.isAutomaton && all_of(component.items, [](const Statement *s) { return isa<DeclareStatement>(s); });
     if (onlyDeclares)
-      shortBlock(component.items);
+      printShortBlock(component.items);
     else
-      block(component.items);
+      printBlock(component.items);
   }
   if (!component.isAutomaton)
-    return crash(component);
+    return printCrashClause(component);
   {
     auto group = out.group();
     out.space();
-    word("=");
+    printKeywordAndSpace("=");
     const LocalProcess &start = component.locals.front();
     if (start.idle)
-      word("idle");
+      printKeywordAndSpace("idle");
     const auto *options = dyn_cast<ChoiceBody>(start.body);
-    body(*start.body, /*withGroup=*/!options || options->alternatives.size() == 1);
+    printBodyExpression(*start.body, /*withGroup=*/!options || options->alternatives.size() == 1);
   }
   {
     auto indent = out.indent(2);
     for (const LocalProcess &local : component.locals.drop_front()) {
       out.terminator(",");
       out.hardLine();
-      localProcess(local);
+      printLocalProcess(local);
     }
   }
   {
@@ -1343,19 +1348,19 @@ void DocumentBuilder::component(const ComponentDefinition &component) {
     auto indent = out.indent(2);
     if (component.extension) {
       out.line(PartLine);
-      word("+");
-      set(*component.extension);
+      printKeywordAndSpace("+");
+      printLabelSet(*component.extension);
     }
-    crash(component);
+    printCrashClause(component);
   }
-  fullStop(component);
+  printDefinitionEnd(component);
 }
 
 //===----------------------------------------------------------------------===//
 // Types and declarations
 //===----------------------------------------------------------------------===//
 
-void DocumentBuilder::type(const TypeName &type) {
+void DocumentBuilder::printType(const TypeName &type) {
   switch (type.kind) {
   case TypeName::Kind::Int:
     out.text("int");
@@ -1372,63 +1377,63 @@ void DocumentBuilder::type(const TypeName &type) {
   case TypeName::Kind::Bits:
     out.text("bits");
     out.text("[");
-    expr(*type.width);
+    printExpr(*type.width);
     out.text("]");
     break;
   case TypeName::Kind::Set:
   case TypeName::Kind::List:
     out.text(type.kind == TypeName::Kind::List ? "list" : "set");
     out.text("<");
-    this->type(*type.member);
+    this->printType(*type.member);
     if (type.capacity) {
-      word(",");
-      expr(*type.capacity);
+      printKeywordAndSpace(",");
+      printExpr(*type.capacity);
     }
     out.text(">");
     break;
   case TypeName::Kind::Named:
-    typeName(type.name);
+    printTypeName(type.name);
     break;
   case TypeName::Kind::Range:
-    expr(*type.low);
+    printExpr(*type.low);
     out.text("..");
-    expr(*type.high);
+    printExpr(*type.high);
     break;
   }
   if (type.isOptional)
     out.text("?");
-  sizes(type.sizes);
+  printArraySizes(type.sizes);
 }
 
-void DocumentBuilder::sizes(ArrayRef<const Expr *> sizes) {
+void DocumentBuilder::printArraySizes(ArrayRef<const Expr *> sizes) {
   for (const Expr *size : sizes) {
     out.text("[");
-    expr(*size);
+    printExpr(*size);
     out.text("]");
   }
 }
 
-void DocumentBuilder::declaration(const Declaration &declaration) {
+void DocumentBuilder::printDeclaration(const Declaration &declaration) {
   auto group = out.group();
   if (declaration.isDurable)
-    word("durable");
+    printKeywordAndSpace("durable");
   if (declaration.isConst)
-    word("const");
-  type(declaration.type);
+    printKeywordAndSpace("const");
+  printType(declaration.type);
   out.space();
-  declarators(declaration.items);
+  printDeclarators(declaration.items);
 }
 
-void DocumentBuilder::shared(const SharedDefinition &definition) {
-  word("shared");
+void DocumentBuilder::printSharedDefinition(const SharedDefinition &definition) {
+  printKeywordAndSpace("shared");
   if (!definition.isMutex)
-    return declaration(definition.declaration);
+    return printDeclaration(definition.declaration);
   auto group = out.group();
-  word("mutex");
-  declarators(definition.declaration.items);
+  printKeywordAndSpace("mutex");
+  printDeclarators(definition.declaration.items);
 }
 
-void DocumentBuilder::declarators(ArrayRef<Declarator> items) {
+void DocumentBuilder::printDeclarators(ArrayRef<Declarator> items) {
   auto indent = out.indent(2);
   for (const Declarator &item : items) {
     if (&item != items.begin()) {
@@ -1436,36 +1441,36 @@ void DocumentBuilder::declarators(ArrayRef<Declarator> items) {
       out.fill();
     }
     out.text(item.name.name);
-    sizes(item.sizes);
+    printArraySizes(item.sizes);
     if (!item.initial)
       continue;
     out.space();
-    word("=");
-    expr(*item.initial);
+    printKeywordAndSpace("=");
+    printExpr(*item.initial);
   }
 }
 
 /// Prints a parameter. Array sizes stay before or after the name, as in the source.
-void DocumentBuilder::formal(const Formal &formal) {
+void DocumentBuilder::printFormal(const Formal &formal) {
   TypeName front = formal.type;
   front.sizes = front.sizes.drop_while(
       [&](const Expr *size) { return size->range.Start.getPointer() > front.range.End.getPointer(); });
   if (formal.isConst)
-    word("const");
-  type(front);
+    printKeywordAndSpace("const");
+  printType(front);
   if (formal.name.name.empty())
     return;
   out.space();
   if (formal.isReference)
     out.text("&");
   out.text(formal.name.name);
-  sizes(formal.type.sizes.drop_back(front.sizes.size()));
+  printArraySizes(formal.type.sizes.drop_back(front.sizes.size()));
 }
 
-void DocumentBuilder::function(const FunctionStatement &function) {
+void DocumentBuilder::printFunction(const FunctionStatement &function) {
   if (function.isOperation)
-    word("operation");
-  type(function.result);
+    printKeywordAndSpace("operation");
+  printType(function.result);
   out.space();
   out.text(function.name.name);
   out.text("(");
@@ -1477,7 +1482,7 @@ void DocumentBuilder::function(const FunctionStatement &function) {
         out.terminator(",");
         out.fill();
       }
-      this->formal(formal);
+      this->printFormal(formal);
     }
   }
   if (function.saysVoid)
@@ -1485,33 +1490,33 @@ void DocumentBuilder::function(const FunctionStatement &function) {
   out.text(")");
   if (function.guard) {
     out.space();
-    keyword("when", function.guard);
+    printKeywordAndCondition("when", function.guard);
   }
   if (!function.body)
     return out.terminator(";");
   out.space();
   if (!function.isOperation)
-    return block(function.body->items);
+    return printBlock(function.body->items);
   auto group = out.group();
-  shortBlock(function.body->items);
+  printShortBlock(function.body->items);
 }
 
 //===----------------------------------------------------------------------===//
 // Statements
 //===----------------------------------------------------------------------===//
 
-void DocumentBuilder::statements(ArrayRef<const Statement *> items) {
+void DocumentBuilder::printStatements(ArrayRef<const Statement *> items) {
   for (const Statement *item : items) {
     out.hardLine();
-    statement(*item);
+    printStatement(*item);
   }
 }
 
-void DocumentBuilder::block(ArrayRef<const Statement *> items) {
+void DocumentBuilder::printBlock(ArrayRef<const Statement *> items) {
   out.text("{");
   {
     auto indent = out.indent(2);
-    statements(items);
+    printStatements(items);
   }
   if (!items.empty())
     out.line({.flatSpace = false, .behind = true});
@@ -1545,25 +1550,25 @@ static StringRef compoundSpelling(BinaryOperator op) {
   }
 }
 
-void DocumentBuilder::simple(const SimpleStatement &simple) {
+void DocumentBuilder::printSimpleStatement(const SimpleStatement &simple) {
   auto group = out.group();
   auto indent = out.indent(2);
   if (simple.target->form == CallForm::Spawn)
-    return spawn(*simple.target, simple.arguments, simple.range);
+    return printSpawn(*simple.target, simple.arguments, simple.range);
   if (simple.kind == SimpleStatement::Kind::Step && simple.opRange.Start == simple.range.Start) {
     out.text(*simple.op == BinaryOperator::Add ? "++" : "--");
-    return label(*simple.target);
+    return printLabel(*simple.target);
   }
-  label(*simple.target);
+  printLabel(*simple.target);
   switch (simple.kind) {
   case SimpleStatement::Kind::Label:
     return;
   case SimpleStatement::Kind::Read:
     out.text("?");
-    return label(*simple.place);
+    return printLabel(*simple.place);
   case SimpleStatement::Kind::Write:
     out.text("!");
-    return expr(*simple.value);
+    return printExpr(*simple.value);
   case SimpleStatement::Kind::Assign:
     out.space();
     if (simple.colon)
@@ -1571,36 +1576,36 @@ void DocumentBuilder::simple(const SimpleStatement &simple) {
     else
       out.text(simple.op ? compoundSpelling(*simple.op) : "=");
     out.fill();
-    return expr(*simple.value);
+    return printExpr(*simple.value);
   case SimpleStatement::Kind::Step:
     return out.text(*simple.op == BinaryOperator::Add ? "++" : "--");
   case SimpleStatement::Kind::Call:
-    return arguments(simple.arguments, /*written=*/true);
+    return printArguments(simple.arguments, /*written=*/true);
   }
 }
 
 /// Prints a keyword followed by a condition in parentheses.
-void DocumentBuilder::keyword(StringRef keyword, const Expr *condition) {
-  word(keyword);
+void DocumentBuilder::printKeywordAndCondition(StringRef keyword, const Expr *condition) {
+  printKeywordAndSpace(keyword);
   out.text("(");
   auto align = out.align();
-  expr(*condition);
+  printExpr(*condition);
   out.text(")");
 }
 
 /// Prints the body of an `if` or a loop. A block opens on the same line. Any other statement moves to the next line if
 /// the source has it there or it does not fit.
-void DocumentBuilder::substatement(const Statement &inner) {
+void DocumentBuilder::printSubstatement(const Statement &inner) {
   if (isa<BlockStatement>(inner) || (isa<AtomicStatement>(inner) && !cast<AtomicStatement>(inner).name)) {
     out.space();
-    return statement(inner);
+    return printStatement(inner);
   }
   auto indent = out.indent(2);
   out.line(BodyLine);
-  statement(inner);
+  printStatement(inner);
 }
 
-void DocumentBuilder::ifStatement(const IfStatement &conditional) {
+void DocumentBuilder::printIfStatement(const IfStatement &conditional) {
   auto group = out.group();
   auto otherwise = [&](const Statement *before) {
     if (isa<BlockStatement>(before))
@@ -1614,71 +1619,71 @@ void DocumentBuilder::ifStatement(const IfStatement &conditional) {
       otherwise((&branch - 1)->body);
       out.space();
     }
-    keyword("if", branch.condition);
-    substatement(*branch.body);
+    printKeywordAndCondition("if", branch.condition);
+    printSubstatement(*branch.body);
   }
   if (!conditional.otherwise)
     return;
   otherwise(conditional.branches.back().body);
-  substatement(*conditional.otherwise);
+  printSubstatement(*conditional.otherwise);
 }
 
-void DocumentBuilder::loop(const LoopStatement &loop) {
+void DocumentBuilder::printLoop(const LoopStatement &loop) {
   auto group = out.group();
   switch (loop.form) {
   case LoopStatement::Form::While:
-    keyword("while", loop.condition);
-    return substatement(*loop.body);
+    printKeywordAndCondition("while", loop.condition);
+    return printSubstatement(*loop.body);
   case LoopStatement::Form::DoWhile:
     out.text("do");
-    substatement(*loop.body);
+    printSubstatement(*loop.body);
     if (isa<BlockStatement>(loop.body))
       out.space();
     else
       out.line(PartLine);
-    keyword("while", loop.condition);
+    printKeywordAndCondition("while", loop.condition);
     return out.terminator(";");
   case LoopStatement::Form::For:
     break;
   }
-  word("for");
+  printKeywordAndSpace("for");
   out.text("(");
   {
     auto align = out.align();
     if (loop.declaration)
-      declaration(*loop.declaration);
+      printDeclaration(*loop.declaration);
     else if (loop.initial)
-      simple(*loop.initial);
+      printSimpleStatement(*loop.initial);
     out.text(";");
     if (loop.condition) {
       out.fill();
-      expr(*loop.condition);
+      printExpr(*loop.condition);
     }
     out.text(";");
     if (loop.step) {
       out.fill();
-      simple(*loop.step);
+      printSimpleStatement(*loop.step);
     }
   }
   out.text(")");
-  substatement(*loop.body);
+  printSubstatement(*loop.body);
 }
 
-void DocumentBuilder::synchronizedStatement(const SynchronizedStatement &locked) {
+void DocumentBuilder::printSynchronizedStatement(const SynchronizedStatement &locked) {
   auto group = out.group();
   out.text("synchronized");
   if (locked.lock) {
     out.space();
     out.text("(");
-    label(*locked.lock);
+    printLabel(*locked.lock);
     out.text(")");
   }
-  substatement(*locked.body);
+  printSubstatement(*locked.body);
 }
 
 /// Prints a `select`, with its branches below each other and a line with `or` between them.
-void DocumentBuilder::select(const SelectStatement &select) {
-  word("select");
+void DocumentBuilder::printSelect(const SelectStatement &select) {
+  printKeywordAndSpace("select");
   out.text("{");
   for (const ArrayRef<const Statement *> &branch : select.branches) {
     if (&branch != select.branches.begin()) {
@@ -1686,40 +1691,40 @@ void DocumentBuilder::select(const SelectStatement &select) {
       out.text("or");
     }
     auto indent = out.indent(2);
-    statements(branch);
+    printStatements(branch);
   }
   out.hardLine();
   out.text("}");
 }
 
-void DocumentBuilder::overIndices(llvm::StringRef keyword, ArrayRef<IndexSpec> all, const Statement &body) {
+void DocumentBuilder::printIndexedStatement(llvm::StringRef keyword, ArrayRef<IndexSpec> all, const Statement &body) {
   auto group = out.group();
-  word(keyword);
-  indices(all);
-  substatement(body);
+  printKeywordAndSpace(keyword);
+  printIndices(all);
+  printSubstatement(body);
 }
 
 static StringRef spellingOf(JumpStatement::Word word) {
   return word == JumpStatement::Word::Break ? "break" : word == JumpStatement::Word::Continue ? "continue" : "accept";
 }
 
-void DocumentBuilder::statement(const Statement &statement) {
+void DocumentBuilder::printStatement(const Statement &statement) {
   switch (statement.kind()) {
   case Statement::Kind::Block:
-    return block(cast<BlockStatement>(statement).items);
+    return printBlock(cast<BlockStatement>(statement).items);
   case Statement::Kind::Function:
-    return function(cast<FunctionStatement>(statement));
+    return printFunction(cast<FunctionStatement>(statement));
   case Statement::Kind::Declare:
-    declaration(cast<DeclareStatement>(statement).declaration);
+    printDeclaration(cast<DeclareStatement>(statement).declaration);
     return out.terminator(";");
   case Statement::Kind::If:
-    return ifStatement(cast<IfStatement>(statement));
+    return printIfStatement(cast<IfStatement>(statement));
   case Statement::Kind::Loop:
-    return loop(cast<LoopStatement>(statement));
+    return printLoop(cast<LoopStatement>(statement));
   case Statement::Kind::Select:
-    return select(cast<SelectStatement>(statement));
+    return printSelect(cast<SelectStatement>(statement));
   case Statement::Kind::Switch:
-    return switchStatement(cast<SwitchStatement>(statement));
+    return printSwitchStatement(cast<SwitchStatement>(statement));
   case Statement::Kind::Jump:
     out.text(spellingOf(cast<JumpStatement>(statement).word));
     return out.terminator(";");
@@ -1727,7 +1732,7 @@ void DocumentBuilder::statement(const Statement &statement) {
     out.text("return");
     if (const Expr *value = cast<ReturnStatement>(statement).value) {
       out.space();
-      expr(*value);
+      printExpr(*value);
     }
     return out.terminator(";");
   case Statement::Kind::Claim:
@@ -1735,40 +1740,42 @@ void DocumentBuilder::statement(const Statement &statement) {
     out.text("(");
     {
       auto align = out.align();
-      expr(*cast<ClaimStatement>(statement).condition);
+      printExpr(*cast<ClaimStatement>(statement).condition);
     }
     out.text(")");
     return out.terminator(";");
   case Statement::Kind::Step:
-    simple(cast<StepStatement>(statement).step);
+    printSimpleStatement(cast<StepStatement>(statement).step);
     return out.terminator(";");
   case Statement::Kind::Synchronized:
-    return synchronizedStatement(cast<SynchronizedStatement>(statement));
+    return printSynchronizedStatement(cast<SynchronizedStatement>(statement));
   case Statement::Kind::Atomic: {
     if (cast<AtomicStatement>(statement).name)
-      return namedStep(cast<AtomicStatement>(statement));
+      return printNamedStep(cast<AtomicStatement>(statement));
     auto group = out.group();
-    word("atomic");
-    return shortBlock(cast<AtomicStatement>(statement).body->items);
+    printKeywordAndSpace("atomic");
+    return printShortBlock(cast<AtomicStatement>(statement).body->items);
   }
   case Statement::Kind::When: {
     auto group = out.group();
-    keyword("when", cast<WhenStatement>(statement).condition);
-    return substatement(*cast<WhenStatement>(statement).step);
+    printKeywordAndCondition("when", cast<WhenStatement>(statement).condition);
+    return printSubstatement(*cast<WhenStatement>(statement).step);
   }
   case Statement::Kind::Choose:
-    return overIndices("choose", cast<ChooseStatement>(statement).indices, *cast<ChooseStatement>(statement).body);
+    return printIndexedStatement("choose", cast<ChooseStatement>(statement).indices,
+                                 *cast<ChooseStatement>(statement).body);
   case Statement::Kind::ForEach:
-    return overIndices("for", cast<ForEachStatement>(statement).indices, *cast<ForEachStatement>(statement).body);
+    return printIndexedStatement("for", cast<ForEachStatement>(statement).indices,
+                                 *cast<ForEachStatement>(statement).body);
   case Statement::Kind::Fair:
-    word(cast<FairStatement>(statement).word());
-    return this->statement(*cast<FairStatement>(statement).body);
+    printKeywordAndSpace(cast<FairStatement>(statement).word());
+    return this->printStatement(*cast<FairStatement>(statement).body);
   case Statement::Kind::Unfair:
-    word("unfair");
-    return this->statement(*cast<UnfairStatement>(statement).body);
+    printKeywordAndSpace("unfair");
+    return this->printStatement(*cast<UnfairStatement>(statement).body);
   case Statement::Kind::Idle:
-    word("idle");
-    return this->statement(*cast<IdleStatement>(statement).marked);
+    printKeywordAndSpace("idle");
+    return this->printStatement(*cast<IdleStatement>(statement).marked);
   case Statement::Kind::Empty:
     return out.text(";"); // Print `;` as text and not as a terminator, so that preceding comments stay before it.
   }

@@ -362,7 +362,7 @@ bool SyntaxErrorReporter::relabelSlips() {
 bool SyntaxErrorReporter::formulaSlips() {
   if (!inside(P::RuleFormulaDefinition))
     return false;
-  for (size_t i = 0; type(at) == T::Dot && i + 1 < tokens.last(); ++i)
+  for (size_t i = 0; type(at) == T::Dot && i + 1 < tokens.eofIndex(); ++i)
     if (type(i) == T::Component && text(i + 1) == text(at - 1)) {
       adviseInvariant(error(at - 1, "a formula names actions and fluents, not the variables of '" + text(at - 1) + "'"),
                       first);

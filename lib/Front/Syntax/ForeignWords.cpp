@@ -14,7 +14,7 @@ struct ForeignConcept {
   llvm::StringRef definitions = {}, statements = {}, qualifiers = {}, types = {}, calls = {}, values = {};
   llvm::StringRef advice;
 
-  llvm::StringRef words(WordUse use) const {
+  llvm::StringRef wordsFor(WordUse use) const {
     const llvm::StringRef byUse[] = {definitions, statements, qualifiers, types, calls, values};
     return byUse[static_cast<size_t>(use)];
   }
@@ -164,13 +164,13 @@ static constexpr ForeignConcept ForeignConcepts[] = {
     {.values = "true false", .advice = "the values of `bool` are `true` and `false`"},
 };
 
-llvm::StringRef foreignAdvice(WordUse use, llvm::StringRef word) {
+llvm::StringRef adviceForForeignWord(WordUse use, llvm::StringRef word) {
   bool ignoresCase = use == WordUse::Type || use == WordUse::Call || use == WordUse::Value;
   std::string wanted = ignoresCase ? word.lower() : word.str();
   if (wanted.empty())
     return {};
   for (const ForeignConcept &idea : ForeignConcepts)
-    for (llvm::StringRef known : llvm::split(idea.words(use), " "))
+    for (llvm::StringRef known : llvm::split(idea.wordsFor(use), " "))
       if (known.consume_back("*") ? llvm::StringRef(wanted).starts_with(known) : wanted == known)
         return idea.advice;
   return {};

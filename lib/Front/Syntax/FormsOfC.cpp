@@ -20,7 +20,7 @@ AstBuilder::Definitions AstBuilder::typedConstants(P::TypedConstDefinitionContex
 
 AstBuilder::Definitions AstBuilder::typeDefinitions(P::TypeDefinitionContext *rule) {
   if (!rule->type)
-    return typedefOfBraces(rule);
+    return structOrEnumTypedef(rule);
   dialect = Dialect::Component;
   const auto *type = context.create<ast::TypeName>(dataType(rule->type));
   Definitions all;
@@ -32,7 +32,7 @@ AstBuilder::Definitions AstBuilder::typeDefinitions(P::TypeDefinitionContext *ru
   return all;
 }
 
-AstBuilder::Definitions AstBuilder::typedefOfBraces(P::TypeDefinitionContext *rule) {
+AstBuilder::Definitions AstBuilder::structOrEnumTypedef(P::TypeDefinitionContext *rule) {
   ast::Definition *inner = rule->record ? structDefinition(rule->record) : enumDefinition(rule->enumeration);
   inner->isInTypedef = true;
   if (token(rule->record ? rule->record->name : rule->enumeration->name).isImplied) {
@@ -51,7 +51,7 @@ const ast::Expr *AstBuilder::assignedValue(ArrayRef<P::DataExprContext *> chain)
     return nullptr;
   DepthScope scope(*this, chain.size() > 1 ? 1 : 0, chain.front()->start);
   const ast::Expr *front = expr(chain.front());
-  if (chain.size() == 1 || scope.exceeded())
+  if (chain.size() == 1 || scope.exceedsDepthLimit())
     return front;
   ast::Identifier sign = identifier(tokens.get(token(chain.front()->stop).index + 1));
   if (!isa<ast::NameExpr, ast::PathExpr>(front))
@@ -105,7 +105,7 @@ const ast::Statement *AstBuilder::switchStatement(P::StatementContext *rule) {
 
 ast::CallExpr *AstBuilder::builtinCall(SMRange where, ast::CallForm form, ast::Identifier callee,
                                        const std::vector<const ast::Expr *> &arguments) {
-  refuseOutsideData(where, "a call");
+  rejectInPlainFsp(where, "a call");
   ast::LabelElement *name = calleeLabel(callee, {});
   name->form = form;
   auto *call = context.create<ast::CallExpr>(where, callee, nullptr, context.copy(arguments));
@@ -121,7 +121,7 @@ const ast::CallExpr *AstBuilder::spawnCall(P::SpawnCallContext *rule) {
   return builtinCall(range(rule), ast::CallForm::Spawn, identifier(rule->name), values);
 }
 
-const ast::Expr *AstBuilder::anyValue(P::DataOperandContext *rule, SMRange where) {
+const ast::Expr *AstBuilder::anyCall(P::DataOperandContext *rule, SMRange where) {
   if (P::DataBaseContext *base = rule->domain->base;
       base->low && rule->domain->sizes.empty() && !rule->domain->optional)
     return builtinCall(where, ast::CallForm::Any, identifier(rule->any), {expr(base->low), expr(base->high)});
@@ -132,7 +132,7 @@ const ast::Expr *AstBuilder::anyValue(P::DataOperandContext *rule, SMRange where
 
 /// Converts a label to an assignment target. The parser reads the X in `p.X` as the name of a label set, which this
 /// function turns into a member name.
-const ast::LabelElement *AstBuilder::asPlace(const ast::LabelElement *label) {
+const ast::LabelElement *AstBuilder::asAssignmentTarget(const ast::LabelElement *label) {
   std::vector<ast::LabelPart> parts = label->parts;
   for (ast::LabelPart &part : drop_begin(parts))
     if (part.set && part.set->kind == ast::LabelSet::Kind::Named) {

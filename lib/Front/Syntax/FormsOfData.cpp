@@ -8,25 +8,25 @@ namespace tenon {
 
 const ast::Expr *AstBuilder::containerExpr(SMRange where, ast::ContainerExpr::Form form, const antlr4::Token *tag,
                                            const std::vector<const ast::Expr *> &operands) {
-  refuseOutsideData(where, tag ? "a tag" : "a part of a list");
+  rejectInPlainFsp(where, tag ? "a tag" : "a part of a list");
   return context.create<ast::ContainerExpr>(where, form, tag ? identifier(tag) : ast::Identifier(),
                                             context.copy(operands));
 }
 
-const ast::Expr *AstBuilder::partsOf(const ast::Expr *whole, ArrayRef<P::PathStepContext *> rules) {
+const ast::Expr *AstBuilder::applySelectors(const ast::Expr *whole, ArrayRef<P::PathStepContext *> rules) {
   if (rules.empty())
     return whole;
   DepthScope scope(*this, rules.front()->high ? 2 : 0, rules.front()->start);
-  if (scope.exceeded())
+  if (scope.exceedsDepthLimit())
     return whole;
   if (P::PathStepContext *slice = rules.front(); slice->high)
-    return partsOf(containerExpr(span(whole->range, range(slice)), ast::ContainerExpr::Form::Slice, nullptr,
-                                 {whole, expr(slice->index), expr(slice->high)}),
-                   rules.drop_front());
+    return applySelectors(containerExpr(span(whole->range, range(slice)), ast::ContainerExpr::Form::Slice, nullptr,
+                                        {whole, expr(slice->index), expr(slice->high)}),
+                          rules.drop_front());
   ArrayRef<P::PathStepContext *> plain = rules.take_until(std::mem_fn(&P::PathStepContext::high));
-  refuseOutsideData(range(plain.front()), "a member or an element");
-  return partsOf(context.create<ast::PartExpr>(span(whole->range, range(plain.back())), whole, pathSteps(plain)),
-                 rules.drop_front(plain.size()));
+  rejectInPlainFsp(range(plain.front()), "a member or an element");
+  return applySelectors(context.create<ast::PartExpr>(span(whole->range, range(plain.back())), whole, pathSteps(plain)),
+                        rules.drop_front(plain.size()));
 }
 
 void AstBuilder::addFilter(ast::IndexSpec &spec, P::IndexSpecContext *rule, bool isOverData) {

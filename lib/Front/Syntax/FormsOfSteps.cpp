@@ -33,7 +33,7 @@ const ast::Expr *AstBuilder::implication(const ast::Expr *premise, SMRange sign,
   return whole;
 }
 
-void AstBuilder::mapping(P::GoalDefinitionContext *rule, ast::GoalDefinition &goal) {
+void AstBuilder::setRefinementMapping(P::GoalDefinitionContext *rule, ast::GoalDefinition &goal) {
   std::vector<ast::GoalDefinition::Mapped> all;
   for (P::MappedVariableContext *one : rule->mapping) {
     dialect = Dialect::Property;

@@ -132,7 +132,7 @@ private:
 
 bool nestsTooDeep(const TokenBuffer &tokens, DiagnosticEngine &diagnostics) {
   NestingCounter counter;
-  for (size_t i = 0; i < tokens.last(); ++i) {
+  for (size_t i = 0; i < tokens.eofIndex(); ++i) {
     // Only an error can leave brackets open here, and the parser does not go on after it. (The word of a goal may
     // be an action's name within brackets.)
     if (tokens.at(i).type != TokenType::Lower && isDefinitionStart(tokens, i))

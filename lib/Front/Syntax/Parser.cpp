@@ -6,6 +6,8 @@
 #include "ContextualWords.h"
 #include "SyntaxErrors.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 namespace tenon {
@@ -39,9 +41,9 @@ public:
         tokens.seek(begin);
         continue;
       } else {
-        size_t wrongEnd = tokens.at(error.token).end;
+        size_t wrongEnd = tokens.at(error.tokenIndex).end;
         recover(begin, previous);
-        corrections.abandon();
+        corrections.discardPendingFrom();
         tokens.reportSigns(std::max(wrongEnd, tokens.current().begin), /*asErrors=*/true, diagnostics);
       }
       previous = tokens.at(begin).type;
@@ -54,7 +56,7 @@ private:
   /// Before anything is parsed: a definition that ends in a name and `.` would take the goal behind it for more of a
   /// label. Only what is a goal up to its semicolon counts here, since `check` may be an action.
   void markGoals() {
-    for (size_t i = 0; i < tokens.last(); ++i) {
+    for (size_t i = 0; i < tokens.eofIndex(); ++i) {
       if (!isGoalStart(tokens, i))
         continue;
       size_t end = i + 1;
@@ -80,15 +82,16 @@ private:
   void recover(size_t &begin, size_t previous) {
     size_t reportedAt = 0; // the byte of the last error, from which the next must keep a distance
     size_t reread = 0;     // tokens
-    for (unsigned repairs = 0; repairs < MaxRepairs && reread < MaxReread; ++repairs) {
-      reread += error.token - begin;
-      size_t offset = tokens.at(error.token).begin;
+    for (unsigned repairs = 0; repairs < tuning::MaxSyntaxRecoveryAttempts && reread < tuning::MaxSyntaxRecoveryTokens;
+         ++repairs) {
+      reread += error.tokenIndex - begin;
+      size_t offset = tokens.at(error.tokenIndex).begin;
       // What does not fit may itself be a token that was put in: the error before has said what is wrong there.
-      const SourceToken &wrong = tokens.at(error.token);
+      const SourceToken &wrong = tokens.at(error.tokenIndex);
       bool follows = wrong.begin == wrong.end && wrong.type != antlr4::Token::EOF;
-      follows |=
-          repairs > 0 && error.token > 0 && offset >= reportedAt && tokens.at(error.token - 1).begin <= reportedAt;
-      if (follows || tokens.hasLexicalError(begin, error.token))
+      follows |= repairs > 0 && error.tokenIndex > 0 && offset >= reportedAt &&
+                 tokens.at(error.tokenIndex - 1).begin <= reportedAt;
+      if (follows || tokens.hasLexicalError(begin, error.tokenIndex))
         break;
       ++errors;
       reportedAt = offset;
@@ -103,29 +106,29 @@ private:
         return;
       }
       if (tryDefinition(begin, antlr4::atn::PredictionMode::LL) || trySemicolonAsStop(begin))
-        return corrections.confirm();
-      if (!corrections.noteParserStop(error.token, hasStatements(tokens.at(begin).type)))
+        return corrections.confirmPending();
+      if (!corrections.handleNextError(error.tokenIndex, hasStatements(tokens.at(begin).type)))
         break;
     }
-    tokens.seek(reporter.resynchronize(begin, error.token));
+    tokens.seek(reporter.resynchronize(begin, error.tokenIndex));
   }
 
   static bool isInCode(const SyntaxErrorFound &found) {
-    return llvm::is_contained(found.rules, size_t{grammar::TenonParser::RuleStatement});
+    return llvm::is_contained(found.ruleStack, size_t{grammar::TenonParser::RuleStatement});
   }
 
   /// A `;` may end any definition, and so take the place of a full stop. The grammar does not say so, because within a
   /// process that sign makes a sequence.
   bool trySemicolonAsStop(size_t begin) {
     SyntaxErrorFound first = error;
-    size_t at = first.token;
+    size_t at = first.tokenIndex;
     while (at > begin && tokens.at(at).type != TokenType::Semicolon)
       --at;
     // No sequence goes on with a word in lower case and more, so that is a definition with a slip of its own.
     bool beforeSlip = tokens.at(at + 1).type == TokenType::Lower &&
                       (isWord(tokens.at(at + 2).type) || tokens.at(at + 2).type == TokenType::Equal);
     if (at == begin ||
-        (at + 1 < tokens.last() && !isDefinitionStart(tokens, at + 1) && !(beforeSlip && !isInCode(first))))
+        (at + 1 < tokens.eofIndex() && !isDefinitionStart(tokens, at + 1) && !(beforeSlip && !isInCode(first))))
       return false;
     tokens.retype(at, TokenType::Dot);
     if (tryDefinition(begin, antlr4::atn::PredictionMode::LL))
@@ -157,8 +160,6 @@ private:
   SyntaxErrorReporter reporter;
   SyntaxErrorFound error{0, {}, {}};
   unsigned errors = 0;
-  static constexpr unsigned MaxRepairs = 10;
-  static constexpr size_t MaxReread = 1000000;
 };
 
 } // namespace
@@ -170,7 +171,7 @@ static void markHoles(TokenBuffer &tokens, DiagnosticEngine &diagnostics) {
   auto isInWord = [&](size_t at) {
     return at < text.size() && (llvm::isAlnum(text[at]) || text[at] == '_' || text[at] == '?');
   };
-  for (size_t i = 0, holes = 0; i + 1 < tokens.last() && holes < MaxSyntaxErrors; ++i) {
+  for (size_t i = 0, holes = 0; i + 1 < tokens.eofIndex() && holes < MaxSyntaxErrors; ++i) {
     size_t begin = tokens.at(i).begin, end = tokens.at(i + 1).end;
     if (tokens.at(i).type != TokenType::Question || text.slice(begin, end) != "??" ||
         (begin > 0 && isInWord(begin - 1)) || isInWord(end))
@@ -203,7 +204,7 @@ SourceFile parseSource(const llvm::SourceMgr &sources, unsigned bufferId, AstCon
 /// Makes one name of each word outside of square brackets, and one decimal number of the digits inside.
 static void markLabelWords(TokenBuffer &tokens, llvm::function_ref<bool(llvm::StringRef)> isSet) {
   int depth = 0;
-  for (size_t i = 0; i < tokens.last(); ++i) {
+  for (size_t i = 0; i < tokens.eofIndex(); ++i) {
     const SourceToken &token = tokens.at(i);
     depth += (token.type == TokenType::LeftBracket) - (token.type == TokenType::RightBracket);
     auto belongs = [&](const SourceToken &part) {
@@ -214,7 +215,8 @@ static void markLabelWords(TokenBuffer &tokens, llvm::function_ref<bool(llvm::St
     if (!belongs(token) || isSet(tokens.spelling(token)))
       continue;
     size_t begin = token.begin, end = token.end;
-    for (; i + 1 < tokens.last() && tokens.at(i + 1).begin == end && belongs(tokens.at(i + 1)); tokens.erase(i + 1, 1))
+    for (; i + 1 < tokens.eofIndex() && tokens.at(i + 1).begin == end && belongs(tokens.at(i + 1));
+         tokens.erase(i + 1, 1))
       end = tokens.at(i + 1).end;
     while (depth != 0 && begin + 1 < end && tokens.source()[begin] == '0')
       ++begin;
@@ -232,19 +234,19 @@ const LabelSet *parseLabels(const llvm::SourceMgr &sources, unsigned bufferId,
     return nullptr;
   markLabelWords(tokens, isSet);
   tokens.insert(0, TokenType::LeftBrace);
-  tokens.insert(tokens.last(), TokenType::RightBrace);
+  tokens.insert(tokens.eofIndex(), TokenType::RightBrace);
   grammar::TenonParser parser(&tokens);
   parser.removeErrorListeners();
   parser.setBuildParseTree(false);
   parser.setErrorHandler(std::make_shared<StopAtError>());
   size_t wrong = 0;
   try {
-    const LabelSet *set = AstBuilder(tokens, context, diagnostics).braces(parser.braces());
-    if (tokens.index() == tokens.last())
+    const LabelSet *set = AstBuilder(tokens, context, diagnostics).bracedLabelSet(parser.braces());
+    if (tokens.index() == tokens.eofIndex())
       return diagnostics.errorCount() == errors ? set : nullptr;
     wrong = tokens.index() - 1;
   } catch (const SyntaxErrorFound &found) {
-    wrong = found.token;
+    wrong = found.tokenIndex;
   }
   llvm::StringRef text = tokens.spelling(tokens.at(wrong));
   diagnostics

@@ -72,14 +72,14 @@ static std::optional<ChanCall> leadingCallOf(const Statement &statement) {
 }
 
 /// Whether `guard` is certain to evaluate to `value` when all of `calls` would block, as `!canSend(c)` is true then.
-static bool hasValueWhileWaiting(const Expr &guard, bool value, ArrayRef<ChanCall> calls) {
+static bool hasValueWhenCallsBlock(const Expr &guard, bool value, ArrayRef<ChanCall> calls) {
   if (const auto *paren = dyn_cast<ParenExpr>(&guard))
-    return hasValueWhileWaiting(*paren->inner, value, calls);
+    return hasValueWhenCallsBlock(*paren->inner, value, calls);
   if (const auto *both = dyn_cast<BinaryExpr>(&guard))
     return both->op == (value ? BinaryOperator::And : BinaryOperator::Or) &&
-           hasValueWhileWaiting(*both->lhs, value, calls) && hasValueWhileWaiting(*both->rhs, value, calls);
+           hasValueWhenCallsBlock(*both->lhs, value, calls) && hasValueWhenCallsBlock(*both->rhs, value, calls);
   if (const auto *negation = dyn_cast<UnaryExpr>(&guard))
-    return negation->op == UnaryOperator::Not && hasValueWhileWaiting(*negation->operand, !value, calls);
+    return negation->op == UnaryOperator::Not && hasValueWhenCallsBlock(*negation->operand, !value, calls);
   std::optional<ChanCall> test = value ? std::nullopt : chanCallOf(&guard);
   return test && any_of(calls, [&](const ChanCall &call) {
            return call.channel == test->channel && test->name == (call.name == "send" ? "canSend" : "canRecv");
@@ -99,7 +99,7 @@ std::vector<const LabelElement *> nonblockingCallsOf(const SelectStatement &sele
       calls.push_back(*call);
   }
   std::vector<const LabelElement *> callees;
-  if (any_of(guards, [&](const Expr *guard) { return hasValueWhileWaiting(*guard, true, calls); }))
+  if (any_of(guards, [&](const Expr *guard) { return hasValueWhenCallsBlock(*guard, true, calls); }))
     append_range(callees, map_range(calls, std::mem_fn(&ChanCall::callee)));
   return callees;
 }

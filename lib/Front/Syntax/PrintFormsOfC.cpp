@@ -6,10 +6,10 @@ using namespace llvm;
 
 namespace tenon::layout {
 
-void DocumentBuilder::constant(const ast::ConstDefinition &constant) {
-  word(constant.isDirective ? "#define" : "const");
+void DocumentBuilder::printConstant(const ast::ConstDefinition &constant) {
+  printKeywordAndSpace(constant.isDirective ? "#define" : "const");
   if (constant.type) {
-    type(*constant.type);
+    printType(*constant.type);
     out.space();
   }
   auto group = out.group();
@@ -18,46 +18,46 @@ void DocumentBuilder::constant(const ast::ConstDefinition &constant) {
       out.terminator(",");
       out.fill();
     }
-    word(one->name.name);
+    printKeywordAndSpace(one->name.name);
     if (!constant.isDirective)
-      word("=");
-    expr(*cast<ast::ConstDefinition>(one)->value);
+      printKeywordAndSpace("=");
+    printExpr(*cast<ast::ConstDefinition>(one)->value);
   }
 }
 
-void DocumentBuilder::typeDefinition(const ast::Definition &first) {
-  word("typedef");
+void DocumentBuilder::printTypeDefinition(const ast::Definition &first) {
+  printKeywordAndSpace("typedef");
   if (const auto *own = dyn_cast<ast::StructDefinition>(&first))
-    record(*own);
+    printRecord(*own);
   else if (const auto *members = dyn_cast<ast::SetDefinition>(&first))
-    enumeration(*members);
+    printEnumeration(*members);
   else
-    type(*cast<ast::TypedefDefinition>(first).type);
+    printType(*cast<ast::TypedefDefinition>(first).type);
   auto group = out.group();
   auto indent = out.indent(2);
   out.space();
   for (const ast::Definition *one = first.isInTypedef && first.next ? first.next : &first; one; one = one->next) {
     out.text(one->name.name);
     if (const auto *named = dyn_cast<ast::TypedefDefinition>(one))
-      sizes(named->sizes);
+      printArraySizes(named->sizes);
     out.terminator(one->next ? "," : ";");
     if (one->next)
       out.fill();
   }
 }
 
-void DocumentBuilder::nameBeforeBraces(const ast::Definition &definition) {
+void DocumentBuilder::printNameBeforeBraces(const ast::Definition &definition) {
   if (definition.name.name.empty() || (definition.isInTypedef && !definition.next))
     return;
   out.space();
   out.text(definition.name.name);
 }
 
-void DocumentBuilder::enumeration(const ast::SetDefinition &enumeration) {
+void DocumentBuilder::printEnumeration(const ast::SetDefinition &enumeration) {
   out.loose = {","};
   auto group = out.group();
   out.text("enum");
-  nameBeforeBraces(enumeration);
+  printNameBeforeBraces(enumeration);
   out.space();
   out.text("{");
   {
@@ -66,83 +66,84 @@ void DocumentBuilder::enumeration(const ast::SetDefinition &enumeration) {
       if (member != enumeration.value->elements.front())
         out.terminator(",");
       out.line(ItemLine);
-      label(*member);
+      printLabel(*member);
       if (!number)
         continue;
       out.space();
-      word("=");
-      expr(*number);
+      printKeywordAndSpace("=");
+      printExpr(*number);
     }
   }
   out.line(BodyLine);
   out.text("}");
 }
 
-void DocumentBuilder::switchStatement(const ast::SwitchStatement &statement) {
-  keyword("switch", statement.value);
+void DocumentBuilder::printSwitchStatement(const ast::SwitchStatement &statement) {
+  printKeywordAndCondition("switch", statement.value);
   out.space();
   out.text("{");
   for (const ast::SwitchStatement::Case &one : statement.cases) {
     out.hardLine();
     if (one.value) {
-      word("case");
-      expr(*one.value);
+      printKeywordAndSpace("case");
+      printExpr(*one.value);
     } else {
       out.text("default");
     }
     out.text(":");
     auto indent = out.indent(2);
-    statements(one.body->items);
+    printStatements(one.body->items);
   }
   out.hardLine();
   out.text("}");
 }
 
-void DocumentBuilder::spawn(const ast::LabelElement &component, ArrayRef<const ast::Expr *> values, SMRange whole) {
-  word("spawn");
-  label(component);
-  arguments(values, /*written=*/whole.End != component.range.End);
+void DocumentBuilder::printSpawn(const ast::LabelElement &component, ArrayRef<const ast::Expr *> values,
+                                 SMRange whole) {
+  printKeywordAndSpace("spawn");
+  printLabel(component);
+  printArguments(values, /*written=*/whole.End != component.range.End);
 }
 
-void DocumentBuilder::builtinCall(const ast::CallExpr &call) {
+void DocumentBuilder::printBuiltinCall(const ast::CallExpr &call) {
   ast::CallForm form = call.label->form;
   if (form == ast::CallForm::Spawn)
-    return spawn(*call.label, call.arguments, call.range);
+    return printSpawn(*call.label, call.arguments, call.range);
   if (form == ast::CallForm::Store) {
-    expr(*call.arguments.front());
+    printExpr(*call.arguments.front());
     out.space();
     out.text("=");
     out.fill();
-    return expr(*call.arguments.back());
+    return printExpr(*call.arguments.back());
   }
   if (form == ast::CallForm::Postfix)
-    expr(*call.arguments.front());
+    printExpr(*call.arguments.front());
   out.text(call.callee.name);
   if (form == ast::CallForm::Prefix)
-    expr(*call.arguments.front());
+    printExpr(*call.arguments.front());
   if (form != ast::CallForm::Any)
     return;
   out.text("(");
   if (call.type) {
-    type(*call.type);
+    printType(*call.type);
   } else {
-    expr(*call.arguments.front());
+    printExpr(*call.arguments.front());
     out.text("..");
-    expr(*call.arguments.back());
+    printExpr(*call.arguments.back());
   }
   out.text(")");
 }
 
 /// Prints the name of a type, preceded by `enum` or `struct` if the source has that keyword within the name's range.
-void DocumentBuilder::typeName(const ast::Identifier &name) {
+void DocumentBuilder::printTypeName(const ast::Identifier &name) {
   StringRef written(name.range.Start.getPointer(), name.range.End.getPointer() - name.range.Start.getPointer());
   for (StringRef tag : {"enum", "struct"})
     if (written.starts_with(tag) && written.size() > tag.size() + name.name.size())
-      word(tag);
+      printKeywordAndSpace(tag);
   out.text(name.name);
 }
 
-void DocumentBuilder::fullStop(const ast::Definition &definition) {
+void DocumentBuilder::printDefinitionEnd(const ast::Definition &definition) {
   bool isSemicolon = definition.range.isValid() && definition.range.End.getPointer()[-1] == ';' &&
                      !definition.hasSemicolon && !is_contained(out.loose, ";");
   out.terminator(isSemicolon ? ";" : ".");

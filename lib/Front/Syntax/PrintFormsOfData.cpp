@@ -6,35 +6,35 @@ using namespace llvm;
 
 namespace tenon::layout {
 
-void DocumentBuilder::container(const ast::ContainerExpr &e) {
+void DocumentBuilder::printContainer(const ast::ContainerExpr &e) {
   if (e.form == ast::ContainerExpr::Form::Tagged) {
     out.text(e.tag.name);
-    return list("{", e.operands, "}");
+    return printExprList("{", e.operands, "}");
   }
-  expr(*e.operands.front());
+  printExpr(*e.operands.front());
   if (e.form == ast::ContainerExpr::Form::Is) {
     out.space();
-    word("is");
+    printKeywordAndSpace("is");
     return out.text(e.tag.name);
   }
   out.text("[");
-  expr(*e.operands[1]);
+  printExpr(*e.operands[1]);
   out.text("..");
-  expr(*e.operands[2]);
+  printExpr(*e.operands[2]);
   out.text("]");
 }
 
-void DocumentBuilder::quantifier(const ast::QuantifierExpr &e) {
-  word(e.spelling());
-  indices(e.indices);
+void DocumentBuilder::printQuantifier(const ast::QuantifierExpr &e) {
+  printKeywordAndSpace(e.spelling());
+  printIndices(e.indices);
   if (e.word != ast::QuantifierExpr::Word::First) {
     out.space();
-    expr(*e.operand);
+    printExpr(*e.operand);
   }
   if (e.otherwise) {
     out.space();
-    word("else");
-    expr(*e.otherwise);
+    printKeywordAndSpace("else");
+    printExpr(*e.otherwise);
   }
 }
 

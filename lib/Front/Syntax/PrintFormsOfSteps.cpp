@@ -6,46 +6,46 @@ using namespace llvm;
 
 namespace tenon::layout {
 
-void DocumentBuilder::namedStep(const ast::AtomicStatement &step) {
+void DocumentBuilder::printNamedStep(const ast::AtomicStatement &step) {
   auto group = out.group();
-  word("step");
-  label(*step.name);
-  arguments(step.arguments, step.hasParentheses);
+  printKeywordAndSpace("step");
+  printLabel(*step.name);
+  printArguments(step.arguments, step.hasParentheses);
   if (step.hasBraces) {
     out.space();
-    shortBlock(step.body->items);
+    printShortBlock(step.body->items);
   } else if (isa<ast::EmptyStatement>(step.body->items.front())) {
     out.terminator(";");
   } else {
-    substatement(*step.body->items.front());
+    printSubstatement(*step.body->items.front());
   }
 }
 
-void DocumentBuilder::implication(const ast::BinaryExpr &expr) {
+void DocumentBuilder::printImplication(const ast::BinaryExpr &expr) {
   auto group = out.group();
-  this->expr(*expr.premise);
+  this->printExpr(*expr.premise);
   auto indent = out.indent(2);
   out.fill();
-  word("==>");
-  this->expr(*expr.rhs);
+  printKeywordAndSpace("==>");
+  this->printExpr(*expr.rhs);
 }
 
-void DocumentBuilder::mapping(const ast::GoalDefinition &goal) {
+void DocumentBuilder::printRefinementMapping(const ast::GoalDefinition &goal) {
   auto group = out.group();
   out.space();
-  word("with");
+  printKeywordAndSpace("with");
   out.text("{");
   for (const ast::GoalDefinition::Mapped &one : goal.mapping) {
     out.line({.flatSpace = true});
     if (!one.indices.empty()) {
-      word("for");
-      indices(one.indices);
+      printKeywordAndSpace("for");
+      printIndices(one.indices);
       out.space();
     }
-    expr(*one.target);
+    printExpr(*one.target);
     out.space();
-    word("=");
-    expr(*one.value);
+    printKeywordAndSpace("=");
+    printExpr(*one.value);
     out.terminator(";");
   }
   out.space();

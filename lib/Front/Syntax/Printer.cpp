@@ -21,7 +21,7 @@ void printSource(const ast::SourceFile &file, const SourceMgr &sources, raw_ostr
       continue;
     Document document;
     document.hardLine();
-    DocumentBuilder(document).definition(*definition);
+    DocumentBuilder(document).printDefinition(*definition);
     if (definition->hasSemicolon && !is_contained(document.loose, ";"))
       document.terminator(";");
     if (!weaver.covers(definition->range)) {

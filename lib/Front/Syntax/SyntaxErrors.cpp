@@ -10,9 +10,9 @@ static SyntaxErrorFound describe(antlr4::Parser *parser, size_t token) {
   SyntaxErrorFound found{token, {}, {}};
   for (auto *rule = static_cast<antlr4::RuleContext *>(parser->getContext()); rule;
        rule = static_cast<antlr4::RuleContext *>(rule->parent))
-    found.rules.push_back(rule->getRuleIndex());
+    found.ruleStack.push_back(rule->getRuleIndex());
   if (parser->getCurrentToken()->getTokenIndex() == token)
-    found.wanted = parser->getExpectedTokens();
+    found.expectedTypes = parser->getExpectedTokens();
   return found;
 }
 
@@ -166,17 +166,19 @@ void SyntaxErrorReporter::generalize() {
 
 bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, size_t previousStart) {
   first = begin + (type(begin) == T::Given);
-  first += type(first) == T::Typedef && type(first + 1) == T::Struct && found.rules.front() != P::RuleTypeDefinition;
-  at = found.token;
+  first +=
+      type(first) == T::Typedef && type(first + 1) == T::Struct && found.ruleStack.front() != P::RuleTypeDefinition;
+  at = found.tokenIndex;
   previous = previousStart;
-  rules = found.rules;
-  wanted = found.wanted;
+  rules = found.ruleStack;
+  wanted = found.expectedTypes;
   mended = false;
   resumeAt = 0;
 
   // The order matters: what is certain comes first.
-  bool known = wordAtFullStop() || typedefSlips() || conditionAsProperty() || foreignForm() || contractSlips() ||
-               specSlips() || conditionSlips() || misspeltComparison() || component();
+  bool known = wordAtFullStop() || typedefSlips() || diagnoseConditionAsProperty() || diagnoseForeignSyntax() ||
+               contractSlips() || diagnoseControllerSpec() || diagnoseConditionMistakes() || misspeltComparison() ||
+               component();
   generalize();
   known = known || missingOperand() || unclosedAtDot() || needlessDot() || quantifierWithoutBrackets() ||
           listWithoutBraces() || definitionStart() || modifiers() || goal() || fileName() || unaryOperators() ||
@@ -205,7 +207,7 @@ bool SyntaxErrorReporter::dropLocalProcess() {
       return false;
     ++end;
   }
-  corrections.abandon(tokens.at(body).begin);
+  corrections.discardPendingFrom(tokens.at(body).begin);
   erase(body, end - body);
   insert(body, T::Upper);
   return true;
@@ -244,7 +246,7 @@ void SyntaxErrorReporter::correct(size_t begin, size_t end, llvm::StringRef mean
   corrections.propose({place(begin).Start, place(end - 1).End}, problem,
                       "write `" + meant + "` instead of `" + text(begin, end) + "`");
   erase(begin + 1, end - begin - 1);
-  retype(begin, Corrections::typeOf(meant));
+  retype(begin, Corrections::tokenTypeOf(meant));
 }
 
 void SyntaxErrorReporter::advise(Diagnostic &found, llvm::StringRef definition, llvm::StringRef example,
@@ -298,7 +300,7 @@ std::string SyntaxErrorReporter::uncapitalized(llvm::StringRef name) {
 
 llvm::SMRange SyntaxErrorReporter::place(size_t i) const {
   if (atEnd(i) && i > 0)
-    return placeAfter(std::min(i, tokens.last()) - 1);
+    return placeAfter(std::min(i, tokens.eofIndex()) - 1);
   return tokens.range(tokens.at(i));
 }
 

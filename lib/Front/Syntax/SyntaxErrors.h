@@ -114,7 +114,7 @@ private:
   bool unaryOperators();
   bool labelSlips();
   bool indexSlips();
-  bool specSlips();
+  bool diagnoseControllerSpec();
   bool setSlips();
   bool relabelSlips();
   bool formulaSlips();
@@ -134,48 +134,48 @@ private:
   bool endsDefinition(size_t i) const;
 
   // ConditionSlips.cpp
-  bool conditionSlips();
-  bool conditionAsProperty();
-  size_t conditionEndFrom(size_t i) const;
+  bool diagnoseConditionMistakes();
+  bool diagnoseConditionAsProperty();
+  size_t findConditionEnd(size_t i) const;
   Diagnostic &adviseInvariant(Diagnostic &found, size_t keyword);
-  bool unmarkedDefinition();
+  bool diagnoseUnrecognizedDefinition();
   bool isInCondition() const;
-  bool conditionOperator();
-  bool conditionEnd();
-  void reportGoalWord(size_t i);
-  bool goalWords();
-  bool targetSlips();
+  bool diagnoseOperatorInCondition();
+  bool diagnoseConditionEnd();
+  void reportWrongGoalKeyword(size_t i);
+  bool diagnoseGoalKeywords();
+  bool diagnoseReachesTarget();
 
   // ForeignForms.cpp
   /// The tokens of a statement or a definition, up to its `;` or its block.
-  struct Phrase {
+  struct StatementSpan {
     size_t begin, end;
   };
-  bool foreignForm();
-  Phrase phraseAtError() const;
-  void skipPhrase(Phrase phrase);
-  bool foreignHead(Phrase phrase);
-  bool foreignSign(Phrase phrase);
-  bool foreignType(Phrase phrase);
-  bool foreignImport();
-  bool foreignConstant(Phrase phrase);
-  bool foreignControl(Phrase phrase);
-  bool misplacedOutside(Phrase phrase);
-  bool misplacedInside(Phrase phrase);
-  bool lacks(size_t i, const llvm::Twine &what, const llvm::Twine &advice);
+  bool diagnoseForeignSyntax();
+  StatementSpan statementAtError() const;
+  void skipStatement(StatementSpan phrase);
+  bool diagnoseForeignKeyword(StatementSpan phrase);
+  bool diagnoseForeignToken(StatementSpan phrase);
+  bool diagnoseForeignType(StatementSpan phrase);
+  bool diagnoseForeignImport();
+  bool diagnoseForeignConstant(StatementSpan phrase);
+  bool diagnoseForeignControlFlow(StatementSpan phrase);
+  bool diagnoseMisplacedAtTopLevel(StatementSpan phrase);
+  bool diagnoseMisplacedInBody(StatementSpan phrase);
+  bool reportUnsupported(size_t i, const llvm::Twine &what, const llvm::Twine &advice);
   /// The token behind this one, or behind the brackets that it opens.
-  size_t behind(size_t i) const;
+  size_t afterTokenOrBrackets(size_t i) const;
   bool opensBlock(size_t i) const;
-  bool isPointerSign(size_t i, Phrase phrase) const;
-  bool isOwnTypeWord(size_t i) const;
+  bool isPointerOperator(size_t i, StatementSpan phrase) const;
+  bool isBuiltinTypeName(size_t i) const;
   bool isVariableDeclaration(size_t i) const;
 
   // TlaForms.cpp
-  bool tlaForm(Phrase phrase);
+  bool diagnoseTlaSyntax(StatementSpan phrase);
   // UnknownKeywords.cpp
   bool followsModifier(size_t i) const;
   bool isUnknownKeyword(size_t i) const;
-  void unknownKeyword(size_t i);
+  void reportUnknownKeyword(size_t i);
   size_t unknownDefinitionEnd(size_t i) const;
   size_t foreachEnd(size_t i) const;
 

@@ -44,25 +44,25 @@ static llvm::StringRef spellingAt(llvm::StringRef text, const TlaForm &form) {
   return {};
 }
 
-bool SyntaxErrorReporter::tlaForm(Phrase phrase) {
+bool SyntaxErrorReporter::diagnoseTlaSyntax(StatementSpan phrase) {
   for (size_t i = at > phrase.begin + 1 ? at - 2 : phrase.begin; i < std::max(phrase.end, at + 1); ++i)
     for (const TlaForm &form : TlaForms)
-      if (llvm::StringRef spelling = spellingAt(text(i, std::min(i + 3, tokens.last())), form);
+      if (llvm::StringRef spelling = spellingAt(text(i, std::min(i + 3, tokens.eofIndex())), form);
           !spelling.empty() && (spelling != "(*" || i == phrase.begin))
-        return lacks(i, "`" + spelling + "`", form.advice);
+        return reportUnsupported(i, "`" + spelling + "`", form.advice);
   if (at == first || (!hasStatements(type(first)) && type(first) != T::Invariant && type(first) != T::Shared))
     return false;
   if (text(at) == "'" && adjacent(at - 1) && is(at - 1, {T::Lower, T::RightBracket}))
-    return lacks(at, "primed variables",
-                 "a step assigns, as in `x = x + 1;`, and an invariant compares `x` with `old(x)`");
+    return reportUnsupported(at, "primed variables",
+                             "a step assigns, as in `x = x + 1;`, and an invariant compares `x` with `old(x)`");
   if (type(at) == T::ShiftLeft)
-    return lacks(at, "`<<…>>`", "a list is written as `{1, 2}`, and so is a record");
+    return reportUnsupported(at, "`<<…>>`", "a list is written as `{1, 2}`, and so is a record");
   if (type(at) == T::Backslash && type(at - 1) == T::Lower && type(at + 1) != T::Slash)
-    return lacks(at, "`\\` on data", "the difference of two sets is `s - t`");
+    return reportUnsupported(at, "`\\` on data", "the difference of two sets is `s - t`");
   if (text(at) == "not" && text(at + 1) == "in")
-    return lacks(at, "`not in`", "write `!(x in s)`");
+    return reportUnsupported(at, "`not in`", "write `!(x in s)`");
   if (text(at) == "in" && type(at + 2) == T::DotDot && text(phrase.begin) != "for")
-    return lacks(at, "`in` with two bounds", "give the range a name, or write `a <= x && x <= b`");
+    return reportUnsupported(at, "`in` with two bounds", "give the range a name, or write `a <= x && x <= b`");
   return false;
 }
 

@@ -32,7 +32,7 @@ static std::string appearanceOf(llvm::StringRef text) {
       continue;
     auto [kind, bytes] = firstCharacter(text.drop_front(i));
     if (kind != TextCharacter::Other)
-      std::fill_n(&seen[i], bytes.size(), kind == TextCharacter::Blank ? ' ' : ByteStream::Hidden);
+      std::fill_n(&seen[i], bytes.size(), kind == TextCharacter::Blank ? ' ' : ByteStream::HiddenByte);
     i += bytes.size() - 1;
   }
   return seen;
@@ -168,7 +168,7 @@ bool TokenBuffer::hasLexicalError(size_t first, size_t last) const {
 }
 
 size_t TokenBuffer::behindTarget(size_t i) const {
-  for (int depth = 0; i < last() && at(i).type != TokenType::Semicolon;) {
+  for (int depth = 0; i < eofIndex() && at(i).type != TokenType::Semicolon;) {
     size_t type = at(i++).type;
     depth += (type == TokenType::LeftBracket || type == TokenType::LeftBrace) -
              (type == TokenType::RightBracket || type == TokenType::RightBrace);
@@ -179,7 +179,7 @@ size_t TokenBuffer::behindTarget(size_t i) const {
 }
 
 size_t TokenBuffer::behindParentheses(size_t i) const {
-  for (int depth = 0; i < last() && at(i).type != TokenType::Semicolon; ++i) {
+  for (int depth = 0; i < eofIndex() && at(i).type != TokenType::Semicolon; ++i) {
     if (depth == 0 && at(i).type != TokenType::LeftParen)
       break;
     depth += (at(i).type == TokenType::LeftParen) - (at(i).type == TokenType::RightParen);
@@ -194,7 +194,7 @@ void TokenBuffer::markGoalWords() {
     if ((i > position && tokens[i - 1]->type == TokenType::Reaches) ||
         (tokens[position]->type == TokenType::Contract && tokens[i]->type == TokenType::LeftBracket))
       i = behindTarget(i);
-    for (int depth = 0; i > position && i < last() && (depth > 0 || tokens[i - 1]->type == TokenType::With); ++i)
+    for (int depth = 0; i > position && i < eofIndex() && (depth > 0 || tokens[i - 1]->type == TokenType::With); ++i)
       depth += (tokens[i]->type == TokenType::LeftBrace) - (tokens[i]->type == TokenType::RightBrace);
     size_t type = tokens[i]->type, before = i > position ? tokens[i - 1]->type : 0;
     bool followsSize = i > position + 1 && tokens[i - 2]->type == TokenType::Every;
@@ -250,7 +250,7 @@ void TokenBuffer::split(size_t i, size_t type) {
 
 void TokenBuffer::erase(size_t i, size_t count) {
   auto begin = tokens.begin() + static_cast<ptrdiff_t>(i);
-  tokens.erase(begin, begin + static_cast<ptrdiff_t>(std::min(count, last() - std::min(i, last()))));
+  tokens.erase(begin, begin + static_cast<ptrdiff_t>(std::min(count, eofIndex() - std::min(i, eofIndex()))));
 }
 
 } // namespace tenon

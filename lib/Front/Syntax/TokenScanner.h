@@ -18,12 +18,12 @@ protected:
 
   llvm::StringRef text(size_t i) const { return tokens.spelling(tokens.at(i)); }
   size_t type(size_t i) const { return tokens.at(i).type; }
-  bool is(size_t i, std::initializer_list<size_t> types) const { return llvm::is_contained(types, type(i)); }
-  bool isUpper(size_t i) const { return is(i, {T::Upper, T::Next, T::Until, T::WeakUntil}); }
+  bool hasTypeAmong(size_t i, std::initializer_list<size_t> types) const { return llvm::is_contained(types, type(i)); }
+  bool isUpperCaseName(size_t i) const { return hasTypeAmong(i, {T::Upper, T::Next, T::Until, T::WeakUntil}); }
   bool touchesPrevious(size_t i) const { return tokens.at(i - 1).end == tokens.at(i).begin; }
   /// Returns true if `++` or `--` begins at token `i`.
-  bool isDoubleSign(size_t i) const {
-    return is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && touchesPrevious(i + 1);
+  bool beginsIncrementOrDecrement(size_t i) const {
+    return hasTypeAmong(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && touchesPrevious(i + 1);
   }
 
   bool isOpeningBracket(size_t i) const {
@@ -39,7 +39,7 @@ protected:
   /// Returns the index of the token after the bracket that closes the one at `i`.
   size_t afterClosingBracket(size_t i) const {
     size_t depth = 0;
-    for (; i < tokens.last(); ++i) {
+    for (; i < tokens.eofIndex(); ++i) {
       if (isOpeningBracket(i))
         ++depth;
       else if (isClosingBracket(i) && --depth == 0)
@@ -49,7 +49,7 @@ protected:
   }
 
   size_t skipIndices(size_t i) const {
-    while (is(i, {T::LeftBracket, T::Optional}))
+    while (hasTypeAmong(i, {T::LeftBracket, T::Optional}))
       i = type(i) == T::Optional ? i + 1 : afterClosingBracket(i);
     return i;
   }
@@ -57,7 +57,8 @@ protected:
   /// Returns true if an index that binds a variable, such as `[i:`, begins at token `i`. A tag may precede the
   /// variable.
   bool beginsBindingIndex(size_t i) const {
-    size_t name = i + 1 + (type(i + 2) == T::Lower && (isUpper(i + 1) || is(i + 1, {T::Lower, T::Tag})));
+    size_t name =
+        i + 1 + (type(i + 2) == T::Lower && (isUpperCaseName(i + 1) || hasTypeAmong(i + 1, {T::Lower, T::Tag})));
     return type(i) == T::LeftBracket && type(name) == T::Lower && type(name + 1) == T::Colon;
   }
 

@@ -39,7 +39,7 @@ std::vector<TextToken> tokenize(llvm::StringRef text) {
   TokenBuffer tokens(text, comments, context, ignored);
   markComponentWords(tokens);
   std::vector<TextToken> result;
-  for (size_t i = 0; i < tokens.last(); ++i) {
+  for (size_t i = 0; i < tokens.eofIndex(); ++i) {
     llvm::StringRef word = text.slice(tokens.at(i).begin, tokens.at(i).end);
     if (tokens.at(i).type == TokenType::Postfix) // A piece of code has the same tokens within braces and by itself.
       result.insert(result.end(),
@@ -62,7 +62,7 @@ std::vector<TextToken> tokenize(llvm::StringRef text) {
   return result;
 }
 
-std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary) {
+std::vector<std::string> keywordsOf(const antlr4::dfa::Vocabulary &vocabulary) {
   std::vector<std::string> words;
   for (size_t type = 0; type <= vocabulary.getMaxTokenType(); ++type) {
     std::string literal(vocabulary.getLiteralName(type));
@@ -76,7 +76,7 @@ std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary) {
 }
 
 llvm::ArrayRef<std::string> reservedWords() {
-  static const std::vector<std::string> words = wordsOf(grammar::TenonLexer(nullptr).getVocabulary());
+  static const std::vector<std::string> words = keywordsOf(grammar::TenonLexer(nullptr).getVocabulary());
   return words;
 }
 

@@ -242,9 +242,9 @@ bool SyntaxErrorReporter::listWithoutBraces() {
                    ("set S = {" + tokens.source().slice(tokens.at(begin).begin, tokens.at(end - 1).end) + "}").str());
   needsBraces(begin);
   if (isSet)
-    corrections.confirm();
+    corrections.confirmPending();
   else if (after)
-    corrections.abandon();
+    corrections.discardPendingFrom();
   // The labels before the comma have been read as all there is; what is left is no definition.
   if (after)
     first = end + 2;

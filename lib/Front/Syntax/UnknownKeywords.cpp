@@ -61,15 +61,15 @@ bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
     return false;
   // Keywords of other languages are diagnosed by other rules.
   for (WordUse use : {WordUse::Definition, WordUse::Statement, WordUse::Qualifier, WordUse::Type})
-    if (!foreignAdvice(use, text(i)).empty() && (purposeInMtsa(text(i)).empty() || type(i + 2) == T::Semicolon) &&
-        text(i) != "Channel")
+    if (!adviceForForeignWord(use, text(i)).empty() &&
+        (purposeInMtsa(text(i)).empty() || type(i + 2) == T::Semicolon) && text(i) != "Channel")
       return false;
   if (!purposeInMtsa(text(i)).empty())
     return true;
   return !beginsLine(i + 1) && ((isHeader && type(i) == T::Lower) || !nearestName(text(i), DefinitionKeywords).empty());
 }
 
-void SyntaxErrorReporter::unknownKeyword(size_t i) {
+void SyntaxErrorReporter::reportUnknownKeyword(size_t i) {
   std::string message = "unknown keyword " + quoted(i), meant = suggestion(text(i), DefinitionKeywords);
   std::replace(meant.begin(), meant.end(), '\'', '`');
   if (llvm::StringRef purpose = purposeInMtsa(text(i)); !purpose.empty()) {
@@ -115,7 +115,7 @@ bool SyntaxErrorReporter::dropUnknownConstructs(size_t begin) {
     if (open.empty() && isUnknownKeyword(i)) {
       // Report each unsupported MTSA keyword only once. Report every misspelt keyword, since each needs its own fix.
       if (isNew(i) || purposeInMtsa(text(i)).empty())
-        unknownKeyword(i);
+        reportUnknownKeyword(i);
       size_t end = unknownDefinitionEnd(i);
       while (i > begin && followsModifier(i))
         --i;

@@ -20,267 +20,275 @@ class ChildLister {
 public:
   explicit ChildLister(llvm::function_ref<void(Node)> visit) : visit(visit) {}
 
-  void open(const Definition &node);
-  void open(const ProcessBody &node);
-  void open(const CompositeBody &node);
-  void open(const FormulaNode &node);
-  void open(const Statement &node);
-  void open(const Expr &node);
+  void visitChildren(const Definition &node);
+  void visitChildren(const ProcessBody &node);
+  void visitChildren(const CompositeBody &node);
+  void visitChildren(const FormulaNode &node);
+  void visitChildren(const Statement &node);
+  void visitChildren(const Expr &node);
 
-  void open(const Parameter &node) { addAll(node.defaultValue, node.variable); }
-  void open(const LocalProcess &node) { addAll(node.indices, node.body); }
-  void open(const Alternative &node) { addAll(node.guard, node.actions, node.body); }
-  void open(const Action &node) { addAll(node.label, node.place, node.value, node.statement); }
-  void open(const RelabelClause &node) { addAll(node.newLabel, node.oldLabel, node.indices, node.clauses); }
-  void open(const SimpleStatement &node) { addAll(node.target, node.place, node.value, node.arguments); }
-  void open(const Declaration &node) { addAll(node.type, node.items); }
-  void open(const Declarator &node) { addAll(node.sizes, node.initial); }
-  void open(const Formal &node) { add(node.type); }
-  void open(const TypeName &node) { addAll(node.width, node.low, node.high, node.member, node.capacity, node.sizes); }
-  void open(const IndexSpec &node) { addAll(node.low, node.high, node.set, node.filter); }
-  void open(const LabelElement &node) { add(node.parts); }
-  void open(const LabelSet &node) { addAll(node.elements, node.left, node.right); }
+  void visitChildren(const Parameter &node) { visitMembers(node.defaultValue, node.variable); }
+  void visitChildren(const LocalProcess &node) { visitMembers(node.indices, node.body); }
+  void visitChildren(const Alternative &node) { visitMembers(node.guard, node.actions, node.body); }
+  void visitChildren(const Action &node) { visitMembers(node.label, node.place, node.value, node.statement); }
+  void visitChildren(const RelabelClause &node) {
+    visitMembers(node.newLabel, node.oldLabel, node.indices, node.clauses);
+  }
+  void visitChildren(const SimpleStatement &node) { visitMembers(node.target, node.place, node.value, node.arguments); }
+  void visitChildren(const Declaration &node) { visitMembers(node.type, node.items); }
+  void visitChildren(const Declarator &node) { visitMembers(node.sizes, node.initial); }
+  void visitChildren(const Formal &node) { visitMember(node.type); }
+  void visitChildren(const TypeName &node) {
+    visitMembers(node.width, node.low, node.high, node.member, node.capacity, node.sizes);
+  }
+  void visitChildren(const IndexSpec &node) { visitMembers(node.low, node.high, node.set, node.filter); }
+  void visitChildren(const LabelElement &node) { visitMember(node.parts); }
+  void visitChildren(const LabelSet &node) { visitMembers(node.elements, node.left, node.right); }
 
 private:
-  void open(const ProcessDefinition &node) {
-    addAll(node.parameters, node.locals, node.extension, node.relabels, node.hiding);
+  void visitChildren(const ProcessDefinition &node) {
+    visitMembers(node.parameters, node.locals, node.extension, node.relabels, node.hiding);
   }
-  void open(const CompositeDefinition &node) {
-    addAll(node.parameters, node.body, node.priority, node.hiding, node.spec);
+  void visitChildren(const CompositeDefinition &node) {
+    visitMembers(node.parameters, node.body, node.priority, node.hiding, node.spec);
   }
-  void open(const ProgressDefinition &node) { addAll(node.indices, node.condition, node.labels); }
-  void open(const AnimationDefinition &node) { addAll(node.parts, node.actions, node.controls); }
-  void open(const FluentDefinition &node) {
-    addAll(node.indices, node.starting, node.ending, node.initially, node.condition);
+  void visitChildren(const ProgressDefinition &node) { visitMembers(node.indices, node.condition, node.labels); }
+  void visitChildren(const AnimationDefinition &node) { visitMembers(node.parts, node.actions, node.controls); }
+  void visitChildren(const FluentDefinition &node) {
+    visitMembers(node.indices, node.starting, node.ending, node.initially, node.condition);
   }
-  void open(const FormulaDefinition &node) { addAll(node.parameters, node.formula, node.extension); }
-  void open(const GoalDefinition &node) {
-    addAll(node.target, node.condition, node.parameters, node.assumptions, node.guarantees, node.followed,
-           node.mapping);
+  void visitChildren(const FormulaDefinition &node) { visitMembers(node.parameters, node.formula, node.extension); }
+  void visitChildren(const GoalDefinition &node) {
+    visitMembers(node.target, node.condition, node.parameters, node.assumptions, node.guarantees, node.followed,
+                 node.mapping);
   }
-  void open(const ChannelDefinition &node) { addAll(node.names, node.type, node.capacity); }
-  void open(const ComponentDefinition &node) { addAll(node.parameters, node.items, node.locals, node.extension); }
-  void open(const CompositeParallel &node) {
-    addAll(node.decoration.share, node.decoration.prefix, node.operands, node.decoration.relabels);
+  void visitChildren(const ChannelDefinition &node) { visitMembers(node.names, node.type, node.capacity); }
+  void visitChildren(const ComponentDefinition &node) {
+    visitMembers(node.parameters, node.items, node.locals, node.extension);
   }
-  void open(const CompositeInstance &node) {
-    addAll(node.decoration.share, node.decoration.prefix, node.arguments, node.decoration.relabels);
+  void visitChildren(const CompositeParallel &node) {
+    visitMembers(node.decoration.share, node.decoration.prefix, node.operands, node.decoration.relabels);
   }
-  void open(const FunctionStatement &node) { addAll(node.result, node.formals, node.guard, node.body); }
-  void open(const AtomicStatement &node) { addAll(node.name, node.arguments, node.body); }
-  void open(const LoopStatement &node) {
+  void visitChildren(const CompositeInstance &node) {
+    visitMembers(node.decoration.share, node.decoration.prefix, node.arguments, node.decoration.relabels);
+  }
+  void visitChildren(const FunctionStatement &node) { visitMembers(node.result, node.formals, node.guard, node.body); }
+  void visitChildren(const AtomicStatement &node) { visitMembers(node.name, node.arguments, node.body); }
+  void visitChildren(const LoopStatement &node) {
     if (node.form == LoopStatement::Form::DoWhile)
-      addAll(node.body, node.condition);
+      visitMembers(node.body, node.condition);
     else
-      addAll(node.declaration, node.initial, node.condition, node.step, node.body);
+      visitMembers(node.declaration, node.initial, node.condition, node.step, node.body);
   }
-  void open(const CallExpr &node) {
-    addAll(node.label, node.width, node.arguments.empty() ? node.type : nullptr, node.arguments);
+  void visitChildren(const CallExpr &node) {
+    visitMembers(node.label, node.width, node.arguments.empty() ? node.type : nullptr, node.arguments);
   }
-  void open(const ConditionalExpr &node) { addAll(node.condition, node.whenTrue, node.whenFalse); }
+  void visitChildren(const ConditionalExpr &node) { visitMembers(node.condition, node.whenTrue, node.whenFalse); }
 
-  template <typename... Members> void addAll(const Members &...members) { (add(members), ...); }
-  template <typename Class> void add(const Class &node) { visit(&node); }
-  template <typename Class> void add(const Class *node) {
+  template <typename... Members> void visitMembers(const Members &...members) { (visitMember(members), ...); }
+  template <typename Class> void visitMember(const Class &node) { visit(&node); }
+  template <typename Class> void visitMember(const Class *node) {
     if (node)
       visit(node);
   }
-  template <typename Item> void add(const std::optional<Item> &item) {
+  template <typename Item> void visitMember(const std::optional<Item> &item) {
     if (item)
-      add(*item);
+      visitMember(*item);
   }
-  template <typename Item> void add(llvm::ArrayRef<Item> items) {
+  template <typename Item> void visitMember(llvm::ArrayRef<Item> items) {
     for (const Item &item : items)
-      add(item);
+      visitMember(item);
   }
 
-  void add(const PathStep &step) { add(step.index); }
-  void add(const LabelPart &part) { part.kind == LabelPart::Kind::Index ? add(part.index) : add(part.set); }
-  void add(const HidingClause &clause) { add(clause.set); }
-  void add(const PriorityClause &clause) { add(clause.set); }
-  void add(const SpecUse &use) { addAll(use.before, use.after); }
-  void add(const SequentialCall &call) { add(call.arguments); }
-  void add(const IfBody::Branch &branch) { addAll(branch.condition, branch.body); }
-  void add(const CompositeIf::Branch &branch) { addAll(branch.condition, branch.body); }
-  void add(const IfStatement::Branch &branch) { addAll(branch.condition, branch.body); }
-  void add(const SwitchStatement::Case &one) { addAll(one.value, one.body); }
-  void add(const AnimationDefinition::Part &part) { add(part.relabels); }
-  void add(const SpecDefinition::Member &member) { add(member.labels); }
-  void add(const GoalDefinition::Mapped &one) { addAll(one.indices, one.target, one.value); }
-  void add(const GoalDefinition::Clause &clause) { addAll(clause.arguments, clause.condition); }
+  void visitMember(const PathStep &step) { visitMember(step.index); }
+  void visitMember(const LabelPart &part) {
+    part.kind == LabelPart::Kind::Index ? visitMember(part.index) : visitMember(part.set);
+  }
+  void visitMember(const HidingClause &clause) { visitMember(clause.set); }
+  void visitMember(const PriorityClause &clause) { visitMember(clause.set); }
+  void visitMember(const SpecUse &use) { visitMembers(use.before, use.after); }
+  void visitMember(const SequentialCall &call) { visitMember(call.arguments); }
+  void visitMember(const IfBody::Branch &branch) { visitMembers(branch.condition, branch.body); }
+  void visitMember(const CompositeIf::Branch &branch) { visitMembers(branch.condition, branch.body); }
+  void visitMember(const IfStatement::Branch &branch) { visitMembers(branch.condition, branch.body); }
+  void visitMember(const SwitchStatement::Case &one) { visitMembers(one.value, one.body); }
+  void visitMember(const AnimationDefinition::Part &part) { visitMember(part.relabels); }
+  void visitMember(const SpecDefinition::Member &member) { visitMember(member.labels); }
+  void visitMember(const GoalDefinition::Mapped &one) { visitMembers(one.indices, one.target, one.value); }
+  void visitMember(const GoalDefinition::Clause &clause) { visitMembers(clause.arguments, clause.condition); }
 
   llvm::function_ref<void(Node)> visit;
 };
 
 } // namespace
 
-void ChildLister::open(const Definition &node) {
+void ChildLister::visitChildren(const Definition &node) {
   switch (node.kind()) {
   case Definition::Kind::Const:
-    return addAll(cast<ConstDefinition>(node).type, cast<ConstDefinition>(node).value);
+    return visitMembers(cast<ConstDefinition>(node).type, cast<ConstDefinition>(node).value);
   case Definition::Kind::Range:
-    return addAll(cast<RangeDefinition>(node).low, cast<RangeDefinition>(node).high);
+    return visitMembers(cast<RangeDefinition>(node).low, cast<RangeDefinition>(node).high);
   case Definition::Kind::Set:
-    return addAll(cast<SetDefinition>(node).value, cast<SetDefinition>(node).numbers);
+    return visitMembers(cast<SetDefinition>(node).value, cast<SetDefinition>(node).numbers);
   case Definition::Kind::Process:
-    return open(cast<ProcessDefinition>(node));
+    return visitChildren(cast<ProcessDefinition>(node));
   case Definition::Kind::Composite:
-    return open(cast<CompositeDefinition>(node));
+    return visitChildren(cast<CompositeDefinition>(node));
   case Definition::Kind::Progress:
-    return open(cast<ProgressDefinition>(node));
+    return visitChildren(cast<ProgressDefinition>(node));
   case Definition::Kind::Menu:
-    return add(cast<MenuDefinition>(node).labels);
+    return visitMember(cast<MenuDefinition>(node).labels);
   case Definition::Kind::Animation:
-    return open(cast<AnimationDefinition>(node));
+    return visitChildren(cast<AnimationDefinition>(node));
   case Definition::Kind::Fluent:
-    return open(cast<FluentDefinition>(node));
+    return visitChildren(cast<FluentDefinition>(node));
   case Definition::Kind::Formula:
-    return open(cast<FormulaDefinition>(node));
+    return visitChildren(cast<FormulaDefinition>(node));
   case Definition::Kind::Goal:
-    return open(cast<GoalDefinition>(node));
+    return visitChildren(cast<GoalDefinition>(node));
   case Definition::Kind::Channel:
-    return open(cast<ChannelDefinition>(node));
+    return visitChildren(cast<ChannelDefinition>(node));
   case Definition::Kind::Component:
-    return open(cast<ComponentDefinition>(node));
+    return visitChildren(cast<ComponentDefinition>(node));
   case Definition::Kind::Struct:
-    return add(cast<StructDefinition>(node).members);
+    return visitMember(cast<StructDefinition>(node).members);
   case Definition::Kind::Typedef:
-    return addAll(cast<TypedefDefinition>(node).type, cast<TypedefDefinition>(node).sizes);
+    return visitMembers(cast<TypedefDefinition>(node).type, cast<TypedefDefinition>(node).sizes);
   case Definition::Kind::Function:
-    return add(cast<FunctionDefinition>(node).function);
+    return visitMember(cast<FunctionDefinition>(node).function);
   case Definition::Kind::Macro:
-    return add(cast<MacroDefinition>(node).value);
+    return visitMember(cast<MacroDefinition>(node).value);
   case Definition::Kind::Spec:
-    return add(cast<SpecDefinition>(node).members);
+    return visitMember(cast<SpecDefinition>(node).members);
   case Definition::Kind::Shared:
-    return add(cast<SharedDefinition>(node).declaration);
+    return visitMember(cast<SharedDefinition>(node).declaration);
   case Definition::Kind::Restriction:
-    return add(cast<RestrictionDefinition>(node).condition);
+    return visitMember(cast<RestrictionDefinition>(node).condition);
   case Definition::Kind::Invariant:
-    return add(cast<InvariantDefinition>(node).condition);
+    return visitMember(cast<InvariantDefinition>(node).condition);
   case Definition::Kind::Import:
   case Definition::Kind::Include:
     return;
   }
 }
 
-void ChildLister::open(const ProcessBody &node) {
+void ChildLister::visitChildren(const ProcessBody &node) {
   switch (node.kind()) {
   case ProcessBody::Kind::Reference:
-    return addAll(cast<ReferenceBody>(node).calls, cast<ReferenceBody>(node).indices);
+    return visitMembers(cast<ReferenceBody>(node).calls, cast<ReferenceBody>(node).indices);
   case ProcessBody::Kind::If:
-    return addAll(cast<IfBody>(node).branches, cast<IfBody>(node).otherwise);
+    return visitMembers(cast<IfBody>(node).branches, cast<IfBody>(node).otherwise);
   case ProcessBody::Kind::Choice:
-    return add(cast<ChoiceBody>(node).alternatives);
+    return visitMember(cast<ChoiceBody>(node).alternatives);
   }
 }
 
-void ChildLister::open(const CompositeBody &node) {
+void ChildLister::visitChildren(const CompositeBody &node) {
   switch (node.kind()) {
   case CompositeBody::Kind::If:
-    return addAll(cast<CompositeIf>(node).branches, cast<CompositeIf>(node).otherwise);
+    return visitMembers(cast<CompositeIf>(node).branches, cast<CompositeIf>(node).otherwise);
   case CompositeBody::Kind::Forall:
-    return addAll(cast<CompositeForall>(node).indices, cast<CompositeForall>(node).body);
+    return visitMembers(cast<CompositeForall>(node).indices, cast<CompositeForall>(node).body);
   case CompositeBody::Kind::Parallel:
-    return open(cast<CompositeParallel>(node));
+    return visitChildren(cast<CompositeParallel>(node));
   case CompositeBody::Kind::Instance:
-    return open(cast<CompositeInstance>(node));
+    return visitChildren(cast<CompositeInstance>(node));
   }
 }
 
-void ChildLister::open(const FormulaNode &node) {
+void ChildLister::visitChildren(const FormulaNode &node) {
   switch (node.kind()) {
   case FormulaNode::Kind::Unary:
-    return add(cast<UnaryFormula>(node).operand);
+    return visitMember(cast<UnaryFormula>(node).operand);
   case FormulaNode::Kind::Binary:
-    return addAll(cast<BinaryFormula>(node).lhs, cast<BinaryFormula>(node).rhs);
+    return visitMembers(cast<BinaryFormula>(node).lhs, cast<BinaryFormula>(node).rhs);
   case FormulaNode::Kind::Quantifier:
-    return addAll(cast<QuantifierFormula>(node).indices, cast<QuantifierFormula>(node).operand);
+    return visitMembers(cast<QuantifierFormula>(node).indices, cast<QuantifierFormula>(node).operand);
   case FormulaNode::Kind::Rigid:
-    return add(cast<RigidFormula>(node).value);
+    return visitMember(cast<RigidFormula>(node).value);
   case FormulaNode::Kind::Name:
-    return addAll(cast<NameFormula>(node).indices, cast<NameFormula>(node).arguments);
+    return visitMembers(cast<NameFormula>(node).indices, cast<NameFormula>(node).arguments);
   case FormulaNode::Kind::Action:
-    return add(cast<ActionFormula>(node).label);
+    return visitMember(cast<ActionFormula>(node).label);
   case FormulaNode::Kind::Paren:
-    return add(cast<ParenFormula>(node).inner);
+    return visitMember(cast<ParenFormula>(node).inner);
   }
 }
 
-void ChildLister::open(const Statement &node) {
+void ChildLister::visitChildren(const Statement &node) {
   switch (node.kind()) {
   case Statement::Kind::Block:
-    return add(cast<BlockStatement>(node).items);
+    return visitMember(cast<BlockStatement>(node).items);
   case Statement::Kind::Function:
-    return open(cast<FunctionStatement>(node));
+    return visitChildren(cast<FunctionStatement>(node));
   case Statement::Kind::Declare:
-    return add(cast<DeclareStatement>(node).declaration);
+    return visitMember(cast<DeclareStatement>(node).declaration);
   case Statement::Kind::If:
-    return addAll(cast<IfStatement>(node).branches, cast<IfStatement>(node).otherwise);
+    return visitMembers(cast<IfStatement>(node).branches, cast<IfStatement>(node).otherwise);
   case Statement::Kind::Loop:
-    return open(cast<LoopStatement>(node));
+    return visitChildren(cast<LoopStatement>(node));
   case Statement::Kind::Select:
-    return add(cast<SelectStatement>(node).branches);
+    return visitMember(cast<SelectStatement>(node).branches);
   case Statement::Kind::Return:
-    return add(cast<ReturnStatement>(node).value);
+    return visitMember(cast<ReturnStatement>(node).value);
   case Statement::Kind::Claim:
-    return add(cast<ClaimStatement>(node).condition);
+    return visitMember(cast<ClaimStatement>(node).condition);
   case Statement::Kind::Step:
-    return add(cast<StepStatement>(node).step);
+    return visitMember(cast<StepStatement>(node).step);
   case Statement::Kind::Atomic:
-    return open(cast<AtomicStatement>(node));
+    return visitChildren(cast<AtomicStatement>(node));
   case Statement::Kind::Fair:
-    return add(cast<FairStatement>(node).body);
+    return visitMember(cast<FairStatement>(node).body);
   case Statement::Kind::When:
-    return addAll(cast<WhenStatement>(node).condition, cast<WhenStatement>(node).step);
+    return visitMembers(cast<WhenStatement>(node).condition, cast<WhenStatement>(node).step);
   case Statement::Kind::Idle:
-    return add(cast<IdleStatement>(node).marked);
+    return visitMember(cast<IdleStatement>(node).marked);
   case Statement::Kind::Synchronized:
-    return addAll(cast<SynchronizedStatement>(node).lock, cast<SynchronizedStatement>(node).body);
+    return visitMembers(cast<SynchronizedStatement>(node).lock, cast<SynchronizedStatement>(node).body);
   case Statement::Kind::ForEach:
-    return addAll(cast<ForEachStatement>(node).indices, cast<ForEachStatement>(node).body);
+    return visitMembers(cast<ForEachStatement>(node).indices, cast<ForEachStatement>(node).body);
   case Statement::Kind::Choose:
-    return addAll(cast<ChooseStatement>(node).indices, cast<ChooseStatement>(node).body);
+    return visitMembers(cast<ChooseStatement>(node).indices, cast<ChooseStatement>(node).body);
   case Statement::Kind::Unfair:
-    return add(cast<UnfairStatement>(node).body);
+    return visitMember(cast<UnfairStatement>(node).body);
   case Statement::Kind::Switch:
-    return addAll(cast<SwitchStatement>(node).value, cast<SwitchStatement>(node).cases);
+    return visitMembers(cast<SwitchStatement>(node).value, cast<SwitchStatement>(node).cases);
   case Statement::Kind::Jump:
   case Statement::Kind::Empty:
     return;
   }
 }
 
-void ChildLister::open(const Expr &node) {
+void ChildLister::visitChildren(const Expr &node) {
   switch (node.kind()) {
   case Expr::Kind::LabelConstant:
-    return add(cast<LabelConstantExpr>(node).label);
+    return visitMember(cast<LabelConstantExpr>(node).label);
   case Expr::Kind::SetSize:
-    return add(cast<SetSizeExpr>(node).set);
+    return visitMember(cast<SetSizeExpr>(node).set);
   case Expr::Kind::SetElement:
-    return addAll(cast<SetElementExpr>(node).set, cast<SetElementExpr>(node).position);
+    return visitMembers(cast<SetElementExpr>(node).set, cast<SetElementExpr>(node).position);
   case Expr::Kind::Unary:
-    return add(cast<UnaryExpr>(node).operand);
+    return visitMember(cast<UnaryExpr>(node).operand);
   case Expr::Kind::Binary:
-    return addAll(cast<BinaryExpr>(node).lhs, cast<BinaryExpr>(node).rhs);
+    return visitMembers(cast<BinaryExpr>(node).lhs, cast<BinaryExpr>(node).rhs);
   case Expr::Kind::Paren:
-    return add(cast<ParenExpr>(node).inner);
+    return visitMember(cast<ParenExpr>(node).inner);
   case Expr::Kind::Path:
-    return add(cast<PathExpr>(node).steps);
+    return visitMember(cast<PathExpr>(node).steps);
   case Expr::Kind::Call:
-    return open(cast<CallExpr>(node));
+    return visitChildren(cast<CallExpr>(node));
   case Expr::Kind::Conditional:
-    return open(cast<ConditionalExpr>(node));
+    return visitChildren(cast<ConditionalExpr>(node));
   case Expr::Kind::List:
-    return add(cast<ListExpr>(node).items);
+    return visitMember(cast<ListExpr>(node).items);
   case Expr::Kind::Quantifier: {
     const auto &all = cast<QuantifierExpr>(node);
-    return addAll(all.indices, all.word == QuantifierExpr::Word::First ? nullptr : all.operand, all.otherwise);
+    return visitMembers(all.indices, all.word == QuantifierExpr::Word::First ? nullptr : all.operand, all.otherwise);
   }
   case Expr::Kind::Container:
-    return add(cast<ContainerExpr>(node).operands);
+    return visitMember(cast<ContainerExpr>(node).operands);
   case Expr::Kind::Part:
-    return addAll(cast<PartExpr>(node).whole, cast<PartExpr>(node).steps);
+    return visitMembers(cast<PartExpr>(node).whole, cast<PartExpr>(node).steps);
   case Expr::Kind::Integer:
   case Expr::Kind::Name:
   case Expr::Kind::Decimal:
@@ -289,7 +297,7 @@ void ChildLister::open(const Expr &node) {
 }
 
 void forEachChild(Node node, llvm::function_ref<void(Node)> visit) {
-  std::visit([&](const auto *parent) { ChildLister(visit).open(*parent); }, node.pointer);
+  std::visit([&](const auto *parent) { ChildLister(visit).visitChildren(*parent); }, node.pointer);
 }
 
 void walk(Node root, llvm::function_ref<bool(Node)> enter, llvm::function_ref<void(Node)> leave) {

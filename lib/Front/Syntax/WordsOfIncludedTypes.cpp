@@ -22,59 +22,60 @@ public:
   void run(StringSet<> &types) {
     size_t depth = 0;
     bool isInCode = false, isInChannel = false;
-    for (size_t i = 0; i < tokens.last(); ++i) {
+    for (size_t i = 0; i < tokens.eofIndex(); ++i) {
       isInCode |= depth == 0 && hasStatements(type(i));
       isInChannel = type(i) == T::Channel || (isInChannel && !isDefinitionStart(tokens, i));
-      if (type(i) == T::Lower && (isMemberType(i) || (isInCode ? declaresInCode(i) : depth == 0 && declaresInFile(i)) ||
+      if (type(i) == T::Lower && (isContainerElementType(i) ||
+                                  (isInCode ? beginsLocalDeclaration(i) : depth == 0 && beginsTopLevelDeclaration(i)) ||
                                   (isInChannel && depth == 0 && isMessageType(i))))
         types.insert(text(i));
       depth = depth + isOpeningBracket(i) - (isClosingBracket(i) && depth > 0);
-      if (depth == 0 && is(i, {T::RightBrace, T::Semicolon}))
+      if (depth == 0 && hasTypeAmong(i, {T::RightBrace, T::Semicolon}))
         isInCode = isInChannel = false;
     }
   }
 
 private:
   /// Returns the index after the name that follows a one-word type at token `i`, or 0 if no name follows.
-  size_t afterName(size_t i) const {
+  size_t afterDeclaredName(size_t i) const {
     size_t name = skipIndices(i + 1);
     // Read `a? b` as a declaration with an optional type only if `=` or a function body follows. Otherwise it is a
     // receive or part of a `?:`.
     if (type(name) == T::Question && type(skipIndices(name + 2)) != T::Equal &&
         (type(name + 2) != T::LeftParen || type(afterClosingBracket(name + 2)) != T::LeftBrace))
       return 0;
-    name += is(name, {T::Question, T::ByReference});
-    bool isName = is(name, {T::Lower, T::NewType}) || (isUpper(name) && type(i - 1) == T::Const);
+    name += hasTypeAmong(name, {T::Question, T::ByReference});
+    bool isName = hasTypeAmong(name, {T::Lower, T::NewType}) || (isUpperCaseName(name) && type(i - 1) == T::Const);
     return isName && text(name) != "in" ? name + 1 : 0;
   }
 
   bool endsDeclaredName(size_t i) const {
-    return i > 0 && is(i, {T::Equal, T::Semicolon, T::Comma, T::LeftBracket, T::LeftParen, T::RightParen});
+    return i > 0 && hasTypeAmong(i, {T::Equal, T::Semicolon, T::Comma, T::LeftBracket, T::LeftParen, T::RightParen});
   }
 
-  bool declaresInCode(size_t i) const {
-    return is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::LeftParen, T::Comma, T::Const, T::ReadOnly,
-                      T::Durable, T::Operation}) &&
-           endsDeclaredName(afterName(i));
+  bool beginsLocalDeclaration(size_t i) const {
+    return hasTypeAmong(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::LeftParen, T::Comma, T::Const,
+                                T::ReadOnly, T::Durable, T::Operation}) &&
+           endsDeclaredName(afterDeclaredName(i));
   }
 
-  bool declaresInFile(size_t i) const {
-    size_t next = afterName(i);
+  bool beginsTopLevelDeclaration(size_t i) const {
+    size_t next = afterDeclaredName(i);
     if (!endsDeclaredName(next))
       return false;
-    if (is(i - 1, {T::Const, T::Typedef}) || is_contained({"shared", "operation"}, text(i - 1)))
+    if (hasTypeAmong(i - 1, {T::Const, T::Typedef}) || is_contained({"shared", "operation"}, text(i - 1)))
       return true;
-    return type(next) == T::LeftParen && is(afterClosingBracket(next), {T::LeftBrace, T::When});
+    return type(next) == T::LeftParen && hasTypeAmong(afterClosingBracket(next), {T::LeftBrace, T::When});
   }
 
   /// Whether token `i` is the T of `set<T>` or `list<T, N>`.
-  bool isMemberType(size_t i) const {
-    return type(i - 2) == T::SetType && is(i + 1, {T::SetEnd, T::Comma, T::Question, T::Optional});
+  bool isContainerElementType(size_t i) const {
+    return type(i - 2) == T::SetType && hasTypeAmong(i + 1, {T::SetEnd, T::Comma, T::Question, T::Optional});
   }
 
   bool isMessageType(size_t i) const {
     return type(i - 1) == T::Colon && text(i) != "void" &&
-           is(skipIndices(i + 1), {T::Semicolon, T::Buffer, T::Question});
+           hasTypeAmong(skipIndices(i + 1), {T::Semicolon, T::Buffer, T::Question});
   }
 };
 

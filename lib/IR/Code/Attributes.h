@@ -19,7 +19,7 @@ bool conversionMayFail(DataType from, DataType to);
 
 /// Returns the binary operator that a quantifier or aggregate folds its values with, such as And for Forall.
 inline Op combiningOpOf(Op binder) {
-  constexpr Op Joins[] = {Op::And, Op::Or, Op::Add, Op::Lesser, Op::Larger, Op::Union, Op::Lesser};
+  constexpr Op Joins[] = {Op::And, Op::Or, Op::Add, Op::MinOfTwo, Op::MaxOfTwo, Op::Union, Op::MinOfTwo};
   return Joins[static_cast<int>(binder) - static_cast<int>(Op::Forall)];
 }
 

@@ -21,69 +21,69 @@ namespace tenon::ir {
 
 using Bounds = std::optional<Interval>;
 
-const Variable *rootOf(const Expr &e) {
-  return e.op == Op::Element || e.op == Op::Member ? rootOf(e.operand(0))
+const Variable *rootVariableOf(const Expr &e) {
+  return e.op == Op::Element || e.op == Op::Member ? rootVariableOf(e.operand(0))
          : e.op == Op::Variable                    ? e.variable.get()
                                                    : nullptr;
 }
 
 /// Returns true for a Let that may bind a value outside its variable's type, such as a record literal with a field out
 /// of range. The Let's body then cannot rely on that type's ranges. A container always fits.
-static bool keepsUncheckedValue(const Expr &e) {
-  return e.op == Op::Let && !e.variable->type.isContainer() && !staysWithin(e.operand(0), e.variable->type);
+static bool bindsUncheckedValue(const Expr &e) {
+  return e.op == Op::Let && !e.variable->type.isContainer() && !isKnownToFit(e.operand(0), e.variable->type);
 }
 
 /// Returns the declared type that the value of `e` is known to fit, such as the type of a variable or a call's result.
-static std::optional<DataType> checkedType(const Expr &e) {
+static std::optional<DataType> guaranteedTypeOf(const Expr &e) {
   if (e.op == Op::ValueAt || (e.op == Op::Element && e.operand(0).type.hasFields()))
     return e.operand(0).type.element();
-  if (e.op == Op::Sure || ((e.op == Op::Let || e.op == Op::Then) && !e.type.isScalar()))
-    return keepsUncheckedValue(e) ? std::nullopt : checkedType(*e.operands.back());
+  if (e.op == Op::CannotFail || ((e.op == Op::Let || e.op == Op::AfterEvaluating) && !e.type.isScalar()))
+    return bindsUncheckedValue(e) ? std::nullopt : guaranteedTypeOf(*e.operands.back());
   if (e.op == Op::Convert && e.type.isOption() && commonType(e.operand(0).type, e.type) == e.type &&
-      staysWithin(e.operand(0), e.operand(0).type))
+      isKnownToFit(e.operand(0), e.operand(0).type))
     return e.type;
   if (e.op == Op::Conditional && e.operand(2).op == Op::Fail && !e.type.isScalar())
-    return checkedType(e.operand(1));
-  if (e.type.isOption() && e.op == Op::Aggregate && staysWithin(e, e.type))
+    return guaranteedTypeOf(e.operand(1));
+  if (e.type.isOption() && e.op == Op::Aggregate && isKnownToFit(e, e.type))
     return e.type;
   if (e.op == Op::Conditional && !e.type.isScalar()) {
-    std::optional<DataType> type = checkedType(e.operand(1));
+    std::optional<DataType> type = guaranteedTypeOf(e.operand(1));
     if (type)
-      return staysWithin(e.operand(2), *type) ? type : std::nullopt;
-    type = checkedType(e.operand(2));
-    return type && e.operand(1).op != Op::Conditional && staysWithin(e.operand(1), *type) ? type : std::nullopt;
+      return isKnownToFit(e.operand(2), *type) ? type : std::nullopt;
+    type = guaranteedTypeOf(e.operand(2));
+    return type && e.operand(1).op != Op::Conditional && isKnownToFit(e.operand(1), *type) ? type : std::nullopt;
   }
   if (e.op != Op::Element && e.op != Op::Member)
     return e.op == Op::Variable ? e.variable->type
-           : e.function         ? e.function->result
+           : e.function         ? e.function->resultType
            : e.name             ? e.name->signature->result
                                 : std::nullopt;
-  std::optional<DataType> whole = checkedType(e.operand(0));
+  std::optional<DataType> whole = guaranteedTypeOf(e.operand(0));
   return whole ? std::optional(whole->part(e.field)) : std::nullopt;
 }
 
 DataType storedType(const Expr &e) {
-  if (std::optional<DataType> type = checkedType(e))
+  if (std::optional<DataType> type = guaranteedTypeOf(e))
     return *type;
   return e.type == DataType() && e.bounds ? DataType::range(e.bounds->low, e.bounds->high) : e.type;
 }
 
-bool staysWithin(const Expr &e, DataType type) {
+bool isKnownToFit(const Expr &e, DataType type) {
   if (type.parametricOffset())
-    return checkedType(e) == type || staysWithin(e, DataType::range(type.low(), type.high()));
+    return guaranteedTypeOf(e) == type || isKnownToFit(e, DataType::range(type.low(), type.high()));
   if (type.isScalar())
     return !type.is(DataType::Kind::Range) ||
            (e.bounds && type.low() <= e.bounds->low && e.bounds->high <= type.high());
   if (e.constant)
-    return (e.constant->size() == type.scalarCount() && isAllZero(e.constant) && admitsZeros(type)) ||
-           type.holds(*e.constant);
+    return (e.constant->size() == type.scalarCount() && isAllZero(e.constant) && allowsAllZeroValue(type)) ||
+           type.containsValue(*e.constant);
   if (e.op == Op::Aggregate)
-    return equal(make_pointee_range(e.operands), type.parts(), staysWithin);
-  return type.isSet() || checkedType(e) == type;
+    return equal(make_pointee_range(e.operands), type.parts(), isKnownToFit);
+  return type.isSet() || guaranteedTypeOf(e) == type;
 }
 
 DataType memberType(const Expr &domain) {
-  return domain.op == Op::Span ? storedType(domain) : domain.op == Op::Every ? domain.type : domain.type.element();
+  return domain.op == Op::Span ? storedType(domain) : domain.op == Op::AllValues ? domain.type : domain.type.element();
 }
 
 std::optional<DynamicAPInt> capacityOf(const Expr &domain) {
@@ -127,7 +127,7 @@ static Bounds boundsOfPowers(const Interval &base, const Interval &exponent) {
   return all;
 }
 
-static Bounds boundsOfBits(Op op, const Bounds &a, const Bounds &b) {
+static Bounds boundsOfBitwiseOp(Op op, const Bounds &a, const Bounds &b) {
   bool isMask = a && a->low >= 0, isOtherMask = b && b->low >= 0;
   if (op == Op::BitAnd && (isMask || isOtherMask))
     return Interval{DynamicAPInt(0), std::min((isMask ? a : b)->high, (isOtherMask ? b : a)->high)};
@@ -151,7 +151,7 @@ static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds 
   switch (e.op) {
   case Op::ToInt: // A ToInt of an int marks a value that may be out of its declared range (Passes/Stretching.h).
     return e.operand(0).type == DataType() ? std::nullopt : Bounds(a);
-  case Op::Present:
+  case Op::RequireValue:
   case Op::First:
     return a;
   case Op::Negate:
@@ -159,8 +159,8 @@ static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds 
   case Op::Complement:
     return Interval{-a.high - 1, -a.low - 1};
   case Op::Divide:
-    if (e.operand(1).constant && e.operand(1).number() > 0)
-      return Interval{a.low / e.operand(1).number(), a.high / e.operand(1).number()};
+    if (e.operand(1).constant && e.operand(1).constantInteger() > 0)
+      return Interval{a.low / e.operand(1).constantInteger(), a.high / e.operand(1).constantInteger()};
     return Interval{-magnitudeOf(a), magnitudeOf(a)};
   case Op::ShiftRight:
     return hullOf(a, Interval{zero, zero});
@@ -197,8 +197,8 @@ Bounds boundsOf(const Expr &e) {
   if (!e.type.isScalar() || e.type.is(DataType::Kind::Real) || e.op == Op::Tuple)
     return std::nullopt;
   if (e.constant)
-    return e.constant->empty() ? std::nullopt : Bounds({e.number(), e.number()});
-  if (DataType type = checkedType(e).value_or(e.type); type.isFinite())
+    return e.constant->empty() ? std::nullopt : Bounds({e.constantInteger(), e.constantInteger()});
+  if (DataType type = guaranteedTypeOf(e).value_or(e.type); type.isFinite())
     return Interval{type.low(), type.high()};
   if (e.operands.empty())
     return std::nullopt;
@@ -211,16 +211,16 @@ Bounds boundsOf(const Expr &e) {
     if (e.operand(0).constant)
       return e.operand(e.operand(0).isConstantBool(true) ? 1 : 2).bounds;
     return boundsOfEither(e.operand(1), e.operand(2));
-  case Op::Lesser:
-  case Op::Larger:
+  case Op::MinOfTwo:
+  case Op::MaxOfTwo:
     return boundsOfEither(e.operand(0), e.operand(1));
   case Op::Let:
-    return keepsUncheckedValue(e) ? std::nullopt : b;
+    return bindsUncheckedValue(e) ? std::nullopt : b;
   case Op::Min:
   case Op::Max:
-  case Op::Then:
+  case Op::AfterEvaluating:
   case Op::Do:
-  case Op::Sure:
+  case Op::CannotFail:
     return b;
   case Op::Size:
     if (isParametricContainer(e.operand(0).type))
@@ -234,7 +234,7 @@ Bounds boundsOf(const Expr &e) {
   case Op::BitAnd:
   case Op::BitOr:
   case Op::BitXor:
-    return boundsOfBits(e.op, a, b);
+    return boundsOfBitwiseOp(e.op, a, b);
   case Op::Remainder:
     return boundsOfRemainder(a, b);
   default:
@@ -243,8 +243,9 @@ Bounds boundsOf(const Expr &e) {
 }
 
 bool hasFixedValues(const Expr &domain) {
-  return domain.op == Op::Every || (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant &&
-                                    (domain.operands.size() == 2 || domain.operand(2).isConstantBool(true)));
+  return domain.op == Op::AllValues ||
+         (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant &&
+          (domain.operands.size() == 2 || domain.operand(2).isConstantBool(true)));
 }
 
 bool mayLackValue(const Expr &e) {
@@ -254,15 +255,15 @@ bool mayLackValue(const Expr &e) {
   case Op::Min:
   case Op::Max:
     return !hasFixedValues(e.operand(0)) || mayLackValue(e.operand(1));
-  case Op::Lesser:
-  case Op::Larger:
+  case Op::MinOfTwo:
+  case Op::MaxOfTwo:
     return mayLackValue(e.operand(0)) && mayLackValue(e.operand(1));
   case Op::First:
     return true;
   case Op::Conditional: // Only the else arm can lack a value, as when the filter of `min [i:R if c]` is false.
     return mayLackValue(e.operand(2));
   case Op::Let:
-  case Op::Then:
+  case Op::AfterEvaluating:
     return mayLackValue(e.operand(1));
   default:
     return false;
@@ -277,7 +278,7 @@ bool conversionMayFail(DataType from, DataType to) {
   return (to.isSet() && commonType(from, to) != to) || conversionMayFail(from.element(), to.element());
 }
 
-bool failsByItself(const Expr &e) {
+bool operatorMayFail(const Expr &e) {
   switch (e.op) {
   case Op::Element: {
     const Bounds &index = e.operand(1).bounds;
@@ -291,20 +292,20 @@ bool failsByItself(const Expr &e) {
   case Op::Convert:
     return conversionMayFail(e.operand(0).type, e.type);
   case Op::SetOf:
-    return !all_of(e.operands, [&](const ExprRef &member) { return staysWithin(*member, e.type.element()); });
+    return !all_of(e.operands, [&](const ExprRef &member) { return isKnownToFit(*member, e.type.element()); });
   case Op::Divide:
   case Op::Remainder:
-    return !e.operand(1).constant || e.operand(1).number() == 0;
+    return !e.operand(1).constant || e.operand(1).constantInteger() == 0;
   case Op::ShiftLeft:
   case Op::ShiftRight:
   case Op::Power: {
     const Bounds &count = e.operand(1).bounds;
     return !count || count->low < 0;
   }
-  case Op::Present:
+  case Op::RequireValue:
     return mayLackValue(e.operand(0));
   default:
-    return e.op == Op::Fail || e.function || e.body || e.name || e.site;
+    return e.op == Op::Fail || e.function || e.body || e.name || e.accessSite;
   }
 }
 

@@ -19,8 +19,8 @@ ExprRef make(Expr e) {
     e.constant = constantOf(e);
   e.bounds = boundsOf(e);
   e.effects = effectsOf(e);
-  e.mayFail = !e.constant && e.op != Op::Sure && e.op != Op::Succeeds &&
-              (failsByItself(e) || any_of(e.operands, std::mem_fn(&Expr::mayFail)));
+  e.mayFail = !e.constant && e.op != Op::CannotFail && e.op != Op::Succeeds &&
+              (operatorMayFail(e) || any_of(e.operands, std::mem_fn(&Expr::mayFail)));
   return std::make_shared<const Expr>(std::move(e));
 }
 
@@ -36,8 +36,8 @@ FunctionRef make(Function function) {
 }
 
 std::shared_ptr<Variable> newVariable(StringRef name, DataType type, Storage storage, SMRange range) {
-  return std::make_shared<Variable>(
-      Variable{name.str(), type, storage, range, storage == Storage::Scratch ? leastOf(type)->constant : nullptr});
+  return std::make_shared<Variable>(Variable{
+      name.str(), type, storage, range, storage == Storage::Scratch ? literalNearestZero(type)->constant : nullptr});
 }
 
 ExprRef literal(DataType type, std::vector<Rational> value, SMRange range) {
@@ -52,26 +52,26 @@ ExprRef number(int64_t value) {
   return number(DynamicAPInt(value));
 }
 
-ExprRef truth(bool value, SMRange range) {
+ExprRef boolLiteral(bool value, SMRange range) {
   return literal(DataType::boolean(), {Rational(DynamicAPInt(value))}, range);
 }
 
-ExprRef leastOf(DataType type) {
-  if (admitsZeros(type))
+ExprRef literalNearestZero(DataType type) {
+  if (allowsAllZeroValue(type))
     return make(Expr{.type = type, .constant = zeros(type.scalarCount())});
-  return literal(type, type.leastValue());
+  return literal(type, type.valueNearestZero());
 }
 
-ExprRef use(const VariableRef &variable, SMRange range) {
+ExprRef variableExpr(const VariableRef &variable, SMRange range) {
   return make({Op::Variable, variable->type, {}, range, variable});
 }
 
-ExprRef temporary(StringRef name, DataType type, SMRange range) {
-  return use(newVariable(name, type, Storage::Temporary, range), range);
+ExprRef newTemporaryExpr(StringRef name, DataType type, SMRange range) {
+  return variableExpr(newVariable(name, type, Storage::Temporary, range), range);
 }
 
-ExprRef scratch(DataType type, SMRange range) {
-  return use(newVariable("_value", type, Storage::Scratch, range), range);
+ExprRef newScratchExpr(DataType type, SMRange range) {
+  return variableExpr(newVariable("_value", type, Storage::Scratch, range), range);
 }
 
 ExprRef elementOf(const ExprRef &array, const ExprRef &index) {
@@ -96,8 +96,8 @@ ExprRef let(const VariableRef &variable, const ExprRef &value, const ExprRef &bo
   return make({Op::Let, body->type, {value, body}, body->range, variable});
 }
 
-ExprRef failure(DataType type, StringRef why) {
-  return make(Expr{.op = Op::Fail, .type = type, .text = why});
+ExprRef failingExpr(DataType type, StringRef why) {
+  return make(Expr{.op = Op::Fail, .type = type, .failureMessage = why});
 }
 
 ExprRef withSourceRange(const ExprRef &e, SMRange range) {
@@ -123,7 +123,7 @@ ExprRef ordinalOf(const ExprRef &scalar) {
 /// Converts an int to bits, or returns null if that is not allowed. The conversion descends into the arms of `?:` and
 /// the operand of `~` or `<<`.
 static ExprRef numberAsBits(const ExprRef &e, DataType type) {
-  if (e->constant && type.holds(*e->constant))
+  if (e->constant && type.containsValue(*e->constant))
     return make({Op::ToBits, type, {e}, e->range});
   if (e->op == Op::Conditional || e->op == Op::Complement || (e->op == Op::ShiftLeft && !e->constant)) {
     Expr copy = *e;
@@ -136,11 +136,11 @@ static ExprRef numberAsBits(const ExprRef &e, DataType type) {
   }
   // An expression that uses only the variables of quantifiers converts like a constant. Its range is checked at run
   // time, since a guard may exclude the values that do not fit.
-  if (e->constant || e->effects.accesses != 0 || e->effects.has(Effects::ReadsOwn) ||
-      mentions(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
+  if (e->constant || e->effects.accessCount != 0 || e->effects.has(Effects::ReadsOwnVariable) ||
+      mentionsVariable(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
     return nullptr;
   return conditionalOf(isWithin(e, DataType::range(type.low(), type.high())), make({Op::ToBits, type, {e}, e->range}),
-                       failure(type));
+                       failingExpr(type));
 }
 
 ExprRef converted(const ExprRef &e, DataType type) {
@@ -166,7 +166,7 @@ ExprRef negation(const ExprRef &condition) {
   return make({Op::Not, condition->type, {condition}, condition->range});
 }
 
-ExprRef folded(const ExprRef &e) {
+ExprRef foldIfConstant(const ExprRef &e) {
   return e->constant && e->op != Op::Constant ? make(Expr{.type = e->type, .range = e->range, .constant = e->constant})
                                               : e;
 }
@@ -185,34 +185,37 @@ ExprRef conditionalOf(const ExprRef &condition, const ExprRef &a, const ExprRef 
   return make({Op::Conditional, a->type, {condition, a, b}, a->range});
 }
 
-ExprRef after(const ExprRef &earlier, const ExprRef &value) {
-  return earlier->constant ? value : make({Op::Then, value->type, {earlier, value}, value->range});
+ExprRef afterEvaluating(const ExprRef &earlier, const ExprRef &value) {
+  return earlier->constant ? value : make({Op::AfterEvaluating, value->type, {earlier, value}, value->range});
 }
 
 ExprRef isWithin(const ExprRef &value, DataType range) {
-  if (staysWithin(*value, range))
-    return truth(true);
+  if (isKnownToFit(*value, range))
+    return boolLiteral(true);
   return bothOf(binary(Op::LessEqual, number(range.low()), value), binary(Op::LessEqual, value, lastValueOf(range)));
 }
 
-ExprRef joinAll(ArrayRef<ExprRef> parts, function_ref<ExprRef(const ExprRef &, const ExprRef &)> join) {
+ExprRef joinAsBalancedTree(ArrayRef<ExprRef> parts, function_ref<ExprRef(const ExprRef &, const ExprRef &)> join) {
   size_t half = parts.size() / 2;
-  return half == 0 ? parts.front() : join(joinAll(parts.take_front(half), join), joinAll(parts.drop_front(half), join));
+  return half == 0
+             ? parts.front()
+             : join(joinAsBalancedTree(parts.take_front(half), join), joinAsBalancedTree(parts.drop_front(half), join));
 }
 
 ExprRef neutralValueOf(Op binder, DataType type) {
-  if (binder == Op::Collect)
-    return leastOf(type);
-  return binder == Op::Sum ? number(0) : binder > Op::Sum ? literal({}, {}) : truth(binder == Op::Forall);
+  if (binder == Op::UnionOver)
+    return literalNearestZero(type);
+  return binder == Op::Sum ? number(0) : binder > Op::Sum ? literal({}, {}) : boolLiteral(binder == Op::Forall);
 }
 
 bool shortCircuits(Op binder, const Expr &instance) {
   return binder < Op::Sum && instance.isConstantBool(binder == Op::Exists);
 }
 
-ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range, DataType type) {
-  if (binder == Op::Collect)
-    return withSourceRange(instances.empty() ? leastOf(type) : converted(joinAll(instances, unionOf), type), range);
+ExprRef joinUnrolledBinder(Op binder, ArrayRef<ExprRef> instances, SMRange range, DataType type) {
+  if (binder == Op::UnionOver)
+    return withSourceRange(
+        instances.empty() ? literalNearestZero(type) : converted(joinAsBalancedTree(instances, unionOf), type), range);
   ExprRef neutral = neutralValueOf(binder);
   std::vector<ExprRef> parts;
   copy_if(instances, std::back_inserter(parts),
@@ -220,48 +223,50 @@ ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range, Dat
   // With fewer than two parts, add the neutral value. The result is then a new node, so that setting its source range
   // leaves that of the only part unchanged.
   parts.insert(parts.begin(), parts.size() < 2 ? 1 : 0, neutral);
-  return withSourceRange(
-      joinAll(parts,
-              [&](const ExprRef &a, const ExprRef &b) {
-                return make(
-                    Expr{.op = combiningOpOf(binder), .type = a->type, .operands = {a, b}, .isLazy = binder < Op::Sum});
-              }),
-      range);
+  return withSourceRange(joinAsBalancedTree(parts,
+                                            [&](const ExprRef &a, const ExprRef &b) {
+                                              return make(Expr{.op = combiningOpOf(binder),
+                                                               .type = a->type,
+                                                               .operands = {a, b},
+                                                               .foldsShortCircuit = binder < Op::Sum});
+                                            }),
+                         range);
 }
 
-StmtRef compound(Stmt::Kind kind, SMRange range, std::vector<StmtRef> children) {
+StmtRef compoundStmt(Stmt::Kind kind, SMRange range, std::vector<StmtRef> children) {
   return make({kind, range, std::move(children)});
 }
 
 StmtRef block(SMRange range, std::vector<StmtRef> children) {
-  return compound(Stmt::Kind::Block, range, std::move(children));
+  return compoundStmt(Stmt::Kind::Block, range, std::move(children));
 }
 
 StmtRef atomic(SMRange range, std::vector<StmtRef> children, StringRef remark) {
-  return make(Stmt{.kind = Stmt::Kind::Atomic, .range = range, .children = std::move(children), .remark = remark});
+  return make(Stmt{.kind = Stmt::Kind::Atomic, .range = range, .children = std::move(children), .traceRemark = remark});
 }
 
-StmtRef simple(Stmt::Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
+StmtRef simpleStmt(Stmt::Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
   return make({kind, range, {}, std::vector(value ? 1 : 0, value), target});
 }
 
 StmtRef assign(const ExprRef &target, const ExprRef &value, SMRange range) {
-  return simple(Stmt::Kind::Assign, range, target, value);
+  return simpleStmt(Stmt::Kind::Assign, range, target, value);
 }
 
 StmtRef assume(const ExprRef &condition) {
-  return simple(Stmt::Kind::Assume, condition->range, nullptr, condition);
+  return simpleStmt(Stmt::Kind::Assume, condition->range, nullptr, condition);
 }
 
 StmtRef ifElse(SMRange range, const ExprRef &condition, const StmtRef &whenTrue, const StmtRef &whenFalse) {
-  return compound(Stmt::Kind::If, range, {simple(Stmt::Kind::Test, range, nullptr, condition), whenTrue, whenFalse});
+  return compoundStmt(Stmt::Kind::If, range,
+                      {simpleStmt(Stmt::Kind::Test, range, nullptr, condition), whenTrue, whenFalse});
 }
 
 StmtRef withHeadInFirstStep(SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep) {
   if (isWithinStep)
     return block(range, {head, body});
-  StmtRef first = compound(Stmt::Kind::Prelude, range, {atomic(range, {head})});
-  return compound(Stmt::Kind::Confined, range, {block(range, {first, body})});
+  StmtRef first = compoundStmt(Stmt::Kind::Prelude, range, {atomic(range, {head})});
+  return compoundStmt(Stmt::Kind::ConfinedSelect, range, {block(range, {first, body})});
 }
 
 StmtRef withChildren(const StmtRef &s, std::vector<StmtRef> children) {

@@ -33,25 +33,25 @@ std::optional<DataType> commonType(DataType a, DataType b) {
 ExprRef convertedContainer(const ExprRef &e, DataType type) {
   DataType own = e->type;
   if (own.isOption() && !type.isOption())
-    return converted(unwrapped(e), type);
+    return converted(unwrapOption(e), type);
   if (type.isOption() && !own.isOption()) {
     ExprRef value = converted(e, type.element());
-    return value ? make({Op::Aggregate, type, {truth(true), value}, e->range}) : nullptr;
+    return value ? make({Op::Aggregate, type, {boolLiteral(true), value}, e->range}) : nullptr;
   }
   if ((!type.isOption() && !type.isContainer()) || !commonType(own, type) ||
       (own.element().isOption() && !type.element().isOption()) ||
-      (own.isSet() && !type.isSet() && own.size() > MaxElements) ||
-      !converted(temporary({}, own.element(), {}), type.element()))
+      (own.isSet() && !type.isSet() && own.size() > MaxLiteralElements) ||
+      !converted(newTemporaryExpr({}, own.element(), {}), type.element()))
     return nullptr;
   return make({Op::Convert, type, {e}, e->range});
 }
 
-ExprRef withoutFailure(const ExprRef &e) {
-  return e->mayFail ? make({Op::Sure, e->type, {e}, e->range}) : e;
+ExprRef markCannotFail(const ExprRef &e) {
+  return e->mayFail ? make({Op::CannotFail, e->type, {e}, e->range}) : e;
 }
 
-ExprRef valueIfPresent(const ExprRef &extreme) {
-  return make({Op::Sure, {}, {make({Op::Present, {}, {extreme}})}, extreme->range});
+ExprRef uncheckedValueOf(const ExprRef &extreme) {
+  return make({Op::CannotFail, {}, {make({Op::RequireValue, {}, {extreme}})}, extreme->range});
 }
 
 ExprRef sizeOf(const ExprRef &container) {
@@ -64,15 +64,15 @@ ExprRef lastOf(const ExprRef &list) {
   return make(std::move(last));
 }
 
-ExprRef presentMember(const ExprRef &whole, uint32_t field) {
+ExprRef checkedVariantField(const ExprRef &whole, uint32_t field) {
   Expr member = *memberOf(whole, field);
   member.requiresVariant = any_of(seq(whole->type.variantCount()),
-                                  [&](uint32_t variant) { return !whole->type.hasSlot(variant, field - 1); });
+                                  [&](uint32_t variant) { return !whole->type.variantUsesSlot(variant, field - 1); });
   return make(std::move(member));
 }
 
-ExprRef unwrapped(const ExprRef &e) {
-  return e && e->type.isOption() ? presentMember(e, 1) : e;
+ExprRef unwrapOption(const ExprRef &e) {
+  return e && e->type.isOption() ? checkedVariantField(e, 1) : e;
 }
 
 ExprRef hasVariant(const ExprRef &whole, uint32_t variant) {
@@ -88,17 +88,17 @@ ExprRef unionValueOf(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMR
   const auto *first = find_if(members, [](const ExprRef &member) {
     return member->op != Op::Constant && (member->op != Op::Variable || member->variable->storage != Storage::Bound);
   });
-  if (any_of(members, [](const ExprRef &member) { return member->effects.accesses != 0; }) &&
-      !is_sorted(type.fieldsOf(tag)))
+  if (any_of(members, [](const ExprRef &member) { return member->effects.accessCount != 0; }) &&
+      !is_sorted(type.fieldsOfAlternative(tag)))
     return evaluateOnce(*first, [&](const ExprRef &kept) {
       std::vector<ExprRef> rest = members;
       rest[first - members.begin()] = kept;
       return unionValueOf(type, tag, rest, range);
     });
   std::vector<ExprRef> fields;
-  append_range(fields, map_range(type.parts(), leastOf));
+  append_range(fields, map_range(type.parts(), literalNearestZero));
   fields.front() = literal(type.part(0), {Rational(DynamicAPInt(tag))});
-  for (auto [field, member] : zip_equal(type.fieldsOf(tag), members))
+  for (auto [field, member] : zip_equal(type.fieldsOfAlternative(tag), members))
     fields[field] = member;
   return make({Op::Aggregate, type, std::move(fields), range});
 }
@@ -113,25 +113,25 @@ static ExprRef scalarAt(const ExprRef &value, uint64_t scalar) {
   return scalarAt(partOf(value, part), scalar - type.offsetOf(part));
 }
 
-ExprRef avoidsGaps(const ExprRef &value, DataType type) {
-  std::vector<ExprRef> tests{truth(true)};
-  for (const Gap &gap : gapsOf(type)) {
-    ExprRef isInGap = truth(true);
+ExprRef hasOnlyEnumerators(const ExprRef &value, DataType type) {
+  std::vector<ExprRef> tests{boolLiteral(true)};
+  for (const EnumGap &gap : gapsOf(type)) {
+    ExprRef isInGap = boolLiteral(true);
     for (const auto &[scalar, low, high] : gap)
       isInGap = bothOf(isInGap, isWithin(ordinalOf(scalarAt(value, scalar)), DataType::range(low, high)));
     tests.push_back(negation(isInGap));
   }
-  return joinAll(tests, bothOf);
+  return joinAsBalancedTree(tests, bothOf);
 }
 
 ExprRef arbitraryValuesOf(DataType type) {
   std::vector<Rational> scalars;
   if (!type.isEnumerable()) {
-    scalars.emplace_back(DynamicAPInt(std::ssize(type.numbers())));
-    append_range(scalars, type.numbers());
-    return literal(DataType::sortedSet(type, type.numbers().size()), std::move(scalars));
+    scalars.emplace_back(DynamicAPInt(std::ssize(type.enumeratorNumbers())));
+    append_range(scalars, type.enumeratorNumbers());
+    return literal(DataType::sortedSet(type, type.enumeratorNumbers().size()), std::move(scalars));
   }
-  std::vector<Gap> gaps = gapsOf(type);
+  std::vector<EnumGap> gaps = gapsOf(type);
   for (DynamicAPInt position(0), count = type.valueCount(); position < count; ++position)
     scalars.emplace_back(DynamicAPInt(gaps.empty() || !liesInGap(type.valueAt(position), gaps)));
   return literal(DataType::set(type), std::move(scalars));
@@ -141,7 +141,7 @@ ExprRef evaluateOnce(const ExprRef &value, function_ref<ExprRef(const ExprRef &)
   if (value->op == Op::Constant)
     return use(value);
   VariableRef kept = newVariable("kept", storedType(*value), Storage::Bound);
-  ExprRef result = use(ir::use(kept, value->range));
+  ExprRef result = use(ir::variableExpr(kept, value->range));
   return result ? let(kept, value, result) : nullptr;
 }
 

@@ -15,19 +15,19 @@ Effects effectsOf(const Expr &e) {
   if (e.op == Op::Variable && e.variable->storage == Storage::Shared)
     all.add({Effects::ReadsShared, 1});
   if (e.op == Op::Variable && e.variable->storage == Storage::Own)
-    all.add({Effects::ReadsOwn});
+    all.add({Effects::ReadsOwnVariable});
   if (isBinder(e.op)) // A binder's body runs repeatedly, so count its shared reads and calls a second time.
-    all.add({Effects::HasBinders, e.operand(1).effects.accesses});
-  if (e.op == Op::Touch)
+    all.add({Effects::HasBinders, e.operand(1).effects.accessCount});
+  if (e.op == Op::RecordAccess)
     all.add({Effects::ReadsShared});
   if (e.op == Op::Invoke)
-    all.add({Effects::HasSideEffects | Effects::Calls, 1});
+    all.add({Effects::HasSideEffects | Effects::HasCalls, 1});
   if (e.op == Op::Do)
-    all.kinds |= Effects::Calls | e.body->effects.kinds;
+    all.kinds |= Effects::HasCalls | e.body->effects.kinds;
   if (e.function) {
-    all.kinds |= Effects::Calls | e.function->effects.kinds;
-    if (e.function->form() >= Function::Form::Reads)
-      all.accesses = 2;
+    all.kinds |= Effects::HasCalls | e.function->effects.kinds;
+    if (e.function->form() >= Function::Form::SharedReadsAreSteps)
+      all.accessCount = 2;
   }
   return all;
 }
@@ -36,16 +36,17 @@ static unsigned effectsOfDeclaring(DataType type) {
   return type.isScalar() && !type.is(DataType::Kind::Range) && !type.isParametric() ? 0 : Effects::ChecksRanges;
 }
 
-static unsigned effectsOfChanging(const Stmt &s) {
-  const Variable *changed = rootOf(*s.target);
+static unsigned effectsOfAssigning(const Stmt &s) {
+  const Variable *changed = rootVariableOf(*s.target);
   if (changed && changed->storage == Storage::Own)
-    return Effects::HasSideEffects | Effects::WritesOwn | (s.kind == Stmt::Kind::Assign ? 0 : Effects::ReadsOwn);
+    return Effects::HasSideEffects | Effects::WritesOwnVariable |
+           (s.kind == Stmt::Kind::Assign ? 0 : Effects::ReadsOwnVariable);
   return changed && changed->storage == Storage::Shared ? Effects::HasSideEffects : 0;
 }
 
-static unsigned ownEffectsOf(const Stmt &s) {
+static unsigned directEffectsOf(const Stmt &s) {
   using Kind = Stmt::Kind;
-  constexpr unsigned Varies = Effects::HasSteps | Effects::MayVary;
+  constexpr unsigned Varies = Effects::HasSteps | Effects::MayDifferWhenRepeated;
   switch (s.kind) {
   case Kind::Declare:
     return effectsOfDeclaring(s.target->variable->type) | (s.operands.empty() ? Varies : 0);
@@ -55,10 +56,10 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Reset:
   case Kind::Insert:
   case Kind::Remove:
-    return effectsOfChanging(s);
+    return effectsOfAssigning(s);
   case Kind::Receive:
   case Kind::Dequeue:
-    return Effects::HasSideEffects | Effects::MayVary;
+    return Effects::HasSideEffects | Effects::MayDifferWhenRepeated;
   case Kind::Action:
   case Kind::Send:
   case Kind::Invoke:
@@ -69,24 +70,24 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Unlock:
   case Kind::Idle:
   case Kind::Unfair:
-  case Kind::Weak:
-  case Kind::Strong:
+  case Kind::WeakFairness:
+  case Kind::StrongFairness:
   case Kind::Accept:
   case Kind::Synchronized:
     return Effects::HasSideEffects;
   case Kind::Assume:
   case Kind::Await:
-  case Kind::Rounds:
+  case Kind::RetryLoop:
   case Kind::Select:
   case Kind::Choose:
   case Kind::Pick:
-    return Varies | Effects::Waits;
+    return Varies | Effects::MayWaitOrChoose;
   case Kind::Spawn:
   case Kind::Join:
-    return Varies | Effects::Waits | Effects::HasSideEffects;
+    return Varies | Effects::MayWaitOrChoose | Effects::HasSideEffects;
   case Kind::While:
   case Kind::DoWhile:
-    return Varies | Effects::Loops;
+    return Varies | Effects::HasLoops;
   case Kind::Atomic:
   case Kind::Retest:
     return Varies;
@@ -98,34 +99,34 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Continue:
     return Effects::HasSteps;
   case Kind::Block:
-  case Kind::Branch:
+  case Kind::BranchCondition:
   case Kind::If:
   case Kind::Return:
   case Kind::Test:
-  case Kind::All:
-  case Kind::Any:
-  case Kind::Not:
-  case Kind::Note:
-  case Kind::Confined:
+  case Kind::AndTest:
+  case Kind::OrTest:
+  case Kind::NotTest:
+  case Kind::RememberRead:
+  case Kind::ConfinedSelect:
   case Kind::Case:
   case Kind::Breakable:
-  case Kind::Instance:
+  case Kind::UnrolledChoice:
   case Kind::Prelude:
-  case Kind::Access:
-  case Kind::Read:
+  case Kind::AccessMarker:
+  case Kind::ReadMarker:
   case Kind::Unreached:
   case Kind::Call:
-  case Kind::Arguments:
-  case Kind::Body:
-  case Kind::Locked:
+  case Kind::PassArguments:
+  case Kind::FunctionBody:
+  case Kind::LockedBlock:
     return 0;
   }
   llvm_unreachable("all kinds of statement are covered");
 }
 
 Effects effectsOf(const Stmt &s) {
-  Effects all{static_cast<uint16_t>(ownEffectsOf(s))};
-  for (const ExprRef &value : valuesOf(s))
+  Effects all{static_cast<uint16_t>(directEffectsOf(s))};
+  for (const ExprRef &value : evaluatedExpressionsOf(s))
     all.add(value->effects);
   for (const StmtRef &child : s.children)
     all.kinds |= child->effects.kinds;
@@ -134,9 +135,9 @@ Effects effectsOf(const Stmt &s) {
 
 Effects effectsOf(const Function &function) {
   Effects all{function.body->effects.kinds};
-  all.kinds |= function.result ? effectsOfDeclaring(*function.result) : unsigned(Effects::HasSteps);
+  all.kinds |= function.resultType ? effectsOfDeclaring(*function.resultType) : unsigned(Effects::HasSteps);
   for (const VariableRef &parameter : function.parameters)
-    if (parameter->storage != Storage::Prefix)
+    if (parameter->storage != Storage::SubstitutedParameter)
       all.kinds |= effectsOfDeclaring(parameter->type);
   return all;
 }

@@ -7,6 +7,7 @@
 #include "tenon/IR/Code/Cursor.h"
 #include "tenon/IR/Code/LongMessages.h"
 #include "tenon/IR/Code/Positions.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -31,7 +32,7 @@ bool needsExpansion(const Expr &e) {
   case Op::Union:
   case Op::Intersection:
   case Op::Difference:
-  case Op::Collect:
+  case Op::UnionOver:
     return e.type.isSequence();
   default:
     return e.op >= Op::Concat && e.op <= Op::ValueAt;
@@ -41,64 +42,68 @@ bool needsExpansion(const Expr &e) {
 static ExprRef isSlotPresent(const ExprRef &whole, uint32_t slot) {
   if (whole->type.isSequence())
     return isSlotInUse(whole, slot);
-  ExprRef any = truth(false);
+  ExprRef any = boolLiteral(false);
   for (uint32_t variant : seq(whole->type.variantCount()))
-    if (whole->type.hasSlot(variant, slot))
+    if (whole->type.variantUsesSlot(variant, slot))
       any = eitherOf(any, hasVariant(whole, variant));
   return any;
 }
 
-bool holdsSequence(DataType type, uint32_t places) {
-  type = type.innermost();
+bool containsSequence(DataType type, uint32_t places) {
+  type = type.innermostElement();
   return (type.isSequence() && type.size() >= places) ||
          (type.mayHaveUnusedSlots() &&
-          any_of(type.parts(), [&](DataType part) { return holdsSequence(part, places); }));
+          any_of(type.parts(), [&](DataType part) { return containsSequence(part, places); }));
 }
 
-bool holdsLongSequence(DataType type) {
-  constexpr uint32_t FewPlaces = 8;
-  return holdsSequence(type, FewPlaces + 1);
+bool containsLongSequence(DataType type) {
+  return containsSequence(type, tuning::MaxElementwiseListCapacity + 1);
 }
 
-static ExprRef isLeast(const ExprRef &value, DataType type);
+static ExprRef isBlankValue(const ExprRef &value, DataType type);
 
-/// Returns the condition that all slots of a list or sorted set from `first` on are blank: their scalars are nearest to zero.
-static ExprRef isBlankFrom(const ExprRef &sequence, const ExprRef &first) {
+/// Returns the condition that all slots of a list or sorted set from `first` on are blank: their scalars are nearest to
+/// zero.
+static ExprRef areSlotsBlankFrom(const ExprRef &sequence, const ExprRef &first) {
   DataType type = sequence->type;
-  VariableRef place = newVariable("place", DataType::positions(type.size()), Storage::Bound);
+  VariableRef place = newVariable("place", DataType::zeroBasedRange(type.size()), Storage::Bound);
   ExprRef places = binary(Op::Span, first, number(type.size() - 1));
-  return make(
-      {Op::Forall, DataType::boolean(), {places, isLeast(itemAt(sequence, use(place)), type.element())}, {}, place});
+  return make({Op::Forall,
+               DataType::boolean(),
+               {places, isBlankValue(itemAt(sequence, variableExpr(place)), type.element())},
+               {},
+               place});
 }
 
-/// Returns the condition that every scalar of a value is nearest to zero. Unlike `==`, this also tests the unused slots of lists.
-static ExprRef isLeast(const ExprRef &value, DataType type) {
-  if (!holdsSequence(type))
-    return binary(Op::Equal, value, leastOf(type));
-  if (type.isSequence() && holdsLongSequence(type))
-    return bothOf(binary(Op::Equal, lengthOf(value), number(0)), isBlankFrom(value, number(0)));
+/// Returns the condition that every scalar of a value is nearest to zero. Unlike `==`, this also tests the unused slots
+/// of lists.
+static ExprRef isBlankValue(const ExprRef &value, DataType type) {
+  if (!containsSequence(type))
+    return binary(Op::Equal, value, literalNearestZero(type));
+  if (type.isSequence() && containsLongSequence(type))
+    return bothOf(binary(Op::Equal, lengthOf(value), number(0)), areSlotsBlankFrom(value, number(0)));
   std::vector<ExprRef> tests(type.partCount());
   for (auto [part, test] : enumerate(tests))
-    test = isLeast(partOf(value, part), type.part(part));
-  return joinAll(tests, bothOf);
+    test = isBlankValue(partOf(value, part), type.part(part));
+  return joinAsBalancedTree(tests, bothOf);
 }
 
 /// Returns the condition that the used parts of a value pass `testOfPart`, that a sorted set's members ascend, and that
 /// unused slots hold the value nearest to zero.
 static ExprRef isWellFormedByParts(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> testOfPart) {
   DataType type = value->type;
-  std::vector<ExprRef> tests{truth(true)};
+  std::vector<ExprRef> tests{boolLiteral(true)};
   if (type.mayHaveUnusedSlots() && !type.hasVariants())
     for (uint32_t part : seq(type.partCount()))
       tests.push_back(testOfPart(partOf(value, part)));
   for (uint32_t slot : seq(type.slotCount())) {
     ExprRef part = type.isSequence() ? itemAt(value, number(slot)) : memberOf(value, slot + 1);
     ExprRef ascends =
-        type.isSortedSet() && slot > 0 ? lexicographicLess(itemAt(value, number(slot - 1)), part) : truth(true);
-    tests.push_back(
-        conditionalOf(isSlotPresent(value, slot), bothOf(ascends, testOfPart(part)), isLeast(part, type.slot(slot))));
+        type.isSortedSet() && slot > 0 ? lexicographicLess(itemAt(value, number(slot - 1)), part) : boolLiteral(true);
+    tests.push_back(conditionalOf(isSlotPresent(value, slot), bothOf(ascends, testOfPart(part)),
+                                  isBlankValue(part, type.slot(slot))));
   }
-  return joinAll(tests, bothOf);
+  return joinAsBalancedTree(tests, bothOf);
 }
 
 ExprRef isWellFormed(const ExprRef &value) {
@@ -107,36 +112,36 @@ ExprRef isWellFormed(const ExprRef &value) {
 
 ExprRef isWellFormedMessage(const ExprRef &value) {
   DataType type = value->type;
-  if (!type.isSequence() || !holdsLongSequence(type))
+  if (!type.isSequence() || !containsLongSequence(type))
     return isWellFormedByParts(value, isWellFormedMessage);
 
-  ExprRef unusedAreBlank = isBlankFrom(value, lengthOf(value));
+  ExprRef unusedAreBlank = areSlotsBlankFrom(value, lengthOf(value));
   if (type.isList() && !type.element().mayHaveUnusedSlots())
     return unusedAreBlank;
 
   auto isGoodItem = [&](const ExprRef &place) {
     ExprRef item = itemAt(value, place), previous = itemAt(value, binary(Op::Subtract, place, number(1)));
-    ExprRef ascends =
-        type.isList() ? truth(true) : eitherOf(binary(Op::Equal, place, number(0)), lexicographicLess(previous, item));
+    ExprRef ascends = type.isList() ? boolLiteral(true)
+                                    : eitherOf(binary(Op::Equal, place, number(0)), lexicographicLess(previous, item));
     return bothOf(ascends, isWellFormedMessage(item));
   };
   return bothOf(unusedAreBlank, binderOverSlots(Op::Forall, value, isGoodItem));
 }
 
-StmtRef messageCheck(const ExprRef &condition) {
+StmtRef assumeWellFormedMessage(const ExprRef &condition) {
   Stmt test = *assume(condition);
   test.type = DataType::boolean();
   return make(std::move(test));
 }
 
-bool isMessageCheck(const Stmt &s) {
+bool isWellFormedAssumption(const Stmt &s) {
   return s.kind == Stmt::Kind::Assume && s.type == DataType::boolean();
 }
 
 static ExprRef fitsInto(const ExprRef &value, DataType type) {
-  if (type.isScalar() || staysWithin(*value, type))
+  if (type.isScalar() || isKnownToFit(*value, type))
     return isWithin(value, type);
-  if (type.isSequence() && holdsLongSequence(type))
+  if (type.isSequence() && containsLongSequence(type))
     return bothOf(fitsInto(lengthOf(value), type.part(0)),
                   binderOverSlots(Op::Forall, value, [&](const ExprRef &place) {
                     return fitsInto(itemAt(value, place), type.element());
@@ -144,34 +149,34 @@ static ExprRef fitsInto(const ExprRef &value, DataType type) {
   std::vector<ExprRef> tests(type.partCount());
   for (auto [part, test] : enumerate(tests))
     test = fitsInto(partOf(value, part), type.part(part));
-  return joinAll(tests, bothOf);
+  return joinAsBalancedTree(tests, bothOf);
 }
 
 static Expansion expandLiteral(const Expr &e, const ExprRef &sorts) {
-  ExprRef fits = truth(true);
+  ExprRef fits = boolLiteral(true);
   for (const ExprRef &member : e.operands)
     fits = bothOf(fits, fitsInto(member, e.type.element()));
   if (!e.type.isList())
-    return {buildByMembers(e, sorts), fits, "a value does not fit into its set"};
+    return {expandToMemberLoop(e, sorts), fits, "a value does not fit into its set"};
   return {listOf(e.type, e.operands), fits, "a value does not fit into its list"};
 }
 
-static ExprRef overMembers(Op binder, const ExprRef &container, function_ref<ExprRef(const ExprRef &)> body) {
+static ExprRef binderOverMembers(Op binder, const ExprRef &container, function_ref<ExprRef(const ExprRef &)> body) {
   VariableRef member = newVariable("member", container->type.element(), Storage::Bound);
-  return bindOver(binder, {container}, member, body(use(member)));
+  return makeBinderOver(binder, {container}, member, body(variableExpr(member)));
 }
 
 static ExprRef isConvertible(const ExprRef &value, DataType type) {
   if (!conversionMayFail(value->type, type))
-    return truth(true);
+    return boolLiteral(true);
   if (value->type.isOption())
     return eitherOf(hasVariant(value, 0), isConvertible(memberOf(value, 1), type));
   if (type.isOption())
     return isConvertible(value, type.element());
   DataType element = type.element();
-  return overMembers(Op::Forall, value, [&](const ExprRef &member) {
+  return binderOverMembers(Op::Forall, value, [&](const ExprRef &member) {
     return bothOf(isConvertible(member, element),
-                  type.isSet() ? fitsInto(converted(member, element), element) : truth(true));
+                  type.isSet() ? fitsInto(converted(member, element), element) : boolLiteral(true));
   });
 }
 
@@ -179,23 +184,23 @@ static ExprRef expandConversion(const Expr &e, const ExprRef &sorts) {
   const ExprRef &from = e.operands.front();
   DataType element = e.type.element();
   if (e.type.isSet())
-    return overMembers(Op::Collect, from, [&](const ExprRef &member) {
+    return binderOverMembers(Op::UnionOver, from, [&](const ExprRef &member) {
       return make({Op::SetOf, e.type, {converted(member, element)}});
     });
   if (e.type.isSequence())
     return from->type.isSequence() && from->type.element().valueType() == element.valueType()
                ? withCapacityOf(e.type, from)
-               : buildByMembers(e, sorts);
+               : expandToMemberLoop(e, sorts);
   ExprRef old = memberOf(from, 1), fresh = converted(old, element);
-  bool hasSamePadding = fresh == old && from->type.element().leastValue() == element.leastValue();
-  return make(
-      {Op::Aggregate,
-       e.type,
-       {memberOf(from, 0), hasSamePadding ? old : conditionalOf(isSlotPresent(from, 0), fresh, leastOf(element))}});
+  bool hasSamePadding = fresh == old && from->type.element().valueNearestZero() == element.valueNearestZero();
+  return make({Op::Aggregate,
+               e.type,
+               {memberOf(from, 0),
+                hasSamePadding ? old : conditionalOf(isSlotPresent(from, 0), fresh, literalNearestZero(element))}});
 }
 
 /// Expands `a < b` if `isStrict`, and otherwise `a <= b`.
-static ExprRef expandOrder(const ExprRef &a, const ExprRef &b, bool isStrict) {
+static ExprRef expandLessThan(const ExprRef &a, const ExprRef &b, bool isStrict) {
   if (!a->type.isSequence())
     return isStrict ? lexicographicLess(a, b) : negation(lexicographicLess(b, a));
   return bothOf(binary(isStrict ? Op::Less : Op::LessEqual, lengthOf(a), lengthOf(b)),
@@ -205,7 +210,7 @@ static ExprRef expandOrder(const ExprRef &a, const ExprRef &b, bool isStrict) {
                 }));
 }
 
-static ExprRef areIndicesOf(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
+static ExprRef isRangeWithinList(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
   return bothOf(binary(Op::LessEqual, number(0), first), binary(Op::Less, last, lengthOf(list)));
 }
 
@@ -222,7 +227,7 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
     if (e.isLastElement)
       return {elementOf(memberOf(a, 1), binary(Op::Subtract, lengthOf(a), number(1))), isSlotInUse(a, 0),
               "an empty list has no last element"};
-    return {elementOf(memberOf(a, 1), b), areIndicesOf(a, b, b),
+    return {elementOf(memberOf(a, 1), b), isRangeWithinList(a, b, b),
             a->type.isSequence() ? "an index is outside of its list" : "a buffer has no message at this index"};
   case Op::Size:
     return {lengthOf(a)};
@@ -230,15 +235,15 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
     return {hasItem(b, a)};
   case Op::Less:
   case Op::LessEqual:
-    return {expandOrder(a, b, e.op == Op::Less)};
+    return {expandLessThan(a, b, e.op == Op::Less)};
   case Op::Greater:
   case Op::GreaterEqual:
-    return {expandOrder(b, a, e.op == Op::Greater)};
+    return {expandLessThan(b, a, e.op == Op::Greater)};
   case Op::Concat:
     return {concatenationOf(e.type, a, b)};
   case Op::Slice:
     return {sliceOf(a, e.operands[1], b),
-            eitherOf(binary(Op::Less, b, e.operands[1]), areIndicesOf(a, e.operands[1], b)),
+            eitherOf(binary(Op::Less, b, e.operands[1]), isRangeWithinList(a, e.operands[1], b)),
             "an index is outside of its list"};
   case Op::Convert:
     return {expandConversion(e, sorts), conversionMayFail(a->type, e.type) ? isConvertible(a, e.type) : nullptr,
@@ -249,7 +254,7 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
   case Op::ValueAt:
     return {valueAtPosition(a->type.element(), b)};
   default:
-    return {buildByMembers(e, sorts)};
+    return {expandToMemberLoop(e, sorts)};
   }
 }
 
@@ -262,16 +267,16 @@ ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b) {
   std::vector<ExprRef> parts(a->type.partCount());
   for (auto [part, test] : enumerate(parts))
     test = areEqual(partOf(a, part), partOf(b, part));
-  return joinAll(parts, bothOf);
+  return joinAsBalancedTree(parts, bothOf);
 }
 
 ExprRef withMemberChanged(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts) {
   ExprRef changed =
       !adds                     ? withoutFirstMatch(sequence, member,
-                                sequence->type.isSortedSet() && sequence->type.size() > 1 ? sorts : truth(true))
+                                sequence->type.isSortedSet() && sequence->type.size() > 1 ? sorts : boolLiteral(true))
                           : sequence->type.isList() ? withAppended(sequence, member)
                                 : withInserted(sequence, member, sorts);
-  return after(member, withoutFailure(changed));
+  return afterEvaluating(member, markCannotFail(changed));
 }
 
 } // namespace tenon::ir

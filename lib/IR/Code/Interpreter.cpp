@@ -21,19 +21,19 @@ namespace {
 /// gives null, and a statement gives Kind::Fail.
 class Interpreter {
 public:
-  explicit Interpreter(bool runsAll) : runsAll(runsAll) {}
+  explicit Interpreter(bool runsAll) : runsAllPureFunctions(runsAll) {}
 
   ConstantRef compute(const Expr &e) {
     if (e.op == Op::Variable)
-      return values.lookup(e.variable.get());
-    if (touchesParametricContainer(e))
+      return variableValues.lookup(e.variable.get());
+    if (usesParametricContainer(e))
       return nullptr;
     if (isBinder(e.op))
       return e.operand(0).op == Op::Span && e.operand(0).operands.size() == 3 ? nullptr : runBinder(e);
-    if (e.op == Op::Do && runsAll)
+    if (e.op == Op::Do && runsAllPureFunctions)
       return run(*e.body) == Kind::Block ? valueOf(e.operand(0)) : nullptr;
-    if (e.name || e.body || e.site ||
-        is_contained({Op::Fail, Op::Span, Op::Every, Op::Tuple, Op::Sorts, Op::NeedsOrder}, e.op))
+    if (e.name || e.body || e.accessSite ||
+        is_contained({Op::Fail, Op::Span, Op::AllValues, Op::Tuple, Op::KeepsSorted, Op::NeedsOrder}, e.op))
       return nullptr;
     SmallVector<ConstantRef, 3> operands;
     for (const ExprRef &operand : e.operands) {
@@ -43,8 +43,9 @@ public:
       if (e.op == Op::Conditional)
         return valueOf(e.operand(isTrue(value->front()) ? 1 : 2));
       if (e.op == Op::Let)
-        return with(e.variable, value, e.operand(1));
-      if ((e.op == Op::And || e.op == Op::Or) && (e.isLazy || runsAll) && isTrue(value->front()) == (e.op == Op::Or))
+        return evaluateWithBinding(e.variable, value, e.operand(1));
+      if ((e.op == Op::And || e.op == Op::Or) && (e.foldsShortCircuit || runsAllPureFunctions) &&
+          isTrue(value->front()) == (e.op == Op::Or))
         return value;
     }
     return e.function ? call(*e.function, operands) : applyOperator(e, operands);
@@ -52,46 +53,46 @@ public:
 
   ConstantRef valueOf(const Expr &e) {
     constexpr size_t MaxNodes = 1 << 23; // Subexpressions are shared, so evaluation can take exponential time.
-    if (e.constant || (values.empty() && !runsAll))
+    if (e.constant || (variableValues.empty() && !runsAllPureFunctions))
       return e.constant;
-    return ++nodes > MaxNodes ? nullptr : compute(e);
+    return ++evaluatedNodeCount > MaxNodes ? nullptr : compute(e);
   }
 
 private:
   using Kind = Stmt::Kind;
 
   bool exceedsStepLimit() {
-    constexpr size_t MaxRounds = 1 << 18;
-    return ++rounds > MaxRounds;
+    constexpr size_t MaxSteps = 1 << 18;
+    return ++stepCount > MaxSteps;
   }
 
-  ConstantRef with(const VariableRef &variable, const ConstantRef &value, const Expr &e) {
-    ConstantRef outer = std::exchange(values[variable.get()], value), result = valueOf(e);
-    values[variable.get()] = outer;
+  ConstantRef evaluateWithBinding(const VariableRef &variable, const ConstantRef &value, const Expr &e) {
+    ConstantRef outer = std::exchange(variableValues[variable.get()], value), result = valueOf(e);
+    variableValues[variable.get()] = outer;
     return result;
   }
 
   /// Evaluates a binder's domain to a constant one. Returns null if it depends on an unknown value.
-  ExprRef domainOf(const ExprRef &domain) {
+  ExprRef evaluateDomain(const ExprRef &domain) {
     auto known = [&](const ExprRef &e) {
       ConstantRef value = valueOf(*e);
       return value ? literal(e->type, *value) : nullptr;
     };
     if (domain->op != Op::Span)
-      return domain->op == Op::Every ? domain : known(domain);
+      return domain->op == Op::AllValues ? domain : known(domain);
     ExprRef low = known(domain->operands[0]), high = known(domain->operands[1]);
     return low && high ? binary(Op::Span, low, high) : nullptr;
   }
 
   ConstantRef runBinder(const Expr &e) {
-    ExprRef domain = domainOf(e.operands.front());
+    ExprRef domain = evaluateDomain(e.operands.front());
     if (!domain)
       return nullptr;
     ExprRef neutral = neutralValueOf(e.op, e.type);
     Expr join{combiningOpOf(e.op), e.type, {neutral, e.operands[1]}};
     ConstantRef whole = neutral->constant;
-    forEachCandidate(*domain, [&](const ExprRef &value) {
-      ConstantRef part = exceedsStepLimit() ? nullptr : with(e.variable, value->constant, e.operand(1));
+    forEachPossibleValue(*domain, [&](const ExprRef &value) {
+      ConstantRef part = exceedsStepLimit() ? nullptr : evaluateWithBinding(e.variable, value->constant, e.operand(1));
       if (part && e.op == Op::First)
         return (whole = isTrue(part->front()) ? value->constant : whole)->empty();
       whole = part ? applyOperator(join, {whole, part}) : nullptr;
@@ -101,22 +102,22 @@ private:
   }
 
   ConstantRef call(const Function &function, ArrayRef<ConstantRef> arguments) {
-    if (runsAll ? !function.effects.isPure() : function.form() != Function::Form::Formula)
+    if (runsAllPureFunctions ? !function.effects.isPure() : function.form() != Function::Form::Formula)
       return nullptr;
     for (auto [parameter, argument] : zip(function.parameters, arguments))
-      if (!store(*use(parameter), argument))
+      if (!store(*variableExpr(parameter), argument))
         return nullptr;
     Kind exit = run(*function.body);
-    if (!function.result)
+    if (!function.resultType)
       return exit == Kind::Fail ? nullptr : number(0)->constant;
-    return exit == Kind::Return && function.result->holds(*returned) ? returned : nullptr;
+    return exit == Kind::Return && function.resultType->containsValue(*returnValue) ? returnValue : nullptr;
   }
 
   bool store(const Expr &place, const ConstantRef &value, bool isChecked = true) {
-    if (!value || (isChecked && !storedType(place).holds(*value)))
+    if (!value || (isChecked && !storedType(place).containsValue(*value)))
       return false;
     if (place.op == Op::Variable) {
-      values[place.variable.get()] = value;
+      variableValues[place.variable.get()] = value;
       return true;
     }
     if (!valueOf(place))
@@ -130,9 +131,9 @@ private:
   }
 
   /// Returns the value that a statement assigns to its target.
-  ConstantRef assigned(const Stmt &s) {
+  ConstantRef assignedValueOf(const Stmt &s) {
     if (s.operands.empty())
-      return leastOf(storedType(*s.target))->constant;
+      return literalNearestZero(storedType(*s.target))->constant;
     if (s.kind != Kind::Insert && s.kind != Kind::Remove)
       return valueOf(*(s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : s.value()));
     if (s.target->type.isSequence())
@@ -145,9 +146,9 @@ private:
 
   Kind runLoop(const Stmt &loop) {
     for (bool tests = loop.kind == Kind::While;; tests = true) {
-      ConstantRef goesOn = valueOf(*(tests ? loop.child(0).value() : truth(true)));
-      if (!goesOn || !isTrue(goesOn->front()))
-        return goesOn ? Kind::Block : Kind::Fail;
+      ConstantRef continues = valueOf(*(tests ? loop.child(0).value() : boolLiteral(true)));
+      if (!continues || !isTrue(continues->front()))
+        return continues ? Kind::Block : Kind::Fail;
       Kind exit = run(loop.child(1));
       if (exit == Kind::Block || exit == Kind::Continue)
         exit = run(loop.child(2));
@@ -182,7 +183,7 @@ private:
     case Kind::Update:
     case Kind::Insert:
     case Kind::Remove:
-      return store(*s.target, assigned(s), /*isChecked=*/s.kind != Kind::Store) ? Kind::Block : Kind::Fail;
+      return store(*s.target, assignedValueOf(s), /*isChecked=*/s.kind != Kind::Store) ? Kind::Block : Kind::Fail;
     case Kind::Evaluate:
     case Kind::Assert: {
       ConstantRef value = valueOf(*s.value());
@@ -198,17 +199,17 @@ private:
     case Kind::Switch:
       return runSwitch(s);
     case Kind::Return:
-      returned = s.operands.empty() ? nullptr : valueOf(*s.value());
-      return returned || s.operands.empty() ? Kind::Return : Kind::Fail;
+      returnValue = s.operands.empty() ? nullptr : valueOf(*s.value());
+      return returnValue || s.operands.empty() ? Kind::Return : Kind::Fail;
     default:
       return s.kind == Kind::Break || s.kind == Kind::Continue ? s.kind : Kind::Fail;
     }
   }
 
-  bool runsAll;
-  DenseMap<const Variable *, ConstantRef> values;
-  ConstantRef returned;
-  size_t rounds = 0, nodes = 0;
+  bool runsAllPureFunctions;
+  DenseMap<const Variable *, ConstantRef> variableValues;
+  ConstantRef returnValue;
+  size_t stepCount = 0, evaluatedNodeCount = 0;
 };
 
 } // namespace
@@ -221,7 +222,7 @@ ConstantRef computeConstant(const Expr &e) {
   return Interpreter(/*runsAll=*/true).valueOf(e);
 }
 
-void forEachCandidate(const Expr &domain, function_ref<bool(const ExprRef &)> visit) {
+void forEachPossibleValue(const Expr &domain, function_ref<bool(const ExprRef &)> visit) {
   DataType type = memberType(domain);
   for (DynamicAPInt position(0), count = capacityOf(domain).value_or(position); position < count; ++position)
     if (!domain.constant || isTrue((*domain.constant)[static_cast<int64_t>(position)]))
@@ -231,7 +232,7 @@ void forEachCandidate(const Expr &domain, function_ref<bool(const ExprRef &)> vi
 
 ExprRef isInDomain(const ExprRef &value, const ExprRef &domain) {
   if (domain->op != Op::Span)
-    return domain->op == Op::Every ? truth(true) : binary(Op::In, value, domain);
+    return domain->op == Op::AllValues ? boolLiteral(true) : binary(Op::In, value, domain);
   return binary(Op::BitAnd, binary(Op::LessEqual, domain->operands[0], value),
                 binary(Op::LessEqual, value, domain->operands[1]));
 }

@@ -7,8 +7,8 @@ using namespace llvm;
 namespace tenon::ir {
 
 NodeShape shapeOf(Op op) {
-  constexpr PartCount Any = NodeShape::Any;
-  auto until = [](Stage last, StringRef word, PartCount operands) {
+  constexpr Arity Any = NodeShape::Any;
+  auto until = [](Stage last, StringRef word, Arity operands) {
     return NodeShape{word, operands, 0, Stage::Checked, last};
   };
   static const NodeShape Shapes[] = {{"constant"},
@@ -89,8 +89,8 @@ NodeShape shapeOf(Op op) {
 }
 
 NodeShape shapeOf(Stmt::Kind kind) {
-  constexpr PartCount Any = NodeShape::Any;
-  auto until = [](Stage last, StringRef word, PartCount operands, PartCount children = 0) {
+  constexpr Arity Any = NodeShape::Any;
+  auto until = [](Stage last, StringRef word, Arity operands, Arity children = 0) {
     return NodeShape{word, operands, children, Stage::Checked, last};
   };
   static const NodeShape Shapes[] = {{"block", 0, Any},
@@ -155,7 +155,7 @@ NodeShape shapeOf(Stmt::Kind kind) {
                                      {"arguments", 0, Any, Stage::Calls},
                                      {"body", 0, 1, Stage::Calls},
                                      {"locked", 0, {2, 3}, Stage::Locks}};
-  static_assert(std::size(Shapes) == static_cast<size_t>(Stmt::Kind::Locked) + 1, "each kind has a row");
+  static_assert(std::size(Shapes) == static_cast<size_t>(Stmt::Kind::LockedBlock) + 1, "each kind has a row");
   return Shapes[static_cast<size_t>(kind)];
 }
 

@@ -8,20 +8,20 @@
 namespace tenon::ir {
 
 /// How many operands or children a node can have.
-struct PartCount {
-  constexpr PartCount(size_t exactly) : least(exactly), most(exactly) {}
-  constexpr PartCount(size_t least, size_t most) : least(least), most(most) {}
-  bool allows(size_t count) const { return least <= count && count <= most; }
+struct Arity {
+  constexpr Arity(size_t exactly) : min(exactly), max(exactly) {}
+  constexpr Arity(size_t least, size_t most) : min(least), max(most) {}
+  bool allows(size_t count) const { return min <= count && count <= max; }
 
-  size_t least, most;
+  size_t min, max;
 };
 
 /// What the printer and the verifier know about a kind of node.
 struct NodeShape {
-  static constexpr PartCount Any{0, SIZE_MAX};
-  llvm::StringRef word;
-  PartCount operands = 0, children = 0;
-  Stage first = Stage::Checked, last = Stage::Layout; ///< The first and last stage at which it may occur.
+  static constexpr Arity Any{0, SIZE_MAX};
+  llvm::StringRef printedName;
+  Arity operandArity = 0, childArity = 0;
+  Stage firstStage = Stage::Checked, lastStage = Stage::Layout; ///< The first and last stage at which it may occur.
 };
 
 NodeShape shapeOf(Op op);

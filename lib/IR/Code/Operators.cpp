@@ -33,7 +33,7 @@ std::optional<TermOp> termOpOf(Op op) {
                                                    {Op::Divide, TermOp::Divide},
                                                    {Op::Remainder, TermOp::Remainder},
                                                    {Op::Power, TermOp::Power}};
-  const auto *found = find_if(Same, [&](const auto &pair) { return pair.first == op; });
+  const auto *found = find_if(Same, [&](const auto &pair) { return pair.firstStage == op; });
   return found == std::end(Same) ? std::nullopt : std::optional(found->second);
 }
 
@@ -41,7 +41,7 @@ static ConstantRef constantFrom(ArrayRef<Rational> scalars) {
   return std::make_shared<const std::vector<Rational>>(scalars.vec());
 }
 
-static ConstantRef countConstant(int64_t value) {
+static ConstantRef integerConstant(int64_t value) {
   return constantFrom(Rational(DynamicAPInt(value)));
 }
 
@@ -85,7 +85,7 @@ static ConstantRef applyToNumbers(const Expr &e, const Rational &a, Rational b) 
   return constantFrom(applyScalar(termOpOf(e.op).value_or(TermOp::Add), sortOf(e.type), {&a, &b}));
 }
 
-static ConstantRef buildConstant(const Expr &e, ArrayRef<ConstantRef> operands) {
+static ConstantRef buildCompoundConstant(const Expr &e, ArrayRef<ConstantRef> operands) {
   std::vector<Rational> scalars(e.op == Op::SetOf ? e.type.size() : 0);
   for (uint32_t copy = 0; copy < (e.op == Op::Fill ? e.type.size() : 1); ++copy)
     for (const ConstantRef &operand : operands)
@@ -126,10 +126,10 @@ ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
   if (needsExpansion(e))
     return applyExpansion(e, operands);
   if (e.op == Op::Aggregate || e.op == Op::Fill || e.op == Op::SetOf)
-    return buildConstant(e, operands);
+    return buildCompoundConstant(e, operands);
   ArrayRef<Rational> a = *operands.front(), b = *operands.back();
   if (isComparison(e.op))
-    return countConstant(compareConstants(e.op, a, b));
+    return integerConstant(compareConstants(e.op, a, b));
   switch (e.op) {
   case Op::Element:
     if (b.front().numerator < 0 || b.front().numerator >= int64_t(e.operand(0).type.size()))
@@ -143,25 +143,25 @@ ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
     return applyCopy(e, operands);
   case Op::ToInt:
   case Op::ToEnum:
-  case Op::Then:
-  case Op::Sure:
+  case Op::AfterEvaluating:
+  case Op::CannotFail:
     return operands.back();
   case Op::Succeeds:
-    return countConstant(true);
+    return integerConstant(true);
   case Op::HasValue:
-    return countConstant(!a.empty());
-  case Op::Present:
+    return integerConstant(!a.empty());
+  case Op::RequireValue:
     return a.empty() ? nullptr : operands.front();
-  case Op::Lesser:
-  case Op::Larger:
-    return b.empty() || (!a.empty() && (a.front() < b.front()) == (e.op == Op::Lesser)) ? operands.front()
-                                                                                        : operands.back();
+  case Op::MinOfTwo:
+  case Op::MaxOfTwo:
+    return b.empty() || (!a.empty() && (a.front() < b.front()) == (e.op == Op::MinOfTwo)) ? operands.front()
+                                                                                          : operands.back();
   case Op::In: {
     std::optional<DynamicAPInt> position = e.operand(1).type.element().positionOf(a);
-    return countConstant(position && isTrue(b[static_cast<int64_t>(*position)]));
+    return integerConstant(position && isTrue(b[static_cast<int64_t>(*position)]));
   }
   case Op::Size:
-    return countConstant(count_if(a, isTrue));
+    return integerConstant(count_if(a, isTrue));
   case Op::Union:
   case Op::Intersection:
   case Op::Difference: {

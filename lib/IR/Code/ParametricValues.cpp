@@ -16,7 +16,7 @@ namespace tenon::ir {
 static VariableRef newSymbol(StringRef name, uint32_t rank) {
   constexpr uint32_t First = 1 << 29, Distance = 1 << 24;
   std::shared_ptr<Variable> symbol = newVariable(name, DataType(), Storage::Bound);
-  symbol->number = First + rank * Distance;
+  symbol->firstColumnId = First + rank * Distance;
   return symbol;
 }
 
@@ -35,7 +35,7 @@ const VariableRef &positionSymbol() {
   return allSymbols()[1];
 }
 
-const VariableRef &partnerSymbol(unsigned side) {
+const VariableRef &partnerPositionSymbol(unsigned side) {
   return allSymbols()[2 + side];
 }
 
@@ -43,7 +43,7 @@ bool isSymbol(const Variable &variable) {
   return any_of(allSymbols(), [&](const VariableRef &symbol) { return symbol.get() == &variable; });
 }
 
-bool touchesParametricContainer(const Expr &e) {
+bool usesParametricContainer(const Expr &e) {
   return isParametricContainer(e.type) ||
          any_of(e.operands, [](const ExprRef &operand) { return isParametricContainer(operand->type); });
 }
@@ -58,12 +58,12 @@ DataType parametricPositionsOf(DataType type) {
 }
 
 ExprRef plusConstant(const ExprRef &e, int64_t offset) {
-  return offset == 0 ? e : folded(binary(Op::Add, e, number(offset), e->range));
+  return offset == 0 ? e : foldIfConstant(binary(Op::Add, e, number(offset), e->range));
 }
 
 ExprRef lastValueOf(DataType range) {
   std::optional<int64_t> offset = range.parametricOffset();
-  return offset ? plusConstant(use(sizeSymbol()), *offset) : number(range.high());
+  return offset ? plusConstant(variableExpr(sizeSymbol()), *offset) : number(range.high());
 }
 
 ExprRef spanOf(DataType range) {
@@ -72,19 +72,19 @@ ExprRef spanOf(DataType range) {
 
 static std::optional<int64_t> smallConstantOf(const Expr &e) {
   constexpr int64_t Limit = 1 << 16;
-  bool isSmall = e.type == DataType() && e.constant && !e.constant->empty() && abs(e.number()) <= Limit;
-  return isSmall ? std::optional(int64_t(e.number())) : std::nullopt;
+  bool isSmall = e.type == DataType() && e.constant && !e.constant->empty() && abs(e.constantInteger()) <= Limit;
+  return isSmall ? std::optional(int64_t(e.constantInteger())) : std::nullopt;
 }
 
-std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable) {
+std::optional<int64_t> constantOffsetFrom(const ExprRef &e, const Variable &variable) {
   if (e->op == Op::Variable)
     return e->variable.get() == &variable ? std::optional<int64_t>(0) : std::nullopt;
   if (e->op == Op::Let && !e->mayFail)
-    return offsetFrom(substitute(e->operands[1], {{e->variable.get(), e->operands[0]}}), variable);
+    return constantOffsetFrom(substitute(e->operands[1], {{e->variable.get(), e->operands[0]}}), variable);
   if (e->op != Op::Add && e->op != Op::Subtract)
     return std::nullopt;
   bool isReversed = e->op == Op::Add && e->operand(0).constant;
-  std::optional<int64_t> inner = offsetFrom(e->operands[isReversed], variable),
+  std::optional<int64_t> inner = constantOffsetFrom(e->operands[isReversed], variable),
                          more = smallConstantOf(e->operand(!isReversed));
   if (!inner || !more)
     return std::nullopt;
@@ -92,7 +92,7 @@ std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable) {
 }
 
 std::optional<DataType> parametricRangeOf(const ExprRef &low, const ExprRef &high) {
-  std::optional<int64_t> first = smallConstantOf(*low), offset = offsetFrom(high, *sizeSymbol());
+  std::optional<int64_t> first = smallConstantOf(*low), offset = constantOffsetFrom(high, *sizeSymbol());
   return first && offset ? std::optional(DataType::parametricRange(*first, *offset)) : std::nullopt;
 }
 
@@ -123,35 +123,36 @@ bool dependsOnSymbols(const Expr &e) {
   return found;
 }
 
-bool needsAllOperands(const Expr &e) {
-  return (e.op >= Op::Or && e.op <= Op::Power && !e.isLazy) ||
-         is_contained({Op::Element, Op::Member, Op::Aggregate,    Op::Fill,       Op::SetOf,      Op::ToInt,
-                       Op::ToBits,  Op::ToEnum, Op::Negate,       Op::Not,        Op::Complement, Op::In,
-                       Op::Size,    Op::Union,  Op::Intersection, Op::Difference, Op::Convert,    Op::Sure,
-                       Op::Let,     Op::Then,   Op::Call,         Op::Invoke},
+bool foldingKeepsAllOperands(const Expr &e) {
+  return (e.op >= Op::Or && e.op <= Op::Power && !e.foldsShortCircuit) ||
+         is_contained({Op::Element,    Op::Member,  Op::Aggregate,  Op::Fill,   Op::SetOf,
+                       Op::ToInt,      Op::ToBits,  Op::ToEnum,     Op::Negate, Op::Not,
+                       Op::Complement, Op::In,      Op::Size,       Op::Union,  Op::Intersection,
+                       Op::Difference, Op::Convert, Op::CannotFail, Op::Let,    Op::AfterEvaluating,
+                       Op::Call,       Op::Invoke},
                       e.op);
 }
 
 /// Returns true if, for a concrete N, this node is folded to a constant when its operands are, unless it fails.
-static bool isFoldedByModel(const Expr &e) {
+static bool foldsForConcreteN(const Expr &e) {
   if (e.op == Op::And || e.op == Op::Or) // Folding needs the second operand even if the first decides.
     return !e.operand(1).mayFail;
-  return e.constant || is_contained({Op::Variable, Op::Conditional, Op::Fail}, e.op) || needsAllOperands(e);
+  return e.constant || is_contained({Op::Variable, Op::Conditional, Op::Fail}, e.op) || foldingKeepsAllOperands(e);
 }
 
 /// Returns true for the set of all values of a parametric range, which is a constant for each concrete N.
-static bool isWholeRange(const Expr &e) {
-  return e.op == Op::Collect && !e.domain().effects.has(Effects::HasBinders) && !e.domain().mayFail &&
-         e.variable->type.isParametric() && e.instance().op == Op::SetOf && e.instance().operands.size() == 1 &&
-         e.instance().operand(0).variable == e.variable;
+static bool isSetOfWholeRange(const Expr &e) {
+  return e.op == Op::UnionOver && !e.domain().effects.has(Effects::HasBinders) && !e.domain().mayFail &&
+         e.variable->type.isParametric() && e.binderBody().op == Op::SetOf && e.binderBody().operands.size() == 1 &&
+         e.binderBody().operand(0).variable == e.variable;
 }
 
 bool dependsOnlyOnSymbols(const Expr &e) {
-  if (e.constant || (e.effects.kinds & ~(Effects::Calls | Effects::HasBinders)) != 0 || !freeVariablesOf(e).empty())
+  if (e.constant || (e.effects.kinds & ~(Effects::HasCalls | Effects::HasBinders)) != 0 || !freeVariablesOf(e).empty())
     return false;
   bool isFolded = true;
-  walk(e, {.expression = [&](const Expr &part) { isFolded &= isFoldedByModel(part); }, .entersCalls = true});
-  return (isFolded || isWholeRange(e)) && dependsOnSymbols(e);
+  walk(e, {.expression = [&](const Expr &part) { isFolded &= foldsForConcreteN(part); }, .entersCalls = true});
+  return (isFolded || isSetOfWholeRange(e)) && dependsOnSymbols(e);
 }
 
 bool staysIn32Bits(const ExprRef &e) {
@@ -163,8 +164,9 @@ bool staysIn32Bits(const ExprRef &e) {
   append_range(variables, allSymbols());
   Bindings bounded;
   for (const VariableRef &variable : variables)
-    bounded[variable.get()] = use(newVariable({}, isSymbol(*variable) ? ofSymbols : ofIndices, Storage::Bound));
-  return staysWithin(*substitute(e, bounded), DataType::range(DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
+    bounded[variable.get()] =
+        variableExpr(newVariable({}, isSymbol(*variable) ? ofSymbols : ofIndices, Storage::Bound));
+  return isKnownToFit(*substitute(e, bounded), DataType::range(DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
 }
 
 } // namespace tenon::ir

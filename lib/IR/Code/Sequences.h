@@ -48,7 +48,7 @@ ExprRef withInserted(const ExprRef &set, const ExprRef &value, const ExprRef &so
 // Accumulation.cpp
 
 /// Expands an operator that builds a list or a sorted set member by member.
-ExprRef buildByMembers(const Expr &e, const ExprRef &sorts);
+ExprRef expandToMemberLoop(const Expr &e, const ExprRef &sorts);
 
 } // namespace tenon::ir
 

@@ -17,21 +17,24 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
   // value from the component that owns it.
   bool hasStart = variable.storage != Storage::Temporary && variable.storage != Storage::Observed;
   for (const Column &column : variable.type.columns()) {
-    VariableModel &model = all.emplace_back(VariableModel{name, column.type, column.item, variable.range});
-    for (const PartStep &step : column.steps)
+    VariableModel &model = all.emplace_back(VariableModel{name, column.type, column.sourceType, variable.range});
+    for (const PartStep &step : column.pathSteps)
       model.name += step.member.empty() ? "" : "." + step.member;
     model.isScratch = variable.storage == Storage::Scratch;
     model.isLocal = model.isScratch || variable.storage == Storage::Local;
-    model.written = {model.isScratch ? name : variable.name, column.steps,      variable.isMutex, variable.type,
-                     static_cast<uint32_t>(all.size() - 1),  variable.isChosen, variable.isCond};
+    model.sourcePath = {
+        model.isScratch ? name : variable.name, column.pathSteps,          variable.isMutex, variable.type,
+        static_cast<uint32_t>(all.size() - 1),  variable.isChooseVariable, variable.isCond};
     if (startsWithZeros)
       model.initial.emplace(column.length());
-    else if (column.isInVariant && !variable.isOpen && hasStart)
-      model.initial = column.type.leastValue(); // Without an initializer, a list, a sorted set, an option or a union starts as `{}`.
-    model.isScratch |= variable.isCond || variable.isLoopCursor || variable.linksThreads;
-    model.linksThreads = variable.linksThreads && variable.storage == Storage::Shared;
+    else if (column.isInVariant && !variable.hasArbitraryInitialValue && hasStart)
+      model.initial =
+          column.type
+              .valueNearestZero(); // Without an initializer, a list, a sorted set, an option or a union starts as `{}`.
+    model.isScratch |= variable.isCond || variable.isLoopCursor || variable.isThreadLink;
+    model.isThreadLink = variable.isThreadLink && variable.storage == Storage::Shared;
   }
-  all.front().declared = variable.type;
+  all.front().declaredType = variable.type;
   if (variable.initial && !startsWithZeros)
     for (auto [model, positions] : zip(all, scalarsByColumn(variable.type))) {
       std::vector<Rational> &initial = model.initial.emplace();
@@ -41,8 +44,8 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
   return all;
 }
 
-std::vector<VariableRef> ThreadLinks::all() const {
-  std::vector<VariableRef> variables{runs, ended};
+std::vector<VariableRef> ThreadLinks::allVariables() const {
+  std::vector<VariableRef> variables{runningFlag, endedCounter};
   append_range(variables, arguments);
   llvm::erase(variables, nullptr);
   return variables;

@@ -13,22 +13,22 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-static bool hasReferences(const Expr &e) {
+static bool hasRequiredMembers(const Expr &e) {
   bool needsVariable = e.op == Op::Variable || e.op == Op::Let || isBinder(e.op);
-  return (e.variable || !needsVariable) && (e.function || (e.op != Op::Call && e.op != Op::Inlined)) &&
-         (e.body || (e.op != Op::Inlined && e.op != Op::Do)) && (e.name || e.op != Op::Invoke);
+  return (e.variable || !needsVariable) && (e.function || (e.op != Op::Call && e.op != Op::InlinedCall)) &&
+         (e.body || (e.op != Op::InlinedCall && e.op != Op::Do)) && (e.name || e.op != Op::Invoke);
 }
 
 static bool isDomainNode(const Expr &e) {
-  return e.op == Op::Span || e.op == Op::Every || e.type.isSet();
+  return e.op == Op::Span || e.op == Op::AllValues || e.type.isSet();
 }
 
 static bool isTestNode(const StmtRef &s) {
-  return s->kind >= Stmt::Kind::Test && s->kind <= Stmt::Kind::Not;
+  return s->kind >= Stmt::Kind::Test && s->kind <= Stmt::Kind::NotTest;
 }
 
 /// Returns true if a node's operator applies to these kinds of types, as Size does only to containers.
-static bool hasFittingKinds(const Expr &e) {
+static bool hasValidTypeKinds(const Expr &e) {
   if (isBinder(e.op) && !isDomainNode(e.operand(0)))
     return false;
   switch (e.op) {
@@ -53,7 +53,7 @@ static bool hasFittingKinds(const Expr &e) {
   case Op::Union:
   case Op::Intersection:
   case Op::Difference:
-  case Op::Collect:
+  case Op::UnionOver:
     return e.type.isContainer();
   case Op::Size:
   case Op::Concat:
@@ -71,7 +71,7 @@ static bool hasFittingKinds(const Expr &e) {
 }
 
 /// Returns true if the types of the operands agree with each other and with the result type.
-static bool hasFittingTypes(const Expr &e) {
+static bool hasConsistentTypes(const Expr &e) {
   auto areOwn = [&](ArrayRef<ExprRef> operands) {
     return all_of(operands, [&](const ExprRef &operand) { return operand->type == e.type; });
   };
@@ -117,7 +117,7 @@ static bool hasFittingTypes(const Expr &e) {
   case Op::In:
     return e.operand(1).type.isContainer() && e.operand(1).type.element().valueType() == e.operand(0).type;
   case Op::Call:
-  case Op::Inlined:
+  case Op::InlinedCall:
     return areOf(map_range(e.function->parameters, [](const VariableRef &parameter) { return parameter->type; }));
   case Op::Conditional:
     return e.operand(0).type == DataType::boolean() && areOwn(ArrayRef(e.operands).drop_front());
@@ -132,17 +132,17 @@ static bool hasFittingTypes(const Expr &e) {
   case Op::Min:
   case Op::Max:
   case Op::Let:
-  case Op::Then:
+  case Op::AfterEvaluating:
     return areOwn(e.operands.back());
   case Op::ToReal:
   case Op::ToBits:
   case Op::ToEnum:
-  case Op::Touch:
+  case Op::RecordAccess:
     return e.operand(0).type == DataType();
   case Op::ToInt:
   case Op::Size:
   case Op::Tabulate:
-  case Op::Collect:
+  case Op::UnionOver:
   case Op::Convert:
   case Op::First:
   case Op::Invoke:
@@ -165,16 +165,16 @@ public:
 
   void check(const Expr &e, Context context) {
     NodeShape shape = shapeOf(e.op);
-    if (!isNew(&e, context) || !checkShape(shape, e.operands.size(), 0) ||
-        !require(hasReferences(e), shape, "lacks what it refers to"))
+    if (!isFirstVisit(&e, context) || !checkShape(shape, e.operands.size(), 0) ||
+        !require(hasRequiredMembers(e), shape, "lacks what it refers to"))
       return;
-    require(hasFittingKinds(e) && hasFittingTypes(e), shape, "has operands of the wrong types");
+    require(hasValidTypeKinds(e) && hasConsistentTypes(e), shape, "has operands of the wrong types");
     require(stage < Stage::Layout || e.type.isFlat(), shape, "has a type that is not flat");
     for (const ExprRef &part : expressionsOf(e))
       check(*part, context);
     if (e.body)
       check(*e.body, {.isWithinStep = context.isWithinStep || e.op == Op::Do});
-    else if (e.function && isNew(e.function.get(), context))
+    else if (e.function && isFirstVisit(e.function.get(), context))
       check(*e.function->body, {.isWithinStep = context.isWithinStep});
   }
 
@@ -183,7 +183,7 @@ public:
     if (!checkShape(shape, s.operands.size(), s.children.size()))
       return;
     checkParts(s, shape);
-    checkPlace(s, shape, context);
+    checkPlacement(s, shape, context);
     for (const ExprRef &part : expressionsOf(s))
       check(*part, context);
     context.isInLoop =
@@ -193,34 +193,34 @@ public:
       check(*child, context);
   }
 
-  std::string fault;
+  std::string firstViolation;
 
 private:
   using Kind = Stmt::Kind;
 
   /// Returns true at the first visit to a node. Visits inside and outside an atomic step count separately, since
   /// different invariants apply there.
-  bool isNew(const void *node, Context context) {
-    return (context.isWithinStep ? seenWithinStep : seen).insert(node).second;
+  bool isFirstVisit(const void *node, Context context) {
+    return (context.isWithinStep ? visitedWithinStep : visitedOutsideStep).insert(node).second;
   }
 
   bool require(bool holds, const NodeShape &shape, StringRef otherwise) {
-    if (!holds && fault.empty())
-      fault = ("`" + shape.word + "` " + otherwise).str();
+    if (!holds && firstViolation.empty())
+      firstViolation = ("`" + shape.printedName + "` " + otherwise).str();
     return holds;
   }
 
   bool checkShape(const NodeShape &shape, size_t operands, size_t children) {
-    return require(shape.first <= stage && stage <= shape.last, shape, "does not belong to this stage") &&
-           require(shape.operands.allows(operands) && shape.children.allows(children), shape,
+    return require(shape.firstStage <= stage && stage <= shape.lastStage, shape, "does not belong to this stage") &&
+           require(shape.operandArity.allows(operands) && shape.childArity.allows(children), shape,
                    "has the wrong number of parts");
   }
 
   void checkParts(const Stmt &s, const NodeShape &shape) {
     bool changes = s.kind >= Kind::Declare && s.kind <= Kind::Remove;
     bool needsTarget =
-        changes || is_contained({Kind::Lock, Kind::Unlock, Kind::Choose, Kind::Pick, Kind::Note}, s.kind);
-    if (!require(s.target ? rootOf(*s.target) || s.target->op == Op::Tuple : !needsTarget, shape,
+        changes || is_contained({Kind::Lock, Kind::Unlock, Kind::Choose, Kind::Pick, Kind::RememberRead}, s.kind);
+    if (!require(s.target ? rootVariableOf(*s.target) || s.target->op == Op::Tuple : !needsTarget, shape,
                  "has no place as its target"))
       return;
     if (changes && s.kind <= Kind::Store && !s.operands.empty())
@@ -228,37 +228,37 @@ private:
     if (s.kind == Kind::Insert || s.kind == Kind::Remove)
       require(s.target->type.isContainer() && s.target->type.element().valueType() == s.value()->type, shape,
               "has a value of the wrong type");
-    if (is_contained({Kind::All, Kind::Any, Kind::Not}, s.kind))
+    if (is_contained({Kind::AndTest, Kind::OrTest, Kind::NotTest}, s.kind))
       require(all_of(s.children, isTestNode), shape, "has a part that is no test");
-    if (is_contained({Kind::Test, Kind::Assume, Kind::Branch, Kind::Assert, Kind::Read}, s.kind))
+    if (is_contained({Kind::Test, Kind::Assume, Kind::BranchCondition, Kind::Assert, Kind::ReadMarker}, s.kind))
       require(s.value()->type == DataType::boolean(), shape, "has no condition");
-    if (s.isLoop() || is_contained({Kind::If, Kind::Await, Kind::Rounds}, s.kind))
+    if (s.isLoop() || is_contained({Kind::If, Kind::Await, Kind::RetryLoop}, s.kind))
       require(isTestNode(s.children.front()), shape, "does not begin with a test");
     require(!s.name || stage < Stage::Labels, shape, "still has a name");
     require(s.kind != Kind::Return || s.operands.empty() || stage < Stage::Calls, shape, "still has a value");
   }
 
-  void checkPlace(const Stmt &s, const NodeShape &shape, Context context) {
+  void checkPlacement(const Stmt &s, const NodeShape &shape, Context context) {
     require(context.isInLoop || (s.kind != Kind::Break && s.kind != Kind::Continue), shape, "stands in no loop");
-    require(context.isWithinStep || s.kind != Kind::Read, shape, "stands outside of an atomic step");
+    require(context.isWithinStep || s.kind != Kind::ReadMarker, shape, "stands outside of an atomic step");
     if (context.isWithinStep)
-      require(!is_contained({Kind::Idle, Kind::Unfair, Kind::Accept, Kind::Access, Kind::Await, Kind::Rounds, Kind::All,
-                             Kind::Any},
+      require(!is_contained({Kind::Idle, Kind::Unfair, Kind::Accept, Kind::AccessMarker, Kind::Await, Kind::RetryLoop,
+                             Kind::AndTest, Kind::OrTest},
                             s.kind) &&
                   (s.kind != Kind::Prelude || stage < Stage::Order),
               shape, "stands within one step");
-    else if (stage >= Stage::Order && shape.last > Stage::Labels && s.kind != Kind::Test)
+    else if (stage >= Stage::Order && shape.lastStage > Stage::Labels && s.kind != Kind::Test)
       require(none_of(expressionsOf(s), [](const ExprRef &e) { return e->effects.has(Effects::ReadsShared); }), shape,
               "names a shared variable outside of an atomic step");
   }
 
   Stage stage;
-  SmallPtrSet<const void *, 32> seen, seenWithinStep;
+  SmallPtrSet<const void *, 32> visitedOutsideStep, visitedWithinStep;
 };
 
 } // namespace
 
-std::string findFault(const Unit &unit) {
+std::string findViolatedInvariant(const Unit &unit) {
   for (const State &state : unit.states)
     for (const State::Transition &transition : state.transitions)
       if (transition.target != ErrorTarget && transition.target >= unit.states.size())
@@ -268,11 +268,11 @@ std::string findFault(const Unit &unit) {
     verifier.check(*s, {});
   if (unit.condition)
     verifier.check(*unit.condition, {.isWithinStep = true});
-  return verifier.fault;
+  return verifier.firstViolation;
 }
 
 bool isValid(const Unit &unit) {
-  std::string fault = findFault(unit);
+  std::string fault = findViolatedInvariant(unit);
   if (!fault.empty()) // Print the fault first, because the printer may crash on invalid IR.
     errs() << "The IR is broken: " << fault << ".\n" << print(unit);
   return fault.empty();

@@ -41,7 +41,7 @@ ExprList indicesOf(const Expr &place) {
   return all;
 }
 
-ExprList valuesOf(const Stmt &s) {
+ExprList evaluatedExpressionsOf(const Stmt &s) {
   ExprList all = s.usesQueue() ? indicesOf(*s.value()) : indicesOfName(s.name);
   if (s.target)
     append_range(all, indicesOf(*s.target));
@@ -53,7 +53,7 @@ namespace {
 
 struct NodeWalker {
   void visit(const Expr &e) {
-    if (!seen.insert(&e).second || (!visitor.expression && !e.effects.has(Effects::Calls)))
+    if (!seen.insert(&e).second || (!visitor.expression && !e.effects.has(Effects::HasCalls)))
       return;
     if (visitor.expression)
       visitor.expression(e);
@@ -98,7 +98,7 @@ void walk(const Unit &unit, const Visitor &visitor) {
     walker.visit(*unit.condition);
 }
 
-bool mentions(const Expr &e, function_ref<bool(const Variable &)> isSought) {
+bool mentionsVariable(const Expr &e, function_ref<bool(const Variable &)> isSought) {
   bool found = false;
   walk(e, {.expression = [&](const Expr &part) {
          found = found || (part.op == Op::Variable && isSought(*part.variable));
@@ -116,7 +116,7 @@ std::vector<StmtRef> statementsOf(const Unit &unit) {
     for (const State::Transition &transition : state.transitions)
       all.push_back(transition.action);
   append_range(all, unit.operations);
-  all.insert(all.end(), {unit.restart, unit.start, unit.finish});
+  all.insert(all.end(), {unit.restartStep, unit.startStep, unit.finishStep});
   llvm::erase(all, nullptr);
   return all;
 }

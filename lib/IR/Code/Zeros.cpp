@@ -2,14 +2,14 @@
 
 #include "tenon/IR/Code/Zeros.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
 
 namespace tenon::ir {
-
-static constexpr size_t FewScalars = 8;
 
 static ConstantRef::weak_type &sharedZeros(uint64_t count) {
   thread_local DenseMap<uint64_t, ConstantRef::weak_type> byCount;
@@ -22,7 +22,7 @@ static bool isZero(const Rational &scalar) {
 
 ConstantRef zeros(uint64_t count) {
   auto fresh = [&] { return std::make_shared<const std::vector<Rational>>(static_cast<size_t>(count)); };
-  if (count <= FewScalars)
+  if (count <= tuning::MaxUnsharedZeroScalars)
     return fresh();
   ConstantRef known = sharedZeros(count).lock();
   if (!known)
@@ -31,19 +31,19 @@ ConstantRef zeros(uint64_t count) {
 }
 
 ConstantRef constantWith(std::vector<Rational> scalars) {
-  if (scalars.size() > FewScalars && all_of(scalars, isZero))
+  if (scalars.size() > tuning::MaxUnsharedZeroScalars && all_of(scalars, isZero))
     return zeros(scalars.size());
   return std::make_shared<const std::vector<Rational>>(std::move(scalars));
 }
 
 bool isAllZero(const ConstantRef &constant) {
-  return (constant->size() > FewScalars && sharedZeros(constant->size()).lock() == constant) ||
+  return (constant->size() > tuning::MaxUnsharedZeroScalars && sharedZeros(constant->size()).lock() == constant) ||
          all_of(*constant, isZero);
 }
 
-bool admitsZeros(DataType type) {
+bool allowsAllZeroValue(DataType type) {
   return all_of(type.columns(), [](const Column &column) {
-    DataType scalar = column.type.innermost();
+    DataType scalar = column.type.innermostElement();
     return scalar.low() <= 0 && scalar.high() >= 0;
   });
 }

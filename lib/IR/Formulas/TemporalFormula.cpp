@@ -11,8 +11,8 @@ namespace tenon {
 void collectLabels(const FluentTable &table, const TemporalFormula &formula, std::vector<LabelId> &labels) {
   append_range(labels, formula.labels);
   if (formula.op == TemporalFormula::Op::Fluent) {
-    append_range(labels, table.fluent(formula.fluent).starting);
-    append_range(labels, table.fluent(formula.fluent).ending);
+    append_range(labels, table.fluent(formula.fluent).initiatingLabels);
+    append_range(labels, table.fluent(formula.fluent).terminatingLabels);
   }
   for (const TemporalFormula *operand : {formula.lhs.get(), formula.rhs.get()})
     if (operand)

@@ -18,15 +18,15 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-std::string AccessSite::placeAt(uint64_t scalar) const {
+std::string AccessSite::placeNameAt(uint64_t scalar) const {
   std::string name = variable->name;
   DataType type = variable->type;
-  for (unsigned level = 0; level < depth && !isPrimitive(type); ++level) {
+  for (unsigned level = 0; level < selectorCount && !isLibraryPrimitive(type); ++level) {
     uint32_t part = 0;
     while (part + 1 < type.partCount() && type.offsetOf(part + 1) <= scalar)
       ++part;
     name += type.isArray() ? "[" + textOf(type.index(), Rational(type.index().low() + part)) + "]"
-                           : "." + type.members()[part];
+                           : "." + type.memberNames()[part];
     scalar -= type.offsetOf(part);
     type = type.part(part);
   }
@@ -36,16 +36,16 @@ std::string AccessSite::placeAt(uint64_t scalar) const {
 /// Returns true if `e` is a shared variable or a part of one, other than a mutex, a condition variable, a queue, or a
 /// variable that starts or joins threads.
 static bool canRace(const Expr &e) {
-  const Variable *root = rootOf(e);
-  return isSharedPlace(e) && !root->isMutex && !root->isCond && !root->linksThreads &&
-         !root->type.innermost().is(DataType::Kind::Queue);
+  const Variable *root = rootVariableOf(e);
+  return isSharedPlace(e) && !root->isMutex && !root->isCond && !root->isThreadLink &&
+         !root->type.innermostElement().is(DataType::Kind::Queue);
 }
 
 /// Returns the prefixes of a place, such as `a`, `a[i]` and `a[i].x`, stopping at the first container.
-static ExprList pathTo(const ExprRef &place) {
+static ExprList prefixesOfPlace(const ExprRef &place) {
   if (place->op == Op::Variable)
     return {place};
-  ExprList path = pathTo(place->operands.front());
+  ExprList path = prefixesOfPlace(place->operands.front());
   if (path.back()->type.isArray() || path.back()->type.is(DataType::Kind::Record))
     path.push_back(place);
   return path;
@@ -54,13 +54,13 @@ static ExprList pathTo(const ExprRef &place) {
 static ExprRef withSite(const ExprRef &place, std::shared_ptr<const AccessSite> site) {
   Expr copy = *place;
   if (place->op == Op::Variable)
-    copy.site = std::move(site);
+    copy.accessSite = std::move(site);
   else
     copy.operands.front() = withSite(place->operands.front(), std::move(site));
   return make(std::move(copy));
 }
 
-static bool changesItsTarget(const Stmt &s) {
+static bool isReadModifyWrite(const Stmt &s) {
   return is_contained({Kind::Update, Kind::Insert, Kind::Remove}, s.kind);
 }
 
@@ -69,128 +69,131 @@ namespace {
 /// The base of rewriters that replace each read of shared data.
 class ReadRewriter : public Rewriter {
 public:
-  ExprRef expression(const ExprRef &e) override {
-    if (!e->effects.has(Effects::ReadsShared | Effects::Calls))
+  ExprRef rewriteExpr(const ExprRef &e) override {
+    if (!e->effects.has(Effects::ReadsShared | Effects::HasCalls))
       return e;
-    return done.getOrCompute(e, [&] { return canRace(*e) ? read(withIndices(e)) : rewriteParts(e); });
+    return rewriteCache.getOrCompute(e, [&] { return canRace(*e) ? rewriteRead(rewriteIndices(e)) : rewriteParts(e); });
   }
 
 protected:
-  virtual ExprRef read(const ExprRef &place) = 0;
+  virtual ExprRef rewriteRead(const ExprRef &place) = 0;
 
-  ExprRef withIndices(const ExprRef &place) {
-    return mapIndices(place, [&](const ExprRef &index, DataType) { return expression(index); });
+  ExprRef rewriteIndices(const ExprRef &place) {
+    return mapIndices(place, [&](const ExprRef &index, DataType) { return rewriteExpr(index); });
   }
 
   /// Rewrites all parts of a statement except its target, which is replaced by `target`.
-  StmtRef withTarget(Stmt s, ExprRef target) {
-    s.target = temporary({}, s.target->type, {});
+  StmtRef rewriteWithTarget(Stmt s, ExprRef target) {
+    s.target = newTemporaryExpr({}, s.target->type, {});
     s = *rewriteParts(make(s));
     s.target = std::move(target);
     return make(std::move(s));
   }
 
-  RewriteCache done;
+  RewriteCache rewriteCache;
 };
 
 /// Attaches an AccessSite to each use of a shared variable. Runs right after inlining, while calls and atomic blocks
 /// are still as in the source.
 class SiteMarker final : public ReadRewriter {
 public:
-  ExprRef expression(const ExprRef &e) override {
+  ExprRef rewriteExpr(const ExprRef &e) override {
     // Record the call for the call stack, unless it is built in (and so has no source of its own) or has no source
     // range.
-    if (e->op == Op::Inlined && e->range.isValid() && e->function->range.Start != e->range.Start)
-      callOf[e->body.get()] = {e->function->name, e->range};
-    return ReadRewriter::expression(e);
+    if (e->op == Op::InlinedCall && e->range.isValid() && e->function->range.Start != e->range.Start)
+      callOfBody[e->body.get()] = {e->function->name, e->range};
+    return ReadRewriter::rewriteExpr(e);
   }
 
-  StmtRef statement(const StmtRef &s) override {
-    SaveAndRestore fresh(done, RewriteCache());
-    SaveAndRestore outerStatement(range, s->range.isValid() ? s->range : range);
-    SaveAndRestore outerCalls(calls);
-    if (auto call = callOf.find(s.get()); call != callOf.end())
-      calls.push_back(call->second);
-    if (s->isPlain)
+  StmtRef rewriteStmt(const StmtRef &s) override {
+    SaveAndRestore fresh(rewriteCache, RewriteCache());
+    SaveAndRestore outerStatement(statementRange, s->range.isValid() ? s->range : statementRange);
+    SaveAndRestore outerCalls(callStack);
+    if (auto call = callOfBody.find(s.get()); call != callOfBody.end())
+      callStack.push_back(call->second);
+    if (s->wrapsNonAtomicAccess)
       return withChildren(s, rewriteParts(block(s->range, s->children))->children);
     if (s->target && canRace(*s->target))
-      return withTarget(*s, marked(withIndices(s->target), changesItsTarget(*s)));
+      return rewriteWithTarget(*s, withNewSite(rewriteIndices(s->target), isReadModifyWrite(*s)));
     return rewriteParts(s);
   }
 
 private:
-  ExprRef read(const ExprRef &place) override { return marked(place, /*isRead=*/true); }
+  ExprRef rewriteRead(const ExprRef &place) override { return withNewSite(place, /*isRead=*/true); }
 
-  ExprRef marked(const ExprRef &place, bool isRead) const {
-    ExprList path = pathTo(place);
-    bool isRacing = isRead && place->op == Op::Member && isPrimitive(place->operand(0).type) &&
-                    place->operand(0).type.members()[place->field] == NonAtomicMember;
+  ExprRef withNewSite(const ExprRef &place, bool isRead) const {
+    ExprList path = prefixesOfPlace(place);
+    bool isRacing = isRead && place->op == Op::Member && isLibraryPrimitive(place->operand(0).type) &&
+                    place->operand(0).type.memberNames()[place->field] == NonAtomicMemberName;
     AccessSite site{.variable = path.front()->variable,
-                    .depth = static_cast<unsigned>(path.size() - 1),
-                    .size = static_cast<int64_t>(path.back()->type.scalarCount()),
+                    .selectorCount = static_cast<unsigned>(path.size() - 1),
+                    .scalarCount = static_cast<int64_t>(path.back()->type.scalarCount()),
                     .isAtomic = isWithinStep && !isRacing,
                     .isRead = isRead,
-                    .statement = range,
-                    .calls = calls};
+                    .statement = statementRange,
+                    .callStack = callStack};
     return withSite(place, std::make_shared<const AccessSite>(std::move(site)));
   }
 
-  SMRange range;
-  std::vector<AccessSite::Call> calls;
-  DenseMap<const Stmt *, AccessSite::Call> callOf; ///< The call that each inlined function body belongs to.
+  SMRange statementRange;
+  std::vector<AccessSite::Call> callStack;
+  DenseMap<const Stmt *, AccessSite::Call> callOfBody; ///< The call that each inlined function body belongs to.
 };
 
-/// Replaces each AccessSite by a RecordAccess before the access. Runs before the `layout` pass splits variables into arrays of scalars.
-class TouchInserter final : public ReadRewriter {
+/// Replaces each AccessSite by a RecordAccess before the access. Runs before the `layout` pass splits variables into
+/// arrays of scalars.
+class AccessRecordInserter final : public ReadRewriter {
 public:
-  StmtRef statement(const StmtRef &s) override {
+  StmtRef rewriteStmt(const StmtRef &s) override {
     if (!s->target || !canRace(*s->target))
-      return withValuesFirst(rewriteParts(s));
-    ExprRef target = withIndices(s->target), touches = touchOf(target, /*isWrite=*/true);
-    StmtRef own = withTarget(*s, withSite(target, nullptr));
-    if (changesItsTarget(*s))
-      touches = after(touches, after(own->value(), touchOf(target, /*isWrite=*/false)));
-    return block(s->range, {simple(Kind::Evaluate, s->range, nullptr, touches), withValuesFirst(own)});
+      return withOperandsEvaluatedFirst(rewriteParts(s));
+    ExprRef target = rewriteIndices(s->target), touches = accessRecordFor(target, /*isWrite=*/true);
+    StmtRef own = rewriteWithTarget(*s, withSite(target, nullptr));
+    if (isReadModifyWrite(*s))
+      touches = afterEvaluating(touches, afterEvaluating(own->value(), accessRecordFor(target, /*isWrite=*/false)));
+    return block(s->range, {simpleStmt(Kind::Evaluate, s->range, nullptr, touches), withOperandsEvaluatedFirst(own)});
   }
 
 private:
   /// Evaluates a statement's operands and indices in front of the statement. Their reads must be recorded even if the
   /// target is out of bounds, which later passes may test first.
-  static StmtRef withValuesFirst(const StmtRef &s) {
+  static StmtRef withOperandsEvaluatedFirst(const StmtRef &s) {
     if (!s->target || !s->target->mayFail || !s->effects.has(Effects::ReadsShared))
       return s;
     std::vector<StmtRef> parts;
-    for (const ExprRef &value : valuesOf(*s))
-      parts.push_back(simple(Kind::Evaluate, s->range, nullptr, value));
+    for (const ExprRef &value : evaluatedExpressionsOf(*s))
+      parts.push_back(simpleStmt(Kind::Evaluate, s->range, nullptr, value));
     parts.push_back(s);
     return block(s->range, std::move(parts));
   }
 
-  ExprRef read(const ExprRef &place) override {
+  ExprRef rewriteRead(const ExprRef &place) override {
     ExprRef plain = withSite(place, nullptr);
-    return pathTo(place).front()->site->isRead ? after(touchOf(place, /*isWrite=*/false), plain) : plain;
+    return prefixesOfPlace(place).front()->accessSite->isRead
+               ? afterEvaluating(accessRecordFor(place, /*isWrite=*/false), plain)
+               : plain;
   }
 
-  /// Returns the RecordAccess for a place, preceded by the evaluation of its indices. An out-of-bounds read fails before
-  /// it is recorded, and an out-of-bounds write fails later in its step.
-  static ExprRef touchOf(const ExprRef &place, bool isWrite) {
-    ExprList path = pathTo(place), before = indicesOf(*place);
-    std::shared_ptr<const AccessSite> site = path.front()->site;
+  /// Returns the RecordAccess for a place, preceded by the evaluation of its indices. An out-of-bounds read fails
+  /// before it is recorded, and an out-of-bounds write fails later in its step.
+  static ExprRef accessRecordFor(const ExprRef &place, bool isWrite) {
+    ExprList path = prefixesOfPlace(place), before = indicesOf(*place);
+    std::shared_ptr<const AccessSite> site = path.front()->accessSite;
     ExprRef offset = number(0);
-    for (const ExprRef &part : ArrayRef(path).slice(1, site->depth))
+    for (const ExprRef &part : ArrayRef(path).slice(1, site->selectorCount))
       offset = binary(Op::Add, offset,
                       part->op == Op::Member
                           ? number(int64_t(part->operand(0).type.offsetOf(part->field)))
                           : binary(Op::Multiply, number(int64_t(part->type.scalarCount())), part->operands.back()));
     if (!isWrite)
-      before.push_back(withSite(path[site->depth], nullptr));
-    ExprRef touch = make(Expr{.op = Op::Touch,
+      before.push_back(withSite(path[site->selectorCount], nullptr));
+    ExprRef touch = make(Expr{.op = Op::RecordAccess,
                               .type = DataType::boolean(),
-                              .operands = {withoutFailure(offset)},
+                              .operands = {markCannotFail(offset)},
                               .field = isWrite,
-                              .site = site});
+                              .accessSite = site});
     for (const ExprRef &earlier : reverse(before))
-      touch = earlier->mayFail ? after(earlier, touch) : touch;
+      touch = earlier->mayFail ? afterEvaluating(earlier, touch) : touch;
     return touch;
   }
 };
@@ -203,7 +206,7 @@ bool runPassesWithSites(Unit &unit, const PassContext &context) {
     if (old.stage == Stage::Inline)
       SiteMarker().run(unit);
     else if (old.stage == Stage::Restart)
-      TouchInserter().run(unit);
+      AccessRecordInserter().run(unit);
   });
 }
 

@@ -21,17 +21,18 @@ namespace tenon::ir {
 
 /// Returns true if a condition can turn out false because of a value read in an earlier step. With shared a and b,
 /// `a || b` can. `a && b` cannot, since it continues only if `a` was true.
-static bool needsOldValues(const Expr &condition) {
+static bool mayFailOnStaleValue(const Expr &condition) {
   if (condition.op == Op::And)
-    return any_of(make_pointee_range(condition.operands), needsOldValues);
+    return any_of(make_pointee_range(condition.operands), mayFailOnStaleValue);
   bool isInBinder = false;
-  walk(condition, {.expression = [&](const Expr &e) { isInBinder |= isBinder(e.op) && e.effects.accesses != 0; }});
-  return isInBinder || condition.effects.accesses > 1;
+  walk(condition, {.expression = [&](const Expr &e) { isInBinder |= isBinder(e.op) && e.effects.accessCount != 0; }});
+  return isInBinder || condition.effects.accessCount > 1;
 }
 
 bool retriesOnFalse(const Stmt &assumption) {
   const Expr &condition = *assumption.value();
-  return condition.effects.accesses > 1 && condition.effects.has(Effects::HasSideEffects) && needsOldValues(condition);
+  return condition.effects.accessCount > 1 && condition.effects.has(Effects::HasSideEffects) &&
+         mayFailOnStaleValue(condition);
 }
 
 namespace {
@@ -41,42 +42,43 @@ public:
   AssumeLowering(const Unit &unit, const PassContext &context)
       : context(context), offersOperations(!unit.operations.empty()) {}
 
-  ExprRef expression(const ExprRef &e) override {
-    if (isWithinStep || !e->effects.has(Effects::Waits))
+  ExprRef rewriteExpr(const ExprRef &e) override {
+    if (isWithinStep || !e->effects.has(Effects::MayWaitOrChoose))
       return e;
     Expr copy = *rewriteParts(e);
     if (e->function)
-      copy.function = lowered(e->function);
+      copy.function = lowerFunction(e->function);
     return make(std::move(copy));
   }
 
-  StmtRef statement(const StmtRef &s) override {
-    if (isWithinStep || !s->effects.has(Effects::Waits))
+  StmtRef rewriteStmt(const StmtRef &s) override {
+    if (isWithinStep || !s->effects.has(Effects::MayWaitOrChoose))
       return s;
-    if (s->kind != Kind::Assume || s->value()->effects.accesses <= 1)
+    if (s->kind != Kind::Assume || s->value()->effects.accessCount <= 1)
       return rewriteParts(s);
     const ExprRef &condition = s->value();
-    StmtRef test = simple(Kind::Test, s->range, nullptr, expression(condition));
+    StmtRef test = simpleStmt(Kind::Test, s->range, nullptr, rewriteExpr(condition));
     if (retriesOnFalse(*s))
-      return rounds(*s, test);
+      return buildRetryLoop(*s, test);
     bool retests = !condition->effects.has(Effects::HasSideEffects) && condition->effects.has(Effects::ReadsShared);
-    return compound(Kind::Await, s->range,
-                    {test, retests ? compound(Kind::Retest, s->range, {assume(condition)}) : nullptr});
+    return compoundStmt(Kind::Await, s->range,
+                        {test, retests ? compoundStmt(Kind::Retest, s->range, {assume(condition)}) : nullptr});
   }
 
 private:
-  FunctionRef lowered(const FunctionRef &function) {
-    if (auto known = functions.find(function.get()); known != functions.end())
+  FunctionRef lowerFunction(const FunctionRef &function) {
+    if (auto known = loweredFunctions.find(function.get()); known != loweredFunctions.end())
       return known->second.second;
     Function copy = *function;
-    copy.body = statement(copy.body);
-    return (functions[function.get()] = {function, make(std::move(copy))}).second;
+    copy.body = rewriteStmt(copy.body);
+    return (loweredFunctions[function.get()] = {function, make(std::move(copy))}).second;
   }
 
-  bool isRepeatable(const Expr &condition) const {
+  bool repeatsWithSameOutcome(const Expr &condition) const {
     Effects effects = condition.effects;
-    bool varies = effects.has(Effects::MayVary) ||
-                  (effects.has(Effects::ReadsOwn) && (offersOperations || effects.has(Effects::WritesOwn)));
+    bool varies =
+        effects.has(Effects::MayDifferWhenRepeated) ||
+        (effects.has(Effects::ReadsOwnVariable) && (offersOperations || effects.has(Effects::WritesOwnVariable)));
     DenseSet<const Expr *> dropped;
     auto noteDropped = [&](const Stmt &s) {
       if (s.kind == Kind::Evaluate)
@@ -84,15 +86,16 @@ private:
     };
     auto noteCall = [&](const Expr &e) {
       if (e.op == Op::Invoke && !dropped.contains(&e))
-        varies |= context.ports->changesState(context.labels->path(e.name->parts.back().labels.front()).back().text());
+        varies |= context.ports->operationChangesState(
+            context.labels->path(e.name->parts.back().labels.front()).back().text());
     };
     walk(condition, {noteDropped, noteCall, /*entersCalls=*/true});
     return !varies;
   }
 
-  StmtRef rounds(const Stmt &s, const StmtRef &test) {
-    Stmt result{Kind::Rounds, s.range, {test, compound(Kind::Prelude, s.range), block(s.range)}};
-    result.waitsForChange = isRepeatable(*s.value());
+  StmtRef buildRetryLoop(const Stmt &s, const StmtRef &test) {
+    Stmt result{Kind::RetryLoop, s.range, {test, compoundStmt(Kind::Prelude, s.range), block(s.range)}};
+    result.waitsForChange = repeatsWithSameOutcome(*s.value());
     if (!result.waitsForChange)
       context.diagnostics
           .remark(Warning::StuckThread, s.range,
@@ -106,7 +109,7 @@ private:
   const PassContext &context;
   bool offersOperations;
   /// Maps each function to a pair of itself, which keeps the key alive, and its lowered copy.
-  DenseMap<const Function *, std::pair<FunctionRef, FunctionRef>> functions;
+  DenseMap<const Function *, std::pair<FunctionRef, FunctionRef>> loweredFunctions;
 };
 
 } // namespace

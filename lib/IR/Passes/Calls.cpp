@@ -31,7 +31,7 @@ static DataType returnedType(const Stmt &body, DataType declared) {
                        all = all && own ? Interval{std::min(all->low, own->low), std::max(all->high, own->high)} : own;
                        return !own;
                      });
-  return isUnbounded ? declared : all ? DataType::range(all->low, all->high) : DataType::positions(1);
+  return isUnbounded ? declared : all ? DataType::range(all->low, all->high) : DataType::zeroBasedRange(1);
 }
 
 namespace {
@@ -39,40 +39,41 @@ namespace {
 /// Lowers the `return` statements of one call. Those of nested calls have already been lowered.
 class ReturnLowering final : public Rewriter {
 public:
-  ReturnLowering(Stmt call, DataType type, bool isOneStep) : call(std::move(call)), type(type) {
+  ReturnLowering(Stmt call, DataType type, bool isOneStep) : call(std::move(call)), resultType(type) {
     isWithinStep = isOneStep;
   }
 
-  ExprRef expression(const ExprRef &e) override { return e; }
+  ExprRef rewriteExpr(const ExprRef &e) override { return e; }
 
-  StmtRef statement(const StmtRef &s) override {
+  StmtRef rewriteStmt(const StmtRef &s) override {
     if (returnsValue(*s))
-      return give(s->value(), s->range);
-    if (s->kind == Kind::Body)
+      return lowerReturn(s->value(), s->range);
+    if (s->kind == Kind::FunctionBody)
       return s;
     if (s->kind != Kind::Synchronized || isUnderLock || isWithinStep || !contains(*s, returnsValue))
       return rewriteParts(s);
     // For a `return` inside `synchronized`, keep the result in a scratch variable until the outermost lock is released.
-    ExprRef kept = scratch(returnedType(*s, type), call.function->range);
-    StmtRef handOver = atomic(s->range, {give(kept, s->range)}, "returns the value");
+    ExprRef kept = newScratchExpr(returnedType(*s, resultType), call.function->range);
+    StmtRef handOver = atomic(s->range, {lowerReturn(kept, s->range)}, "returns the value");
     SaveAndRestore result(call.target, kept);
     SaveAndRestore under(isUnderLock, true);
-    return withChildren(s, {statement(s->children.front()), handOver});
+    return withChildren(s, {rewriteStmt(s->children.front()), handOver});
   }
 
 private:
   static bool returnsValue(const Stmt &s) { return s.kind == Kind::Return && !s.operands.empty(); }
 
-  StmtRef give(const ExprRef &value, SMRange range) const {
+  StmtRef lowerReturn(const ExprRef &value, SMRange range) const {
     // Check the value against the function's result type, even if the target's type is wider or there is no target.
-    bool fits = call.target && (storedType(*call.target) == type || staysWithin(*value, type));
-    return compound(isWithinStep || (fits && !call.isInExpression && !isUnderLock) ? Kind::Block : Kind::Atomic, range,
-                    {fits ? nullptr : assign(temporary(call.function->name, type, range), value, range),
-                     call.target ? assign(call.target, value, range) : nullptr, compound(Kind::Return, range)});
+    bool fits = call.target && (storedType(*call.target) == resultType || isKnownToFit(*value, resultType));
+    return compoundStmt(
+        isWithinStep || (fits && !call.isInExpression && !isUnderLock) ? Kind::Block : Kind::Atomic, range,
+        {fits ? nullptr : assign(newTemporaryExpr(call.function->name, resultType, range), value, range),
+         call.target ? assign(call.target, value, range) : nullptr, compoundStmt(Kind::Return, range)});
   }
 
   Stmt call;
-  DataType type;
+  DataType resultType;
   bool isUnderLock = false;
 };
 
@@ -80,57 +81,58 @@ class CallLowering final : public Rewriter {
 public:
   explicit CallLowering(const Unit &unit) : offersOperations(!unit.operations.empty()) {}
 
-  ExprRef expression(const ExprRef &e) override {
-    if (!e->effects.has(Effects::Calls))
-      return substitute(e, values);
+  ExprRef rewriteExpr(const ExprRef &e) override {
+    if (!e->effects.has(Effects::HasCalls))
+      return substitute(e, substitution);
     if (e->op != Op::Do)
       return rewriteParts(e);
     SaveAndRestore within(isWithinStep, true);
     Expr copy = *e;
-    copy.body = statement(e->body);
-    copy.operands = {expression(e->operands.front())};
+    copy.body = rewriteStmt(e->body);
+    copy.operands = {rewriteExpr(e->operands.front())};
     return make(std::move(copy));
   }
 
-  StmtRef statement(const StmtRef &s) override {
+  StmtRef rewriteStmt(const StmtRef &s) override {
     if (s->kind == Kind::Call)
       return lower(*s);
     if (s->kind == Kind::Test) { // A Test runs its children before its condition.
-      StmtRef before = s->children.empty() ? nullptr : statement(s->children.front());
+      StmtRef before = s->children.empty() ? nullptr : rewriteStmt(s->children.front());
       return withChildren(rewriteParts(withChildren(s, {})), {before});
     }
     bool defines =
-        s->kind == Kind::Pick || (s->kind == Kind::Assign && rootOf(*s->target)->storage == Storage::Scratch);
-    if (ExprRef value = defines ? expression(s->value()) : nullptr; value && value->type == DataType())
-      narrow(s->target, storedType(*value));
+        s->kind == Kind::Pick || (s->kind == Kind::Assign && rootVariableOf(*s->target)->storage == Storage::Scratch);
+    if (ExprRef value = defines ? rewriteExpr(s->value()) : nullptr; value && value->type == DataType())
+      narrowIntVariable(s->target, storedType(*value));
     return rewriteParts(s);
   }
 
   /// The substitution to apply: arguments for the parameters of the calls being lowered, and range-typed replacements
   /// for generated `int` variables.
-  Bindings values;
+  Bindings substitution;
 
 private:
-  void narrow(const ExprRef &place, DataType type) {
+  void narrowIntVariable(const ExprRef &place, DataType type) {
     const Variable &old = *place->variable;
     if (old.type == DataType() && type != DataType())
-      values[&old] = use(newVariable(old.name, type, old.storage, old.range));
+      substitution[&old] = variableExpr(newVariable(old.name, type, old.storage, old.range));
   }
 
-  bool mayStandFor(const Variable &parameter, const Expr &argument, const Stmt &body) const {
-    if (parameter.storage == Storage::Prefix)
+  bool canSubstituteArgument(const Variable &parameter, const Expr &argument, const Stmt &body) const {
+    if (parameter.storage == Storage::SubstitutedParameter)
       return true;
     if (!parameter.type.isScalar() || parameter.isAssigned || argument.mayFail ||
-        !staysWithin(argument, parameter.type))
+        !isKnownToFit(argument, parameter.type))
       return false;
-    return argument.constant || !mentions(argument, [&](const Variable &variable) {
-             // The argument must keep its value throughout the call. Between steps, a temporary loses its value, and an operation
-             // may change the component's variables. Even within a step, a communication partner may write shared variables.
+    return argument.constant || !mentionsVariable(argument, [&](const Variable &variable) {
+             // The argument must keep its value throughout the call. Between steps, a temporary loses its value, and an
+             // operation may change the component's variables. Even within a step, a communication partner may write
+             // shared variables.
              if (!isWithinStep &&
                  (variable.storage == Storage::Temporary || (offersOperations && variable.storage == Storage::Own)))
                return true;
              return contains(body, [&](const Stmt &s) {
-               return (s.target && rootOf(*s.target) == &variable) ||
+               return (s.target && rootVariableOf(*s.target) == &variable) ||
                       (variable.storage == Storage::Shared && (s.isSynchronization() || s.usesQueue()));
              });
            });
@@ -139,36 +141,36 @@ private:
   StmtRef lower(Stmt call) {
     const Function &function = *call.function;
     for (ExprRef &argument : call.operands)
-      argument = expression(argument);
+      argument = rewriteExpr(argument);
     std::vector<StmtRef> stores;
     for (auto [parameter, argument] : zip(function.parameters, call.operands))
-      if (!mayStandFor(*parameter, *argument, call.child(0))) {
-        stores.push_back(assign(use(parameter, parameter->range), argument, argument->range));
+      if (!canSubstituteArgument(*parameter, *argument, call.child(0))) {
+        stores.push_back(assign(variableExpr(parameter, parameter->range), argument, argument->range));
       } else {
-        values[parameter.get()] = argument;
+        substitution[parameter.get()] = argument;
         if (argument->mayFail)
-          stores.push_back(simple(Kind::Evaluate, argument->range, nullptr, argument));
+          stores.push_back(simpleStmt(Kind::Evaluate, argument->range, nullptr, argument));
       }
-    StmtRef body = statement(call.children.front());
+    StmtRef body = rewriteStmt(call.children.front());
     for (const VariableRef &parameter : function.parameters)
-      values.erase(parameter.get());
-    if (function.result) {
+      substitution.erase(parameter.get());
+    if (function.resultType) {
       if (call.isInExpression)
-        narrow(call.target, returnedType(*body, *function.result));
-      call.target = call.target ? expression(call.target) : nullptr;
-      body = ReturnLowering(call, *function.result, isWithinStep).statement(body);
+        narrowIntVariable(call.target, returnedType(*body, *function.resultType));
+      call.target = call.target ? rewriteExpr(call.target) : nullptr;
+      body = ReturnLowering(call, *function.resultType, isWithinStep).rewriteStmt(body);
     }
     bool areConstant =
         stores.empty() && all_of(call.operands, [](const ExprRef &value) { return value->constant != nullptr; });
     StmtRef passing =
-        stores.empty() ? nullptr : compound(isWithinStep ? Kind::Block : Kind::Prelude, call.range, stores);
-    body = make(Stmt{.kind = Kind::Body,
+        stores.empty() ? nullptr : compoundStmt(isWithinStep ? Kind::Block : Kind::Prelude, call.range, stores);
+    body = make(Stmt{.kind = Kind::FunctionBody,
                      .range = function.range,
                      .children = {body},
                      .function = call.function,
-                     .onlyComputes = call.onlyComputes,
+                     .runsInPrelude = call.runsInPrelude,
                      .inheritsIdle = call.inheritsIdle});
-    return areConstant ? body : compound(Kind::Arguments, call.range, {passing, body});
+    return areConstant ? body : compoundStmt(Kind::PassArguments, call.range, {passing, body});
   }
 
   bool offersOperations;
@@ -182,8 +184,9 @@ bool passArguments(Unit &unit, const PassContext &) {
   Unit old = unit; // Keeps the old variables alive, since the lowering identifies them by address.
   CallLowering lowering(old);
   lowering.run(unit);
-  // Substitute again, because a Reset of an `int` variable may have been visited before the assignment that gave it a range.
-  substitute(unit, lowering.values);
+  // Substitute again, because a Reset of an `int` variable may have been visited before the assignment that gave it a
+  // range.
+  substitute(unit, lowering.substitution);
   return true;
 }
 

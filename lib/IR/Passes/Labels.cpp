@@ -1,7 +1,7 @@
 //===- Labels.cpp - Resolving names to labels -----------------------------===//
 //
-// A name with a variable index, such as `c[i]`, becomes one step with a branch for each value. A branch whose channel is
-// not declared fails. Unreachable code adds its labels to the alphabet here, and is then dropped.
+// A name with a variable index, such as `c[i]`, becomes one step with a branch for each value. A branch whose channel
+// is not declared fails. Unreachable code adds its labels to the alphabet here, and is then dropped.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,7 +18,7 @@ namespace tenon::ir {
 
 std::vector<LabelCase> labelCasesOf(const Name &name, LabelTable &labels, ExprRef *widest, const Ports *channels) {
   std::vector<LabelCase> cases;
-  ExprRef isDeclared = truth(true);
+  ExprRef isDeclared = boolLiteral(true);
   auto areFew = [&](const Interval &all) {
     return (all.high - all.low + 1) * std::max<int64_t>(std::ssize(cases), 1) <= MaxLabelCases;
   };
@@ -68,7 +68,7 @@ class LabelResolver final : public Rewriter {
 public:
   explicit LabelResolver(const PassContext &context) : context(context) {}
 
-  StmtRef statement(const StmtRef &s) override {
+  StmtRef rewriteStmt(const StmtRef &s) override {
     StmtRef result = rewriteParts(s);
     return s->kind == Kind::Unreached ? block({}) : s->name ? resolve(*result) : result;
   }
@@ -81,13 +81,13 @@ private:
     std::vector<StmtRef> branches;
     const Ports *channels = s.kind == Kind::Invoke ? nullptr : context.ports;
     for (const LabelCase &one : labelCasesOf(*s.name, *context.labels, &widest, channels)) {
-      StmtRef own = one.labels.empty() && one.condition ? atomic(s.range, {compound(Kind::Fail, s.range)})
-                    : s.kind == Kind::Action            ? action(s, one.labels)
-                    : s.kind == Kind::Invoke            ? call(s, one.labels)
-                                                        : communication(s, one.labels);
+      StmtRef own = one.labels.empty() && one.condition ? atomic(s.range, {compoundStmt(Kind::Fail, s.range)})
+                    : s.kind == Kind::Action            ? resolveAction(s, one.labels)
+                    : s.kind == Kind::Invoke            ? resolveOperationCall(s, one.labels)
+                                                        : resolveSendOrReceive(s, one.labels);
       if (!one.condition)
         return own;
-      branches.push_back(block(s.range, {simple(Kind::Branch, {}, nullptr, one.condition), own}));
+      branches.push_back(block(s.range, {simpleStmt(Kind::BranchCondition, {}, nullptr, one.condition), own}));
     }
     if (widest)
       context.diagnostics
@@ -95,28 +95,29 @@ private:
                  "this index has too many values: a name can stand for " + Twine(MaxLabelCases) + " alternatives")
           .note("give its variables a range, such as `0..3`; that of a counter includes the value that ends its loop");
     hasFailed |= widest != nullptr;
-    return atomic(s.range, {compound(Kind::Select, s.range, std::move(branches))});
+    return atomic(s.range, {compoundStmt(Kind::Select, s.range, std::move(branches))});
   }
 
-  static StmtRef onChannel(Stmt s, uint32_t channel) {
+  static StmtRef withResolvedChannel(Stmt s, uint32_t channel) {
     s.name = nullptr;
     s.channel = channel;
     return make(std::move(s));
   }
 
-  StmtRef action(const Stmt &s, std::vector<LabelId> labels) {
+  StmtRef resolveAction(const Stmt &s, std::vector<LabelId> labels) {
     auto fails = [&](LabelId label) {
       return !s.name->signature && context.ports->clearsUndeclaredBuffer(label, *s.name);
     };
     if (std::erase_if(labels, fails) == 0)
-      return plainAction(s, labels);
-    StmtRef failure = atomic(s.range, {compound(Kind::Fail, s.range)});
-    return labels.empty() ? failure
-                          : atomic(s.range, {compound(Kind::Select, s.range, {plainAction(s, labels), failure})});
+      return registerAction(s, labels);
+    StmtRef failure = atomic(s.range, {compoundStmt(Kind::Fail, s.range)});
+    return labels.empty()
+               ? failure
+               : atomic(s.range, {compoundStmt(Kind::Select, s.range, {registerAction(s, labels), failure})});
   }
 
-  StmtRef plainAction(const Stmt &s, ArrayRef<LabelId> labels) {
-    hasFailed |= !all_of(labels, [&](LabelId label) { return context.ports->action(label, *s.name); });
+  StmtRef registerAction(const Stmt &s, ArrayRef<LabelId> labels) {
+    hasFailed |= !all_of(labels, [&](LabelId label) { return context.ports->registerAction(label, *s.name); });
     return make(Stmt{.kind = Kind::Action,
                      .range = s.range,
                      .operands = s.operands,
@@ -124,27 +125,30 @@ private:
                      .signature = s.name->signature});
   }
 
-  StmtRef call(const Stmt &s, ArrayRef<LabelId> labels) {
+  StmtRef resolveOperationCall(const Stmt &s, ArrayRef<LabelId> labels) {
     std::vector<StmtRef> alternatives;
     for (LabelId label : labels) {
-      std::optional<uint32_t> channel = context.ports->operation(label, *s.name);
+      std::optional<uint32_t> channel = context.ports->resolveOperation(label, *s.name);
       hasFailed |= !channel;
       Stmt own = s;
       own.signature = s.name->signature;
-      alternatives.push_back(onChannel(std::move(own), channel.value_or(0)));
+      alternatives.push_back(withResolvedChannel(std::move(own), channel.value_or(0)));
     }
-    return atomic(s.range,
-                  {alternatives.size() == 1 ? alternatives.front() : compound(Kind::Select, s.range, alternatives)});
+    return atomic(
+        s.range, {alternatives.size() == 1 ? alternatives.front() : compoundStmt(Kind::Select, s.range, alternatives)});
   }
 
-  StmtRef communication(Stmt s, ArrayRef<LabelId> labels) {
-    std::optional<Ports::Channel> channel = labels.empty() ? std::nullopt : context.ports->channel(labels.front(), s);
+  StmtRef resolveSendOrReceive(Stmt s, ArrayRef<LabelId> labels) {
+    std::optional<Ports::Channel> channel =
+        labels.empty() ? std::nullopt : context.ports->resolveChannel(labels.front(), s);
     if (!channel)
-      return atomic(s.range, {compound(Kind::Fail, s.range)});
+      return atomic(s.range, {compoundStmt(Kind::Fail, s.range)});
     // The channels of one name, such as `c[i]`, can have different types, so check the type for this channel. Sema has
-    // checked a receive's target only against the first channel, and has given a sent value a type that covers all of them.
+    // checked a receive's target only against the first channel, and has given a sent value a type that covers all of
+    // them.
     const ExprRef &own = s.target ? s.target : s.value();
-    ExprRef passed = s.target ? converted(temporary({}, channel->type, {}), own->type) : converted(own, channel->type);
+    ExprRef passed =
+        s.target ? converted(newTemporaryExpr({}, channel->type, {}), own->type) : converted(own, channel->type);
     if (s.target && own->type != channel->type.valueType() && !(own->type.isScalar() && channel->type.isScalar()))
       passed = nullptr;
     if (!passed)
@@ -154,7 +158,7 @@ private:
     else if (!s.target)
       s.operands = {passed};
     hasFailed |= !passed;
-    return onChannel(std::move(s), channel->number);
+    return withResolvedChannel(std::move(s), channel->number);
   }
 
   const PassContext &context;

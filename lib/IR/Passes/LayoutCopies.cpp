@@ -16,16 +16,16 @@ using namespace llvm;
 namespace tenon::ir {
 
 static ExprRef scaled(const ExprRef &count, uint32_t factor) {
-  return factor == 1 ? count : folded(binary(Op::Multiply, number(factor), count));
+  return factor == 1 ? count : foldIfConstant(binary(Op::Multiply, number(factor), count));
 }
 
 static ExprRef sumOf(const ExprRef &a, const ExprRef &b) {
-  return a->isConstantBool(false) ? b : b->isConstantBool(false) ? a : folded(binary(Op::Add, a, b));
+  return a->isConstantBool(false) ? b : b->isConstantBool(false) ? a : foldIfConstant(binary(Op::Add, a, b));
 }
 
 static ExprRef copyOf(const ExprRef &whole, const ExprRef &at, const ExprRef &count, const ExprRef &source,
                       const ExprRef &shift) {
-  return withoutFailure(make({Op::Copy, whole->type, {whole, at, count, source, shift}}));
+  return markCannotFail(make({Op::Copy, whole->type, {whole, at, count, source, shift}}));
 }
 
 std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
@@ -38,15 +38,15 @@ std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
 /// Returns the subexpression of `e`, and its column, that supplies the given column of `e`. Looks through Member,
 /// Aggregate, AfterEvaluating and CannotFail nodes, and drops their error checks.
 std::pair<ExprRef, uint32_t> ValueLayout::columnSourceOf(ExprRef e, uint32_t column) {
-  while (!e->constant && !rootOf(*e)) {
+  while (!e->constant && !rootVariableOf(*e)) {
     if (e->op == Op::Member) {
-      column += e->operand(0).type.columnOf(e->field);
+      column += e->operand(0).type.firstColumnOfField(e->field);
       e = ExprRef(e->operands.front());
     } else if (e->op == Op::Aggregate && e->type.hasFields()) {
       auto [field, inner] = fieldWithColumn(e->type, column);
       e = ExprRef(e->operands[field]);
       column = inner;
-    } else if (e->op == Op::Then || e->op == Op::Sure) {
+    } else if (e->op == Op::AfterEvaluating || e->op == Op::CannotFail) {
       e = ExprRef(e->operands.back());
     } else {
       break;
@@ -63,7 +63,7 @@ ExprRef ValueLayout::usedLengthOf(const ExprRef &e, uint32_t column) {
     return usedLengthOf(memberOf(e, field), inner);
   if (field == 0)
     return nullptr;
-  ExprRef length = withoutFailure(scalar(binary(Op::Lesser, memberOf(e, 0), number(e->type.size()))));
+  ExprRef length = markCannotFail(layOutScalar(binary(Op::MinOfTwo, memberOf(e, 0), number(e->type.size()))));
   return scaled(length, e->type.element().columns()[inner].length());
 }
 
@@ -71,53 +71,56 @@ ValueLayout::ArraySlice ValueLayout::arraySliceOf(const ExprRef &given, uint32_t
   auto [e, column] = columnSourceOf(given, givenColumn);
   uint32_t length = e->type.columns()[column].length();
   if (std::optional<Place> place = e->constant ? std::nullopt : placeOf(e))
-    return {use(place->columns[column], e->range),
-            place->index ? withoutFailure(scaled(place->index, length)) : number(0)};
+    return {variableExpr(place->columns[column], e->range),
+            place->index ? markCannotFail(scaled(place->index, length)) : number(0)};
   if (e->op == Op::Fill && e->type.size() == 1 && length > 1)
     return arraySliceOf(e->operands.front(), column);
   if (e->op != Op::Element || e->constant)
     return {columnOf(e, column), number(0)};
   ArraySlice all = arraySliceOf(e->operands.front(), column);
-  return {all.whole, sumOf(all.first, withoutFailure(scaled(scalar(e->operands.back()), length)))};
+  return {all.array, sumOf(all.offset, markCannotFail(scaled(layOutScalar(e->operands.back()), length)))};
 }
 
 /// Applies a Copy to one column of its destination, which lies in the array `whole` from position `first` on.
-ExprRef ValueLayout::withCopy(const ExprRef &whole, const ExprRef &first, const Expr &copy, uint32_t column) {
+ExprRef ValueLayout::applyCopyToColumn(const ExprRef &whole, const ExprRef &first, const Expr &copy, uint32_t column) {
   uint32_t width = copy.type.element().columns()[column].length();
-  auto operand = [&](size_t number) { return scaled(scalar(copy.operands[number]), width); };
+  auto operand = [&](size_t number) { return scaled(layOutScalar(copy.operands[number]), width); };
   ArraySlice source = arraySliceOf(copy.operands[3], column);
   ExprRef count = operand(2);
-  // When a single item is overwritten and the items contain long lists, copy only the slots that the old or the new list uses.
+  // When a single item is overwritten and the items contain long lists, copy only the slots that the old or the new
+  // list uses.
   const Expr &items = copy.operand(3);
-  bool isOneItem = copy.operand(2).constant && copy.operand(2).number() == 1 && items.type.size() == 1;
-  if (isOneItem && holdsLongSequence(copy.type.element())) {
+  bool isOneItem = copy.operand(2).constant && copy.operand(2).constantInteger() == 1 && items.type.size() == 1;
+  if (isOneItem && containsLongSequence(copy.type.element())) {
     ExprRef item =
-        items.op == Op::Fill ? items.operands.front() : withoutFailure(elementOf(copy.operands[3], number(0)));
+        items.op == Op::Fill ? items.operands.front() : markCannotFail(elementOf(copy.operands[3], number(0)));
     if (ExprRef now = usedLengthOf(item, column)) {
-      ExprRef before = usedLengthOf(withoutFailure(elementOf(copy.operands[0], copy.operands[1])), column);
+      ExprRef before = usedLengthOf(markCannotFail(elementOf(copy.operands[0], copy.operands[1])), column);
       count = conditionalOf(binary(Op::Less, before, now), now, before);
     }
   }
-  return copyOf(whole, sumOf(first, operand(1)), count, source.whole,
-                sumOf(folded(binary(Op::Subtract, source.first, first)), operand(4)));
+  return copyOf(whole, sumOf(first, operand(1)), count, source.array,
+                sumOf(foldIfConstant(binary(Op::Subtract, source.offset, first)), operand(4)));
 }
 
-ExprRef ValueLayout::withOverwrite(const ExprRef &whole, const ExprRef &first, const ExprRef &count,
-                                   const ExprRef &given, uint32_t givenColumn) {
+ExprRef ValueLayout::withRangeOverwritten(const ExprRef &whole, const ExprRef &first, const ExprRef &count,
+                                          const ExprRef &given, uint32_t givenColumn) {
   auto [e, column] = columnSourceOf(given, givenColumn);
-  auto with = [&, column = column](const ExprRef &part) { return withOverwrite(whole, first, count, part, column); };
+  auto with = [&, column = column](const ExprRef &part) {
+    return withRangeOverwritten(whole, first, count, part, column);
+  };
   if (e->op == Op::Conditional && !e->constant)
-    return conditionalOf(scalar(e->operands[0]), with(e->operands[1]), with(e->operands[2]));
+    return conditionalOf(layOutScalar(e->operands[0]), with(e->operands[1]), with(e->operands[2]));
   if (e->op == Op::Copy && !e->constant)
-    return withCopy(with(e->operands[0]), first, *e, column);
+    return applyCopyToColumn(with(e->operands[0]), first, *e, column);
   ArraySlice source = arraySliceOf(e, column);
-  return copyOf(whole, first, count, source.whole, folded(binary(Op::Subtract, source.first, first)));
+  return copyOf(whole, first, count, source.array, foldIfConstant(binary(Op::Subtract, source.offset, first)));
 }
 
 ExprRef ValueLayout::usedPartOf(const ExprRef &e, uint32_t column) {
   ArraySlice source = arraySliceOf(e, column);
-  return copyOf(leastOf(e->type.columns()[column].type), number(0), usedLengthOf(e, column), source.whole,
-                source.first);
+  return copyOf(literalNearestZero(e->type.columns()[column].type), number(0), usedLengthOf(e, column), source.array,
+                source.offset);
 }
 
 } // namespace tenon::ir

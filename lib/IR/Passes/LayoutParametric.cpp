@@ -15,19 +15,20 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-static ExprRef onlyWithin(const ExprRef &value, DataType range, StringRef why) {
-  return after(conditionalOf(isWithin(value, range), truth(true), failure(DataType::boolean(), why)), value);
+static ExprRef withRangeCheck(const ExprRef &value, DataType range, StringRef why) {
+  return afterEvaluating(
+      conditionalOf(isWithin(value, range), boolLiteral(true), failingExpr(DataType::boolean(), why)), value);
 }
 
 ExprRef ValueLayout::parametricIndex(DataType whole, const ExprRef &row, const ExprRef &index) {
-  ExprRef tested = onlyWithin(index, row ? DataType::positions(whole.size()) : parametricPositionsOf(whole),
-                              "an index is outside of its array");
+  ExprRef tested = withRangeCheck(index, row ? DataType::zeroBasedRange(whole.size()) : parametricPositionsOf(whole),
+                                  "an index is outside of its array");
   return row ? flatPosition(DynamicAPInt(whole.size()), row, tested) : tested;
 }
 
 ValueLayout::Domain ValueLayout::parametricDomain(const ExprRef &set, StringRef name, Storage storage) {
   DataType range = set->type.element();
-  ExprRef member = newIndex(name, DataType(), storage), index = scalar(member);
+  ExprRef member = newIndex(name, DataType(), storage), index = layOutScalar(member);
   ExprRef counts = elementAt(set, 0, plusConstant(index, -int64_t(range.low())));
   return {make({Op::Span, {}, {withFailuresOf(set, number(range.low())), lastValueOf(range), counts}}), index, member};
 }
@@ -41,13 +42,13 @@ ExprRef ValueLayout::parametricScalar(const Expr &e) {
   };
   if (e.op == Op::Size)
     return over(Op::Sum, a, number(1));
-  ExprRef hasMore = over(Op::Exists, binary(Op::Difference, a, b), truth(true));
-  ExprRef lacksSome = over(Op::Exists, binary(Op::Difference, b, a), truth(true));
+  ExprRef hasMore = over(Op::Exists, binary(Op::Difference, a, b), boolLiteral(true));
+  ExprRef lacksSome = over(Op::Exists, binary(Op::Difference, b, a), boolLiteral(true));
   if (e.op == Op::Equal || e.op == Op::NotEqual)
     return e.op == Op::Equal ? negation(eitherOf(hasMore, lacksSome)) : eitherOf(hasMore, lacksSome);
   if (e.op >= Op::Greater)
     std::swap(hasMore, lacksSome);
-  return bothOf(negation(hasMore), e.op == Op::Less || e.op == Op::Greater ? lacksSome : truth(true));
+  return bothOf(negation(hasMore), e.op == Op::Less || e.op == Op::Greater ? lacksSome : boolLiteral(true));
 }
 
 ExprRef ValueLayout::parametricColumn(const ExprRef &e, uint32_t column) {
@@ -60,7 +61,7 @@ ExprRef ValueLayout::parametricColumn(const ExprRef &e, uint32_t column) {
     element = elementAt(substitute(e->operands[1], {{e->variable.get(), at}}), column, number(0));
   else
     element = elementAt(e, column, at);
-  ExprRef span = make({Op::Span, {}, {number(0), lastValueOf(parametricPositionsOf(e->type)), truth(true)}});
+  ExprRef span = make({Op::Span, {}, {number(0), lastValueOf(parametricPositionsOf(e->type)), boolLiteral(true)}});
   return make({Op::Tabulate, e->type.columns()[column].type, {span, element}, e->range, at->variable});
 }
 
@@ -74,17 +75,17 @@ StmtRef ValueLayout::parametricStore(SMRange range, const ExprRef &target, const
   }
   ExprRef &first = values.operands.front();
   if (value->op == Op::Fill)
-    for (auto [part, type] : zip(scalarsOf(value->operands[0]), storedType(*target).element().scalars()))
-      first = after(onlyWithin(part, type, "a value is outside of its range"), first);
+    for (auto [part, type] : zip(scalarsOf(value->operands[0]), storedType(*target).element().scalarTypes()))
+      first = afterEvaluating(withRangeCheck(part, type, "a value is outside of its range"), first);
   if (value->op != Op::Tabulate)
     first = withFailuresOf(value, first);
-  return simple(Kind::Store, range, make(std::move(places)), make(std::move(values)));
+  return simpleStmt(Kind::Store, range, make(std::move(places)), make(std::move(values)));
 }
 
 StmtRef ValueLayout::parametricRemoval(const Stmt &s) {
-  auto [fits, position] = positionOf(s.value(), s.target->type.element());
+  auto [fits, position] = fitAndPositionOf(s.value(), s.target->type.element());
   return ifElse(s.range, withFailuresOf(s.value(), fits),
-                assign(elementAt(s.target, 0, position), truth(false), s.range), block(s.range));
+                assign(elementAt(s.target, 0, position), boolLiteral(false), s.range), block(s.range));
 }
 
 } // namespace tenon::ir

@@ -9,6 +9,7 @@
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/ParametricValues.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -16,25 +17,27 @@ namespace tenon::ir {
 
 /// Returns a binary decision tree that selects `at(index)` among `count` alternatives from `first` on. An index out of
 /// range selects an arbitrary one.
-static ExprRef pickAmong(const ExprRef &index, uint32_t first, uint32_t count, function_ref<ExprRef(uint32_t)> at) {
+static ExprRef selectByDecisionTree(const ExprRef &index, uint32_t first, uint32_t count,
+                                    function_ref<ExprRef(uint32_t)> at) {
   if (count == 1)
     return at(first);
   ExprRef isLow = binary(Op::Less, index, number(first + count / 2));
-  ExprRef low = isLow->isConstantBool(false) ? nullptr : pickAmong(index, first, count / 2, at);
-  ExprRef high = isLow->isConstantBool(true) ? nullptr : pickAmong(index, first + count / 2, count - count / 2, at);
+  ExprRef low = isLow->isConstantBool(false) ? nullptr : selectByDecisionTree(index, first, count / 2, at);
+  ExprRef high =
+      isLow->isConstantBool(true) ? nullptr : selectByDecisionTree(index, first + count / 2, count - count / 2, at);
   return low && high && low->constant && high->constant && *low->constant == *high->constant
              ? low
              : conditionalOf(isLow, low, high);
 }
 
-static ExprRef providedThat(const ExprRef &condition, const ExprRef &value, StringRef why = {}) {
-  return after(conditionalOf(condition, truth(true), failure(DataType::boolean(), why)), value);
+static ExprRef withPrecondition(const ExprRef &condition, const ExprRef &value, StringRef why = {}) {
+  return afterEvaluating(conditionalOf(condition, boolLiteral(true), failingExpr(DataType::boolean(), why)), value);
 }
 
 ExprRef ValueLayout::newIndex(StringRef name, DataType type, Storage storage) {
   std::shared_ptr<Variable> index = newVariable(name, type, storage);
-  index->number = indices++;
-  return use(index);
+  index->firstColumnId = nextIndexId++;
+  return variableExpr(index);
 }
 
 //===----------------------------------------------------------------------===//
@@ -43,66 +46,67 @@ ExprRef ValueLayout::newIndex(StringRef name, DataType type, Storage storage) {
 
 std::optional<ValueLayout::Place> ValueLayout::placeOf(const ExprRef &e) {
   if (e->op == Op::Variable)
-    return Place{table.of(e->variable), nullptr};
-  std::optional<Place> place = rootOf(*e) ? placeOf(e->operands.front()) : std::nullopt;
+    return Place{columnTable.columnVariablesOf(e->variable), nullptr};
+  std::optional<Place> place = rootVariableOf(*e) ? placeOf(e->operands.front()) : std::nullopt;
   if (!place)
     return std::nullopt;
   DataType whole = e->operand(0).type;
   if (e->op == Op::Member)
-    return Place{place->columns.drop_front(whole.columnOf(e->field)), place->index};
-  ExprRef index = scalar(e->operands.back());
-  if (isParametricContainer(rootOf(*e)->type))
+    return Place{place->columns.drop_front(whole.firstColumnOfField(e->field)), place->index};
+  ExprRef index = layOutScalar(e->operands.back());
+  if (isParametricContainer(rootVariableOf(*e)->type))
     return Place{place->columns, parametricIndex(whole, place->index, index)};
   // Map an out-of-bounds inner index to -1, so that the flattened index fails instead of reaching another row.
   if (place->index)
-    index = conditionalOf(isWithin(index, DataType::positions(whole.size())),
+    index = conditionalOf(isWithin(index, DataType::zeroBasedRange(whole.size())),
                           flatPosition(DynamicAPInt(whole.size()), place->index, index), number(-1));
   return Place{place->columns, index};
 }
 
 /// Converts a position within a column to the position of that scalar within the whole value.
-static uint64_t scalarInColumn(DataType type, uint32_t column, uint32_t position) {
+static uint64_t scalarOffsetInValue(DataType type, uint32_t column, uint32_t position) {
   if (type.columns().size() == 1)
     return position;
   if (type.hasFields()) {
     auto [field, inner] = fieldWithColumn(type, column);
-    return type.offsetOf(field) + scalarInColumn(type.part(field), inner, position);
+    return type.offsetOf(field) + scalarOffsetInValue(type.part(field), inner, position);
   }
   uint32_t length = type.part(0).columns()[column].length();
-  return type.offsetOf(position / length) + scalarInColumn(type.part(0), column, position % length);
+  return type.offsetOf(position / length) + scalarOffsetInValue(type.part(0), column, position % length);
 }
 
-ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &position) {
+ExprRef ValueLayout::elementOfConstant(const Expr &e, uint32_t column, const ExprRef &position) {
   const Column &shape = e.type.columns()[column];
   auto at = [&](uint32_t i) {
-    return literal(shape.type.innermost(), {(*e.constant)[scalarInColumn(e.type, column, i)]}, e.range);
+    return literal(shape.type.innermostElement(), {(*e.constant)[scalarOffsetInValue(e.type, column, i)]}, e.range);
   };
   if (position->constant)
-    return at(int64_t(std::clamp(position->number(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
+    return at(int64_t(std::clamp(position->constantInteger(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
   if (!e.type.isSet()) {
     // Give a run of equal elements at the end, such as the unused slots of a list, a single leaf of the decision tree.
-    auto scalarAt = [&](uint32_t i) -> const Rational & { return (*e.constant)[scalarInColumn(e.type, column, i)]; };
+    auto scalarAt = [&](uint32_t i) -> const Rational & {
+      return (*e.constant)[scalarOffsetInValue(e.type, column, i)];
+    };
     uint32_t count = isAllZero(e.constant) ? 1 : shape.length();
     while (count > 1 && scalarAt(count - 2) == scalarAt(count - 1))
       --count;
-    return pickAmong(position, 0, count, at);
+    return selectByDecisionTree(position, 0, count, at);
   }
-  std::vector<ExprRef> members{truth(false)};
-  constexpr int64_t LongRun = 4;
+  std::vector<ExprRef> members{boolLiteral(false)};
   ArrayRef<Rational> flags = *e.constant;
   for (int64_t i = 0; i < std::ssize(flags); ++i) {
     int64_t run = std::ssize(flags.drop_front(i).take_while([](const Rational &flag) { return flag.numerator != 0; }));
-    if (run >= LongRun) {
+    if (run >= tuning::MinSetRunForRangeTest) {
       members.push_back(isWithin(position, DataType::range(DynamicAPInt(i), DynamicAPInt(i + run - 1))));
       i += run;
     } else if (run > 0) {
       members.push_back(binary(Op::Equal, position, number(i)));
     }
   }
-  return joinAll(members, eitherOf);
+  return joinAsBalancedTree(members, eitherOf);
 }
 
-ExprRef ValueLayout::aggregateAt(const Expr &e, uint32_t column, const ExprRef &position) {
+ExprRef ValueLayout::elementOfAggregate(const Expr &e, uint32_t column, const ExprRef &position) {
   if (e.type.hasFields()) {
     uint32_t field = 0;
     for (; column >= e.type.part(field).columns().size(); ++field)
@@ -111,66 +115,67 @@ ExprRef ValueLayout::aggregateAt(const Expr &e, uint32_t column, const ExprRef &
   }
   DynamicAPInt length(e.type.part(0).columns()[column].length());
   ExprRef inner = digitOf(position, DynamicAPInt(1), length);
-  return pickAmong(digitOf(position, length, DynamicAPInt(e.type.size())), 0, e.operands.size(),
-                   [&](uint32_t part) { return elementAt(e.operands[part], column, inner); });
+  return selectByDecisionTree(digitOf(position, length, DynamicAPInt(e.type.size())), 0, e.operands.size(),
+                              [&](uint32_t part) { return elementAt(e.operands[part], column, inner); });
 }
 
-ExprRef ValueLayout::flagAt(const Expr &set, const ExprRef &position) {
+ExprRef ValueLayout::setMembershipAt(const Expr &set, const ExprRef &position) {
   std::vector<ExprRef> flags;
   for (const ExprRef &operand : set.operands)
-    flags.push_back(set.op == Op::SetOf
-                        ? folded(binary(Op::Equal, position, positionOf(operand, set.type.element()).second))
-                        : elementAt(operand, 0, position));
+    flags.push_back(set.op == Op::SetOf ? foldIfConstant(binary(Op::Equal, position,
+                                                                fitAndPositionOf(operand, set.type.element()).second))
+                                        : elementAt(operand, 0, position));
   if (set.op == Op::SetOf || set.op == Op::Union)
-    return joinAll(flags, eitherOf);
+    return joinAsBalancedTree(flags, eitherOf);
   return bothOf(flags[0], set.op == Op::Intersection ? flags[1] : negation(flags[1]));
 }
 
-/// Returns the filter c if `body` is that of a comprehension `set [x:s if c] (x)`. Returns null if it yields anything but x.
-static ExprRef filterOfMembers(const Expr &body, const Variable &index) {
-  if (body.op == Op::Conditional && body.operand(2).constant && *body.operand(2).constant == body.type.leastValue()) {
-    ExprRef inner = filterOfMembers(body.operand(1), index);
+/// Returns the filter c if `body` is that of a comprehension `set [x:s if c] (x)`. Returns null if it yields anything
+/// but x.
+static ExprRef comprehensionFilterOf(const Expr &body, const Variable &index) {
+  if (body.op == Op::Conditional && body.operand(2).constant &&
+      *body.operand(2).constant == body.type.valueNearestZero()) {
+    ExprRef inner = comprehensionFilterOf(body.operand(1), index);
     return inner ? bothOf(body.operands[0], inner) : nullptr;
   }
   bool isIndex = body.op == Op::SetOf && body.operands.size() == 1 && body.operand(0).op == Op::Variable &&
                  body.operand(0).variable.get() == &index;
-  return isIndex ? truth(true) : nullptr;
+  return isIndex ? boolLiteral(true) : nullptr;
 }
 
-ExprRef ValueLayout::comprehensionFlagAt(const Expr &set, const ExprRef &position) {
+ExprRef ValueLayout::comprehensionMembershipAt(const Expr &set, const ExprRef &position) {
   const ExprRef &whole = set.operands[0];
-  if (ExprRef filter = isParametricContainer(set.type) ? filterOfMembers(set.operand(1), *set.variable) : nullptr;
+  if (ExprRef filter = isParametricContainer(set.type) ? comprehensionFilterOf(set.operand(1), *set.variable) : nullptr;
       filter && filter->isConstantBool(true) && whole->op == Op::Span)
     return isInDomain(plusConstant(position, int64_t(set.type.element().low())),
-                      domainOf(whole, {}, Storage::Bound).span);
+                      layOutDomain(whole, {}, Storage::Bound).span);
   if (ExprRef filter =
-          memberType(*whole) == set.type.element() ? filterOfMembers(set.operand(1), *set.variable) : nullptr) {
+          memberType(*whole) == set.type.element() ? comprehensionFilterOf(set.operand(1), *set.variable) : nullptr) {
     ExprRef member = valueAtPosition(set.type.element(), position);
-    return bothOf(whole->type == set.type ? elementAt(whole, 0, position) : scalar(isInDomain(member, whole)),
-                  scalar(substitute(filter, {{set.variable.get(), member}})));
+    return bothOf(whole->type == set.type ? elementAt(whole, 0, position) : layOutScalar(isInDomain(member, whole)),
+                  layOutScalar(substitute(filter, {{set.variable.get(), member}})));
   }
   // For a constant position and a small domain, unroll the comprehension, since most of its terms then fold to false.
-  constexpr int64_t FewValues = 16;
   std::optional<DynamicAPInt> count = capacityOf(set.operand(0));
-  if (!position->constant || !count || *count > FewValues) {
-    auto [domain, body] = bodyOverSpan(set);
+  if (!position->constant || !count || *count > tuning::MaxUnrolledComprehensionValues) {
+    auto [domain, body] = domainAndBodyOf(set);
     return make(
         {Op::Exists, DataType::boolean(), {domain.span, elementAt(body, 0, position)}, {}, domain.index->variable});
   }
-  ExprRef any = truth(false);
-  forEachCandidate(set.operand(0), [&](const ExprRef &value) {
+  ExprRef any = boolLiteral(false);
+  forEachPossibleValue(set.operand(0), [&](const ExprRef &value) {
     ExprRef own = elementAt(substitute(set.operands[1], {{set.variable.get(), value}}), 0, position);
-    any = eitherOf(any, bothOf(own, scalar(isInDomain(value, set.operands[0]))));
+    any = eitherOf(any, bothOf(own, layOutScalar(isInDomain(value, set.operands[0]))));
     return true;
   });
   return any;
 }
 
 ExprRef ValueLayout::wrapInDo(const Expr &computation, const ExprRef &value) {
-  StmtRef body = bodies.lookup(computation.body.get()).second;
+  StmtRef body = doBodyCache.lookup(computation.body.get()).second;
   if (!body) {
-    body = statement(computation.body);
-    bodies[computation.body.get()] = {computation.body, body};
+    body = layOutStatement(computation.body);
+    doBodyCache[computation.body.get()] = {computation.body, body};
   }
   return make(Expr{.op = Op::Do, .type = value->type, .operands = {value}, .range = computation.range, .body = body});
 }
@@ -178,86 +183,87 @@ ExprRef ValueLayout::wrapInDo(const Expr &computation, const ExprRef &value) {
 ExprRef ValueLayout::elementAt(const ExprRef &e, uint32_t column, const ExprRef &position) {
   DynamicAPInt length(e->type.columns()[column].length());
   if (e->constant)
-    return constantAt(*e, column, position);
+    return elementOfConstant(*e, column, position);
   if (std::optional<Place> place = placeOf(e)) {
-    ExprRef whole = use(place->columns[column], e->range);
+    ExprRef whole = variableExpr(place->columns[column], e->range);
     return whole->type.isArray()
                ? elementOf(whole, place->index ? flatPosition(length, place->index, position) : position)
                : whole;
   }
   if (e->op == Op::Member)
-    return elementAt(e->operands[0], e->operand(0).type.columnOf(e->field) + column, position);
+    return elementAt(e->operands[0], e->operand(0).type.firstColumnOfField(e->field) + column, position);
   if (e->op == Op::Element)
-    return elementAt(e->operands[0], column, flatPosition(length, scalar(e->operands[1]), position));
+    return elementAt(e->operands[0], column, flatPosition(length, layOutScalar(e->operands[1]), position));
   if (e->type.isScalar())
-    return scalar(e);
+    return layOutScalar(e);
   switch (e->op) {
   case Op::Aggregate:
   case Op::Fill:
-    return aggregateAt(*e, column, position);
+    return elementOfAggregate(*e, column, position);
   case Op::Conditional:
-    return conditionalOf(scalar(e->operands[0]), elementAt(e->operands[1], column, position),
+    return conditionalOf(layOutScalar(e->operands[0]), elementAt(e->operands[1], column, position),
                          elementAt(e->operands[2], column, position));
-  case Op::Then:
+  case Op::AfterEvaluating:
     return elementAt(e->operands[1], column, position);
-  case Op::Sure:
-    return withoutFailure(elementAt(e->operands[0], column, position));
-  case Op::Collect:
-    return comprehensionFlagAt(*e, position);
+  case Op::CannotFail:
+    return markCannotFail(elementAt(e->operands[0], column, position));
+  case Op::UnionOver:
+    return comprehensionMembershipAt(*e, position);
   case Op::Copy:
-    return withoutFailure(elementOf(columnOf(e, column), position));
+    return markCannotFail(elementOf(columnOf(e, column), position));
   case Op::Do:
     return e->type.columns()[column].type.isArray() ? elementOf(columnOf(e, column), position)
                                                     : wrapInDo(*e, elementAt(e->operands[0], column, position));
   case Op::Fail:
-    return leastOf(e->type.columns()[column].type.innermost());
+    return literalNearestZero(e->type.columns()[column].type.innermostElement());
   default:
-    return flagAt(*e, position);
+    return setMembershipAt(*e, position);
   }
 }
 
 ExprRef ValueLayout::columnOf(const ExprRef &e, uint32_t column) {
   if (!e->type.columns()[column].type.isArray())
     return elementAt(e, column, number(0));
-  if (auto known = wholeColumns.find({e.get(), column}); known != wholeColumns.end())
+  if (auto known = columnCache.find({e.get(), column}); known != columnCache.end())
     return known->second.second;
   ExprRef result = computeColumn(e, column);
-  wholeColumns[{e.get(), column}] = {e, result};
+  columnCache[{e.get(), column}] = {e, result};
   return result;
 }
 
 ExprRef ValueLayout::computeColumn(const ExprRef &e, uint32_t column) {
   DataType type = e->type.columns()[column].type;
   if (std::optional<Place> place = placeOf(e); place && !place->index)
-    return use(place->columns[column], e->range);
+    return variableExpr(place->columns[column], e->range);
   if (e->constant && isAllZero(e->constant))
     return make(Expr{.type = type, .range = e->range, .constant = zeros(type.size())});
   if (e->constant) {
     std::vector<Rational> elements;
     elements.reserve(type.size());
     for (uint32_t position = 0; position < type.size(); ++position)
-      elements.push_back((*e->constant)[scalarInColumn(e->type, column, position)]);
+      elements.push_back((*e->constant)[scalarOffsetInValue(e->type, column, position)]);
     return literal(type, std::move(elements), e->range);
   }
   if (auto [holder, inner] = columnSourceOf(e, column); holder != e)
-    return withoutFailure(columnOf(holder, inner));
+    return markCannotFail(columnOf(holder, inner));
   if (e->op == Op::Do)
     return wrapInDo(*e, columnOf(e->operands[0], column));
   if (e->op == Op::Copy)
-    return withCopy(columnOf(e->operands[0], column), number(0), *e, column);
+    return applyCopyToColumn(columnOf(e->operands[0], column), number(0), *e, column);
   if (e->op == Op::Conditional)
     return withSourceRange(
-        conditionalOf(scalar(e->operands[0]), columnOf(e->operands[1], column), columnOf(e->operands[2], column)),
+        conditionalOf(layOutScalar(e->operands[0]), columnOf(e->operands[1], column), columnOf(e->operands[2], column)),
         e->range);
   if (e->op == Op::Fill && type.size() == e->type.size())
     return make({Op::Fill, type, {elementAt(e, column, number(0))}, e->range});
   // If the column holds the items of a list or sorted set, copy only those in use.
   if (ExprRef owner = e->op == Op::Member ? e->operands.front() : e;
-      owner->type.mayHaveUnusedSlots() && (rootOf(*e) || e->op == Op::Element))
-    if (uint32_t own = e->op == Op::Member ? owner->type.columnOf(e->field) + column : column; usedLengthOf(owner, own))
+      owner->type.mayHaveUnusedSlots() && (rootVariableOf(*e) || e->op == Op::Element))
+    if (uint32_t own = e->op == Op::Member ? owner->type.firstColumnOfField(e->field) + column : column;
+        usedLengthOf(owner, own))
       return usedPartOf(owner, own);
-  if (type.size() > ShortColumn)
-    return overPositions(Op::Tabulate, type.size(), [&](const ExprRef &at) { return elementAt(e, column, at); });
+  if (type.size() > tuning::MaxElementwiseColumnLength)
+    return binderOverRange(Op::Tabulate, type.size(), [&](const ExprRef &at) { return elementAt(e, column, at); });
   std::vector<ExprRef> elements;
   for (uint32_t i = 0; i < type.size(); ++i)
     elements.push_back(elementAt(e, column, number(i)));
@@ -276,27 +282,31 @@ ExprRef ValueLayout::withFailuresOf(const ExprRef &e, const ExprRef &value) {
   if (!e->mayFail)
     return value;
   bool isPart = e->op == Op::Element || e->op == Op::Member;
-  if (rootOf(*e) || e->op == Op::Do || (e->type.isScalar() && !isPart && e->op != Op::Span))
-    return after(elementAt(e, 0, number(0)), value);
+  if (rootVariableOf(*e) || e->op == Op::Do || (e->type.isScalar() && !isPart && e->op != Op::Span))
+    return afterEvaluating(elementAt(e, 0, number(0)), value);
   if (e->op == Op::Conditional)
-    return after(conditionalOf(scalar(e->operands[0]), withFailuresOf(e->operands[1], truth(true)),
-                               withFailuresOf(e->operands[2], truth(true))),
-                 value);
-  std::vector<ExprRef> checks{e->op == Op::Fail ? failure(DataType::boolean(), e->text) : truth(true)};
+    return afterEvaluating(conditionalOf(layOutScalar(e->operands[0]),
+                                         withFailuresOf(e->operands[1], boolLiteral(true)),
+                                         withFailuresOf(e->operands[2], boolLiteral(true))),
+                           value);
+  std::vector<ExprRef> checks{e->op == Op::Fail ? failingExpr(DataType::boolean(), e->failureMessage)
+                                                : boolLiteral(true)};
   for (const ExprRef &operand : e->operands) {
-    ExprRef fits = e->op == Op::SetOf ? positionOf(operand, e->type.element()).first : truth(true);
-    checks.push_back(withFailuresOf(operand, providedThat(fits, truth(true), "a value does not fit into its set")));
+    ExprRef fits = e->op == Op::SetOf ? fitAndPositionOf(operand, e->type.element()).first : boolLiteral(true);
+    checks.push_back(
+        withFailuresOf(operand, withPrecondition(fits, boolLiteral(true), "a value does not fit into its set")));
   }
   if (e->op == Op::Element)
     checks.push_back(
-        providedThat(isWithin(scalar(e->operands[1]), DataType::positions(e->operand(0).type.size())), truth(true)));
-  return after(joinAll(checks, after), value);
+        withPrecondition(isWithin(layOutScalar(e->operands[1]), DataType::zeroBasedRange(e->operand(0).type.size())),
+                         boolLiteral(true)));
+  return afterEvaluating(joinAsBalancedTree(checks, afterEvaluating), value);
 }
 
-std::pair<ExprRef, ExprRef> ValueLayout::positionOf(const ExprRef &value, DataType type) {
-  ExprRef fits = truth(true);
+std::pair<ExprRef, ExprRef> ValueLayout::fitAndPositionOf(const ExprRef &value, DataType type) {
+  ExprRef fits = boolLiteral(true);
   std::vector<ExprRef> parts = scalarsOf(value);
-  for (auto [part, wanted] : zip(parts, type.scalars()))
+  for (auto [part, wanted] : zip(parts, type.scalarTypes()))
     fits = bothOf(fits, isWithin(part, wanted));
   return {fits, positionOfScalars(type, parts)};
 }
@@ -305,16 +315,16 @@ std::pair<ExprRef, ExprRef> ValueLayout::positionOf(const ExprRef &value, DataTy
 // Binders
 //===----------------------------------------------------------------------===//
 
-ExprRef ValueLayout::overPositions(Op op, uint32_t count, ExprMapper body, ExprMapper filter) {
-  ExprRef index = newIndex("at", DataType::positions(count), Storage::Bound), value = body(index);
-  ExprRef span = make({Op::Span, {}, {number(0), number(count - 1), filter ? filter(index) : truth(true)}});
+ExprRef ValueLayout::binderOverRange(Op op, uint32_t count, ExprMapper body, ExprMapper filter) {
+  ExprRef index = newIndex("at", DataType::zeroBasedRange(count), Storage::Bound), value = body(index);
+  ExprRef span = make({Op::Span, {}, {number(0), number(count - 1), filter ? filter(index) : boolLiteral(true)}});
   return make(
       {op, op == Op::Tabulate ? DataType::array(value->type, count) : value->type, {span, value}, {}, index->variable});
 }
 
 /// If `set` is `s & c` for a constant set c of consecutive values, such as all values with one tag, replaces `set` by s
 /// and returns the range of c's positions. Otherwise returns all positions of the member type.
-static DataType takeRunOf(ExprRef &set) {
+static DataType extractConstantRange(ExprRef &set) {
   DataType all = DataType::range(DynamicAPInt(0), memberType(*set).valueCount() - 1);
   if (set->op != Op::Intersection || !set->operand(1).constant)
     return all;
@@ -329,57 +339,58 @@ static DataType takeRunOf(ExprRef &set) {
   return positions;
 }
 
-ValueLayout::Domain ValueLayout::domainOf(const ExprRef &domain, StringRef name, Storage storage) {
+ValueLayout::Domain ValueLayout::layOutDomain(const ExprRef &domain, StringRef name, Storage storage) {
   if (domain->op == Op::Span) {
-    ExprRef span = make({Op::Span, {}, {scalar(domain->operands[0]), scalar(domain->operands[1]), truth(true)}});
+    ExprRef span =
+        make({Op::Span, {}, {layOutScalar(domain->operands[0]), layOutScalar(domain->operands[1]), boolLiteral(true)}});
     ExprRef index = newIndex(name, storedType(*span), storage);
-    return {span, scalar(index), index};
+    return {span, layOutScalar(index), index};
   }
   if (isParametricContainer(domain->type))
     return parametricDomain(domain, name, storage);
   ExprRef members = domain;
-  DataType type = memberType(*domain), positions = takeRunOf(members);
+  DataType type = memberType(*domain), positions = extractConstantRange(members);
   ExprRef index = newIndex(name, positions, storage);
-  ExprRef counts = domain->op == Op::Every ? truth(true) : elementAt(members, 0, scalar(index));
+  ExprRef counts = domain->op == Op::AllValues ? boolLiteral(true) : elementAt(members, 0, layOutScalar(index));
   return {make({Op::Span, {}, {withFailuresOf(domain, number(positions.low())), number(positions.high()), counts}}),
-          scalar(index), valueAtPosition(type, index)};
+          layOutScalar(index), valueAtPosition(type, index)};
 }
 
-std::pair<ValueLayout::Domain, ExprRef> ValueLayout::bodyOverSpan(const Expr &e) {
-  Domain domain = domainOf(e.operands[0], e.variable->name, Storage::Bound);
+std::pair<ValueLayout::Domain, ExprRef> ValueLayout::domainAndBodyOf(const Expr &e) {
+  Domain domain = layOutDomain(e.operands[0], e.variable->name, Storage::Bound);
   return {domain, substitute(e.operands[1], {{e.variable.get(), domain.value}})};
 }
 
 ExprRef ValueLayout::layOutBinder(const Expr &e) {
-  auto [domain, body] = bodyOverSpan(e);
+  auto [domain, body] = domainAndBodyOf(e);
   std::vector<ExprRef> span = domain.span->operands;
   if (const VariableRef &index = domain.index->variable; e.op == Op::First) {
-    span[2] = scalar(body);
-    return after(
+    span[2] = layOutScalar(body);
+    return afterEvaluating(
         make({Op::Exists, DataType::boolean(), {domain.span, span[2]}, {}, index}),
-        withoutFailure(make({Op::Min, e.type, {withOperands(domain.span, span), domain.index}, e.range, index})));
+        markCannotFail(make({Op::Min, e.type, {withOperands(domain.span, span), domain.index}, e.range, index})));
   }
   span[2] = bothOf(span[2], hasValue(body));
-  return make({e.op, e.type, {withOperands(domain.span, span), scalar(body)}, e.range, domain.index->variable});
+  return make({e.op, e.type, {withOperands(domain.span, span), layOutScalar(body)}, e.range, domain.index->variable});
 }
 
 ExprRef ValueLayout::hasValue(const ExprRef &e) {
   if (!mayLackValue(*e) || e->constant)
-    return truth(!mayLackValue(*e));
+    return boolLiteral(!mayLackValue(*e));
   if (isBinder(e->op)) {
-    auto [domain, body] = bodyOverSpan(*e);
+    auto [domain, body] = domainAndBodyOf(*e);
     return make({Op::Exists,
                  DataType::boolean(),
-                 {domain.span, e->op == Op::First ? scalar(body) : hasValue(body)},
+                 {domain.span, e->op == Op::First ? layOutScalar(body) : hasValue(body)},
                  {},
                  domain.index->variable});
   }
   ExprRef second = hasValue(e->operands[1]);
-  if (e->op == Op::Then)
+  if (e->op == Op::AfterEvaluating)
     return withFailuresOf(e->operands[0], second);
   if (e->op == Op::Conditional && !e->operand(2).constant)
-    return conditionalOf(scalar(e->operands[0]), second, hasValue(e->operands[2]));
-  return e->op == Op::Conditional ? bothOf(scalar(e->operands[0]), second)
+    return conditionalOf(layOutScalar(e->operands[0]), second, hasValue(e->operands[2]));
+  return e->op == Op::Conditional ? bothOf(layOutScalar(e->operands[0]), second)
                                   : binary(Op::BitOr, hasValue(e->operands[0]), second);
 }
 
@@ -390,13 +401,13 @@ ExprRef ValueLayout::hasValue(const ExprRef &e) {
 ExprRef ValueLayout::layOutComparison(const Expr &e) {
   const ExprRef &a = e.operands[0], &b = e.operands[1];
   auto anywhere = [&](uint32_t length, ExprMapper holds) {
-    if (length > ShortColumn)
-      return overPositions(
-          Op::Exists, length, [](const ExprRef &) { return truth(true); }, holds);
+    if (length > tuning::MaxElementwiseColumnLength)
+      return binderOverRange(
+          Op::Exists, length, [](const ExprRef &) { return boolLiteral(true); }, holds);
     std::vector<ExprRef> all;
     for (uint32_t i = 0; i < length; ++i)
-      all.push_back(folded(holds(number(i))));
-    return joinAll(all, eitherOf);
+      all.push_back(foldIfConstant(holds(number(i))));
+    return joinAsBalancedTree(all, eitherOf);
   };
   auto exceeds = [&](const ExprRef &x, const ExprRef &y) {
     return anywhere(x->type.size(),
@@ -405,7 +416,7 @@ ExprRef ValueLayout::layOutComparison(const Expr &e) {
   if (e.op != Op::Equal && e.op != Op::NotEqual) {
     auto [less, more] = e.op <= Op::LessEqual ? std::pair(a, b) : std::pair(b, a);
     return bothOf(negation(exceeds(less, more)),
-                  e.op == Op::Less || e.op == Op::Greater ? exceeds(more, less) : truth(true));
+                  e.op == Op::Less || e.op == Op::Greater ? exceeds(more, less) : boolLiteral(true));
   }
   if (a->type.isFlat() && a->op == Op::Variable && b->op == Op::Variable)
     return binary(e.op, columnOf(a, 0), columnOf(b, 0));
@@ -413,17 +424,17 @@ ExprRef ValueLayout::layOutComparison(const Expr &e) {
   for (uint32_t column = 0; column < a->type.columns().size(); ++column) {
     uint32_t length = a->type.columns()[column].length();
     auto at = [&](Op op, const ExprRef &i) {
-      return folded(binary(op, elementAt(a, column, i), elementAt(b, column, i)));
+      return foldIfConstant(binary(op, elementAt(a, column, i), elementAt(b, column, i)));
     };
-    for (uint32_t i = 0; length <= ShortColumn && i < length; ++i)
+    for (uint32_t i = 0; length <= tuning::MaxElementwiseColumnLength && i < length; ++i)
       parts.push_back(at(e.op, number(i)));
-    if (length <= ShortColumn)
+    if (length <= tuning::MaxElementwiseColumnLength)
       continue;
     ExprRef differs = a->type.isSet() ? eitherOf(exceeds(a, b), exceeds(b, a))
                                       : anywhere(length, [&](const ExprRef &i) { return at(Op::NotEqual, i); });
     parts.push_back(e.op == Op::Equal ? negation(differs) : differs);
   }
-  return joinAll(parts, [&](const ExprRef &x, const ExprRef &y) {
+  return joinAsBalancedTree(parts, [&](const ExprRef &x, const ExprRef &y) {
     return binary(e.op == Op::Equal ? Op::BitAnd : Op::BitOr, x, y);
   });
 }
@@ -431,7 +442,7 @@ ExprRef ValueLayout::layOutComparison(const Expr &e) {
 ExprRef ValueLayout::computeScalar(const ExprRef &e) {
   if (isBinder(e->op))
     return layOutBinder(*e);
-  if (rootOf(*e))
+  if (rootVariableOf(*e))
     return elementAt(e, 0, number(0));
   if (e->operands.empty())
     return e;
@@ -445,47 +456,47 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
   case Op::Member:
     return withFailuresOf(e, elementAt(e, 0, number(0)));
   case Op::In: {
-    auto [fits, position] = positionOf(a, b->type.element());
-    // Keep the range test even if the types make it redundant, since a variable that a `bound` reads can leave its range
-    // within a step.
+    auto [fits, position] = fitAndPositionOf(a, b->type.element());
+    // Keep the range test even if the types make it redundant, since a variable that a `bound` reads can leave its
+    // range within a step.
     if (DataType all = b->type.element(); b->constant && all.is(DataType::Kind::Range) && !a->constant)
-      fits = bothOf(binary(Op::LessEqual, number(all.low()), scalar(a)),
-                    binary(Op::LessEqual, scalar(a), number(all.high())));
+      fits = bothOf(binary(Op::LessEqual, number(all.low()), layOutScalar(a)),
+                    binary(Op::LessEqual, layOutScalar(a), number(all.high())));
     return withFailuresOf(a, withFailuresOf(b, bothOf(fits, elementAt(b, 0, position))));
   }
   case Op::Size:
-    return withFailuresOf(a, overPositions(
+    return withFailuresOf(a, binderOverRange(
                                  Op::Sum, a->type.size(), [](const ExprRef &) { return number(1); },
                                  [&](const ExprRef &at) { return elementAt(a, 0, at); }));
-  case Op::Lesser:
-  case Op::Larger: {
-    ExprRef wins = binary(e->op == Op::Lesser ? Op::LessEqual : Op::GreaterEqual, scalar(a), scalar(b));
-    return conditionalOf(bothOf(hasValue(a), eitherOf(negation(hasValue(b)), wins)), scalar(a), scalar(b));
+  case Op::MinOfTwo:
+  case Op::MaxOfTwo: {
+    ExprRef wins = binary(e->op == Op::MinOfTwo ? Op::LessEqual : Op::GreaterEqual, layOutScalar(a), layOutScalar(b));
+    return conditionalOf(bothOf(hasValue(a), eitherOf(negation(hasValue(b)), wins)), layOutScalar(a), layOutScalar(b));
   }
   case Op::HasValue:
     return withFailuresOf(a, hasValue(a));
-  case Op::Present:
-    return providedThat(hasValue(a), scalar(a), e->text);
-  case Op::Then:
-    return withFailuresOf(a, scalar(b));
+  case Op::RequireValue:
+    return withPrecondition(hasValue(a), layOutScalar(a), e->failureMessage);
+  case Op::AfterEvaluating:
+    return withFailuresOf(a, layOutScalar(b));
   case Op::Do:
-    return wrapInDo(*e, scalar(a));
+    return wrapInDo(*e, layOutScalar(a));
   default:
     break;
   }
   std::vector<ExprRef> operands;
   for (const ExprRef &operand : e->operands)
-    operands.push_back(scalar(operand));
+    operands.push_back(layOutScalar(operand));
   return withOperands(e, std::move(operands));
 }
 
-ExprRef ValueLayout::scalar(const ExprRef &e) {
+ExprRef ValueLayout::layOutScalar(const ExprRef &e) {
   if (e->constant)
-    return e->constant->empty() ? number(0) : folded(e);
-  if (auto known = scalars.find(e.get()); known != scalars.end())
+    return e->constant->empty() ? number(0) : foldIfConstant(e);
+  if (auto known = scalarCache.find(e.get()); known != scalarCache.end())
     return known->second.second;
   ExprRef result = withSourceRange(computeScalar(e), e->range);
-  scalars[e.get()] = {e, result};
+  scalarCache[e.get()] = {e, result};
   return result;
 }
 

@@ -9,29 +9,31 @@
 #include "ParametricPassList.h"
 
 #include "tenon/IR/Code/LongMessages.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon::ir {
 
-static bool holdsParametricContainer(DataType type) {
+static bool containsParametricContainer(DataType type) {
   if (!type.isParametric() || type.isScalar())
     return false;
-  return isParametricContainer(type) ||
-         (type.isArray() ? holdsParametricContainer(type.element()) : any_of(type.parts(), holdsParametricContainer));
+  return isParametricContainer(type) || (type.isArray() ? containsParametricContainer(type.element())
+                                                        : any_of(type.parts(), containsParametricContainer));
 }
 
-static bool hasParametricLayout(DataType type) {
+static bool isLayoutSupported(DataType type) {
   if (!isParametricContainer(type))
-    return !holdsParametricContainer(type);
+    return !containsParametricContainer(type);
   DataType element = type.element();
-  return !holdsParametricContainer(element) && !holdsSequence(element) &&
-         all_of(element.columns(), [](const Column &column) { return column.length() <= ValueLayout::ShortColumn; });
+  return !containsParametricContainer(element) && !containsSequence(element) &&
+         all_of(element.columns(),
+                [](const Column &column) { return column.length() <= tuning::MaxElementwiseColumnLength; });
 }
 
-static bool isKnownParametricUse(const Expr &e) {
+static bool isSupportedParametricUse(const Expr &e) {
   if (e.op == Op::Constant)
-    return e.type.isArray() || *e.constant == e.type.leastValue();
+    return e.type.isArray() || *e.constant == e.type.valueNearestZero();
   if (e.op == Op::Element)
     return e.operand(0).op == Op::Variable || e.operand(0).type.isSet();
   if (e.op == Op::Variable || e.op == Op::Fill || e.op == Op::Tabulate)
@@ -40,51 +42,53 @@ static bool isKnownParametricUse(const Expr &e) {
     return false;
   return isComparison(e.op) || isBinder(e.op) ||
          is_contained({Op::In, Op::Size, Op::SetOf, Op::Union, Op::Intersection, Op::Difference, Op::Conditional,
-                       Op::Then, Op::Sure},
+                       Op::AfterEvaluating, Op::CannotFail},
                       e.op);
 }
 
-static bool isKnownParametricUse(const Stmt &s) {
+static bool isSupportedParametricUse(const Stmt &s) {
   if (s.kind != Kind::Assign && s.kind != Kind::Store)
     return is_contained({Kind::Declare, Kind::Reset, Kind::Insert, Kind::Remove, Kind::Pick, Kind::Evaluate}, s.kind);
   const Expr &value = *s.value();
   DataType type = storedType(*s.target);
   if (value.constant)
-    return *value.constant == type.leastValue();
+    return *value.constant == type.valueNearestZero();
   return value.op != Op::Variable || value.variable->type == type;
 }
 
 void checkParametricContainers(const Unit &unit, ParametricContext &open) {
   SMRange latest;
   auto refuse = [&](SMRange range) {
-    open.decline(range.isValid() ? range : latest,
-                 "this uses the whole of an array or a set whose size depends on " + open.constant);
+    open.reportUnsupported(range.isValid() ? range : latest,
+                           "this uses the whole of an array or a set whose size depends on " + open.sizeConstantName);
   };
   auto checkType = [&](const Variable &variable) {
-    if (!hasParametricLayout(variable.type))
-      open.decline(variable.range, "'" + variable.name +
-                                       "' has one container within another, and one of their sizes depends on " +
-                                       open.constant);
+    if (!isLayoutSupported(variable.type))
+      open.reportUnsupported(variable.range,
+                             "'" + variable.name +
+                                 "' has one container within another, and one of their sizes depends on " +
+                                 open.sizeConstantName);
   };
   auto checkStatement = [&](const Stmt &s) {
     latest = s.range.isValid() ? s.range : latest;
     if (any_of(expressionsOf(s), [](const ExprRef &e) { return isParametricContainer(e->type); }) &&
-        !isKnownParametricUse(s))
+        !isSupportedParametricUse(s))
       refuse(s.range);
   };
   auto checkExpression = [&](const Expr &e) {
     if (e.variable)
       checkType(*e.variable);
-    if (!hasParametricLayout(e.type) || (touchesParametricContainer(e) && !isKnownParametricUse(e)))
+    if (!isLayoutSupported(e.type) || (usesParametricContainer(e) && !isSupportedParametricUse(e)))
       refuse(e.range);
   };
-  for_each(make_pointee_range(unit.shared), checkType);
+  for_each(make_pointee_range(unit.sharedVariables), checkType);
   walk(unit, {checkStatement, checkExpression});
-  for (const VariableRef &variable : unit.restart ? stateVariablesOf(unit) : std::vector<VariableRef>())
+  for (const VariableRef &variable : unit.restartStep ? stateVariablesOf(unit) : std::vector<VariableRef>())
     if (variable->storage == Storage::Own && variable->type.isParametric() && !variable->type.hasVariants() &&
         !variable->initial && !variable->isDurable)
-      open.decline(variable->range,
-                   "'" + variable->name + "' restarts with any of a number of values that depends on " + open.constant);
+      open.reportUnsupported(variable->range, "'" + variable->name +
+                                                  "' restarts with any of a number of values that depends on " +
+                                                  open.sizeConstantName);
 }
 
 } // namespace tenon::ir

@@ -23,20 +23,20 @@ void lowerParametricReads(Unit &unit, ParametricContext &open);
 void lowerParametricNames(Unit &unit, LabelTable &labels, ParametricContext &open, const ParametricUnit &own);
 void checkParametricContainers(const Unit &unit, ParametricContext &open);
 
-/// Returns true if, for every N, the analysis that counts threads (ThreadPlan.cpp) considers the code after `s` reachable
-/// (ParametricAlwaysPassed.cpp).
-bool alwaysContinuesPast(const Stmt &s);
+/// Returns true if, for every N, the analysis that counts threads (ThreadPlan.cpp) considers the code after `s`
+/// reachable (ParametricAlwaysPassed.cpp).
+bool mayCompleteForEveryN(const Stmt &s);
 /// If `e` calls a built-in function whose body is one statement of this kind (Spawn or Join), returns that statement.
 /// Otherwise returns null (ParametricThreads.cpp).
 const Stmt *builtinStatementOf(const Expr &e, Kind kind);
 
 // ParametricNames.cpp
 /// Fills ParametricUnit::indexRanges.
-void noteIndexRanges(const Unit &unit, ParametricUnit &own);
+void collectIndexRanges(const Unit &unit, ParametricUnit &own);
 /// If a `choose` ranges over values that depend on N and is unrolled for a concrete N, returns their range.
 std::optional<DataType> parametricRangeOfChoice(const Stmt &choice);
 /// Returns true if an expression has the same Expr::bounds for a symbolic N as for every concrete N.
-bool hasSameBounds(const Expr &e, const ParametricUnit &own);
+bool hasSameBoundsForEveryN(const Expr &e, const ParametricUnit &own);
 
 /// A loop that runs its body for each value from `low` to `high`, provided that the body does not change these bounds.
 struct CountedLoop {
@@ -48,10 +48,11 @@ struct CountedLoop {
 
 /// Recognizes a counted loop. `startOf` returns the value that a variable has before the loop, or null.
 std::optional<CountedLoop> asCountedLoop(const Stmt &loop, llvm::function_ref<ExprRef(const Variable &)> startOf);
-/// Recognizes a block that declares a counter, perhaps also the counter's last value, and ends with a counted loop over it.
-std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s);
+/// Recognizes a block that declares a counter, perhaps also the counter's last value, and ends with a counted loop over
+/// it.
+std::optional<CountedLoop> asCountedLoopBlock(const Stmt &s);
 /// Builds a loop that declares an int `counter` and counts it up over a Span, whose bounds are evaluated once.
-StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, llvm::SMRange range);
+StmtRef buildCountedLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, llvm::SMRange range);
 /// Returns a loop-free equivalent of a loop within a step, or null if its iterations are dependent
 /// (ParametricVectorizer.cpp).
 StmtRef vectorizeLoop(const CountedLoop &loop, llvm::SMRange range);
@@ -62,17 +63,17 @@ std::vector<VariableRef> variablesChangedBy(const Stmt &s);
 bool containsInCallees(const Stmt &s, llvm::function_ref<bool(const Stmt &)> isSought);
 /// Flattens nested blocks into one list of statements.
 std::vector<StmtRef> flattenBlocks(const StmtRef &s);
-ExprRef callOf(Function function, std::vector<ExprRef> arguments);
+ExprRef buildCallOf(Function function, std::vector<ExprRef> arguments);
 /// Creates a local variable that is not user-visible.
 VariableRef newHiddenLocal(llvm::StringRef name, DataType type, llvm::SMRange range);
 
 /// A rewriter for code before the `inline` pass, which also rewrites the called functions.
 class CallRewriter : public Rewriter {
 public:
-  ExprRef expression(const ExprRef &e) override;
+  ExprRef rewriteExpr(const ExprRef &e) override;
 
 private:
-  std::map<std::pair<FunctionRef, bool>, FunctionRef> functions;
+  std::map<std::pair<FunctionRef, bool>, FunctionRef> rewrittenFunctions;
 };
 
 } // namespace tenon::ir

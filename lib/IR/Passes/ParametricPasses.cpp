@@ -9,8 +9,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-DataType ParametricContext::raiseLeastSizeFor(DataType range, int64_t count) {
-  leastSize = std::max({leastSize, count - sizeOffsetOf(range), -range.parametricOffset().value_or(0)});
+DataType ParametricContext::raiseMinSizeFor(DataType range, int64_t count) {
+  minSize = std::max({minSize, count - sizeOffsetOf(range), -range.parametricOffset().value_or(0)});
   return range;
 }
 
@@ -47,27 +47,27 @@ std::vector<StmtRef> flattenBlocks(const StmtRef &s) {
   return all;
 }
 
-ExprRef callOf(Function function, std::vector<ExprRef> arguments) {
-  Expr call{Op::Call, function.result.value_or(DataType()), std::move(arguments), function.range};
+ExprRef buildCallOf(Function function, std::vector<ExprRef> arguments) {
+  Expr call{Op::Call, function.resultType.value_or(DataType()), std::move(arguments), function.range};
   call.function = make(std::move(function));
   return make(std::move(call));
 }
 
 VariableRef newHiddenLocal(StringRef name, DataType type, SMRange range) {
   std::shared_ptr<Variable> helper = newVariable(name, type, Storage::Local, range);
-  helper->initial = leastOf(type)->constant;
+  helper->initial = literalNearestZero(type)->constant;
   helper->isAssigned = helper->isLoopCursor = true;
   return helper;
 }
 
-ExprRef CallRewriter::expression(const ExprRef &e) {
+ExprRef CallRewriter::rewriteExpr(const ExprRef &e) {
   ExprRef result = rewriteParts(e);
   if (e->op != Op::Call)
     return result;
-  FunctionRef &known = functions[{e->function, isWithinStep}];
+  FunctionRef &known = rewrittenFunctions[{e->function, isWithinStep}];
   if (!known) {
     Function copy = *e->function;
-    copy.body = statement(copy.body);
+    copy.body = rewriteStmt(copy.body);
     known = e->function;
     if (copy.body != e->function->body)
       known = make(std::move(copy));
@@ -87,18 +87,19 @@ static bool variesWithSymbols(const Unit &unit, const ParametricUnit &own) {
                          any_of(make_pointee_range(ArrayRef<ExprRef>(expressionsOf(s))), dependsOnSymbols);
   };
   Unit code = unit;
-  code.start = code.finish = nullptr;
+  code.startStep = code.finishStep = nullptr;
   walk(code, {.statement = note, .entersCalls = true});
   return mayDependOnSymbols;
 }
 
 bool runParametricPasses(Unit &unit, const PassContext &context, ParametricContext &open, ParametricUnit &own) {
   own.mayDependOnSymbols = variesWithSymbols(unit, own);
-  erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // Drop the condition variables. The `layout` pass adds back those whose indices are checked.
+  erase_if(unit.sharedVariables, std::mem_fn(&Variable::isCond)); // Drop the condition variables. The `layout` pass
+                                                                  // adds back those whose indices are checked.
   for (const Pass &pass : allPasses()) {
     if (pass.stage == Stage::Threads) {
       checkParametricUses(unit, open, own);
-      noteIndexRanges(unit, own);
+      collectIndexRanges(unit, own);
       lowerParametricThreads(unit, open, own);
       lowerParametricSteps(unit, open);
     } else if (pass.stage == Stage::Inline) {

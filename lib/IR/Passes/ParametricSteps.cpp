@@ -1,8 +1,8 @@
 //===- ParametricSteps.cpp - Atomic steps that loop over the threads ------===//
 //
 // A loop over N threads within an atomic step becomes quantifiers and aggregates if its iterations are independent.
-// Otherwise the step is split into several steps under a mutex, and Lower blocks the other components while the mutex is
-// held. If the original step would block, the split one gets stuck halfway, where no invariant is tested.
+// Otherwise the step is split into several steps under a mutex, and Lower blocks the other components while the mutex
+// is held. If the original step would block, the split one gets stuck halfway, where no invariant is tested.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,7 @@ namespace tenon::ir {
 
 /// Returns true if a loop's iteration count appears to grow with N. Lower rejects any such loop that this test misses.
 static bool loopsOverThreads(const Stmt &s) {
-  if (std::optional<CountedLoop> loop = loopWithOwnCounter(s))
+  if (std::optional<CountedLoop> loop = asCountedLoopBlock(s))
     return !loop->low->bounds || !loop->high->bounds;
   if (!s.isLoop())
     return false;
@@ -29,73 +29,76 @@ namespace {
 /// Splits an atomic step into several. Each maximal part that contains no loop up to N becomes one step.
 class StepSplitter final : public CallRewriter {
 public:
-  StmtRef statement(const StmtRef &s) override {
+  StmtRef rewriteStmt(const StmtRef &s) override {
     if (s->kind == Kind::Declare && s->operands.empty()) {
       const Variable &variable = *s->target->variable;
-      isGood &= variable.function.empty() || variable.initial; // A function's uninitialized local would become state, and keep its value between calls.
-      return simple(Kind::Declare, s->range, s->target, leastOf(variable.type));
+      isSplitSound &=
+          variable.declaringFunction.empty() ||
+          variable.initial; // A function's uninitialized local would become state, and keep its value between calls.
+      return simpleStmt(Kind::Declare, s->range, s->target, literalNearestZero(variable.type));
     }
-    // Do not wrap a declaration in an atomic step, since its variable would become a temporary, and later steps need it.
+    // Do not wrap a declaration in an atomic step, since its variable would become a temporary, and later steps need
+    // it.
     bool declares = any_of(flattenBlocks(s), [](const StmtRef &item) { return item->kind == Kind::Declare; });
     if (s->kind == Kind::Test || s->kind == Kind::Case || declares || flattenBlocks(s).empty() ||
         containsInCallees(*s, loopsOverThreads)) {
-      isGood &= !s->isFairnessMark() && none_of(s->children, storesTemporary);
+      isSplitSound &= !s->isFairnessMark() && none_of(s->children, storesTemporary);
       return rewriteParts(s->isAtomic() ? block(s->range, s->children) : s);
     }
     return atomic(s->range, {s});
   }
 
-  bool isGood = true;
+  bool isSplitSound = true;
 
 private:
   static bool storesTemporary(const StmtRef &s) {
     return any_of(flattenBlocks(s), [](const StmtRef &item) {
-      return item->kind != Kind::Switch && item->target && rootOf(*item->target) &&
-             rootOf(*item->target)->storage == Storage::Temporary;
+      return item->kind != Kind::Switch && item->target && rootVariableOf(*item->target) &&
+             rootVariableOf(*item->target)->storage == Storage::Temporary;
     });
   }
 };
 
 class ParametricStepLowering final : public CallRewriter {
 public:
-  ParametricStepLowering(const Unit &unit, ParametricContext &open) : unit(unit), open(open) {}
+  ParametricStepLowering(const Unit &unit, ParametricContext &open) : unit(unit), systemContext(open) {}
 
-  StmtRef statement(const StmtRef &s) override {
+  StmtRef rewriteStmt(const StmtRef &s) override {
     StmtRef result = rewriteParts(s);
     if (std::optional<CountedLoop> loop =
-            isWithinStep && loopsOverThreads(*result) ? loopWithOwnCounter(*result) : std::nullopt)
+            isWithinStep && loopsOverThreads(*result) ? asCountedLoopBlock(*result) : std::nullopt)
       if (StmtRef closed = vectorizeLoop(*loop, result->children.back()->range)) {
         std::vector<StmtRef> parts = result->children;
         parts.back() = atomic(closed->range, {closed});
         return withChildren(result, std::move(parts));
       }
     if (s->kind == Kind::Prelude && containsInCallees(*result, loopsOverThreads))
-      refuse(*s);
-    return !isWithinStep && s->isAtomic() && containsInCallees(*result, loopsOverThreads) ? inPieces(s, result)
+      reportDependentIterations(*s);
+    return !isWithinStep && s->isAtomic() && containsInCallees(*result, loopsOverThreads) ? splitUnderLock(s, result)
                                                                                           : result;
   }
 
 private:
-  void refuse(const Stmt &step) const {
-    open.decline(step.range, "this step loops over the threads in rounds that depend on each other");
+  void reportDependentIterations(const Stmt &step) const {
+    systemContext.reportUnsupported(step.range, "this step loops over the threads in rounds that depend on each other");
   }
 
-  StmtRef inPieces(const StmtRef &written, const StmtRef &step) {
+  StmtRef splitUnderLock(const StmtRef &written, const StmtRef &step) {
     StepSplitter splitter;
-    StmtRef pieces = splitter.statement(step);
-    if (!splitter.isGood || is_contained(unit.operations, written))
-      refuse(*step);
-    if (!open.splitStepLock) {
+    StmtRef pieces = splitter.rewriteStmt(step);
+    if (!splitter.isSplitSound || is_contained(unit.operations, written))
+      reportDependentIterations(*step);
+    if (!systemContext.splitStepLock) {
       std::shared_ptr<Variable> lock = newVariable("_isWithinStep", DataType::boolean(), Storage::Shared, step->range);
-      lock->initial = truth(false)->constant;
+      lock->initial = boolLiteral(false)->constant;
       lock->isLoopCursor = true;
-      open.splitStepLock = lock;
+      systemContext.splitStepLock = lock;
     }
-    return make({Kind::Synchronized, step->range, {pieces}, {}, use(open.splitStepLock)});
+    return make({Kind::Synchronized, step->range, {pieces}, {}, variableExpr(systemContext.splitStepLock)});
   }
 
   const Unit &unit;
-  ParametricContext &open;
+  ParametricContext &systemContext;
 };
 
 } // namespace

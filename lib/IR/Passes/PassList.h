@@ -27,23 +27,26 @@ bool layOut(Unit &unit, const PassContext &context);
 
 using Kind = Stmt::Kind;
 
-/// Returns the threads that a unit may start, with Thread::links not yet set. Returns nothing after an error (ThreadPlan.cpp).
+/// Returns the threads that a unit may start, with Thread::links not yet set. Returns nothing after an error
+/// (ThreadPlan.cpp).
 std::optional<std::vector<Thread>> planThreads(const Unit &unit, DiagnosticEngine &diagnostics);
 
 /// Returns true if the bounds of its operands allow a condition to have this outcome.
 bool mayEvaluateTo(bool outcome, const Expr &e);
 
-/// Returns true if an `assume` outside an atomic step starts over when its condition is false, and so repeats its calls.
+/// Returns true if an `assume` outside an atomic step starts over when its condition is false, and so repeats its
+/// calls.
 bool retriesOnFalse(const Stmt &assumption);
 
 /// Returns true if `instance`, the body of a quantifier or aggregate, has effects or takes steps, and so has to be
 /// lowered to statements.
-inline bool needsStatements(const Expr &instance, bool isWithinStep) {
-  return !instance.effects.isPure() || (!isWithinStep && instance.effects.accesses != 0);
+inline bool binderBodyNeedsStatements(const Expr &instance, bool isWithinStep) {
+  return !instance.effects.isPure() || (!isWithinStep && instance.effects.accessCount != 0);
 }
 
-/// Returns how many shared reads, shared writes and communications a statement makes itself, not counting its expressions.
-unsigned ownAccessesOf(const Stmt &s);
+/// Returns how many shared reads, shared writes and communications a statement makes itself, not counting its
+/// expressions.
+unsigned directAccessCountOf(const Stmt &s);
 
 /// Returns true if the unit has a statement of one of these kinds. Passes check this first, to avoid rewriting.
 bool hasStatement(const Unit &unit, llvm::ArrayRef<Kind> kinds);

@@ -5,46 +5,46 @@
 namespace tenon::ir {
 
 RecordedPorts::NameKey RecordedPorts::keyOf(const Name &name) {
-  NameKey key{name.prefixParts, {}};
+  NameKey key{name.prefixPartCount, {}};
   for (const Name::Part &part : name.parts)
     key.second.push_back(part.labels);
   return key;
 }
 
-bool RecordedPorts::action(LabelId label, const Name &name) {
-  return !source || source->action(label, name);
+bool RecordedPorts::registerAction(LabelId label, const Name &name) {
+  return !source || source->registerAction(label, name);
 }
 
-std::optional<Ports::Channel> RecordedPorts::channel(LabelId label, const Stmt &use) {
-  std::optional<Channel> &answer = channels[{label, use.kind, keyOf(*use.name)}];
+std::optional<Ports::Channel> RecordedPorts::resolveChannel(LabelId label, const Stmt &use) {
+  std::optional<Channel> &answer = recordedChannels[{label, use.kind, keyOf(*use.name)}];
   if (source)
-    answer = source->channel(label, use);
+    answer = source->resolveChannel(label, use);
   return answer;
 }
 
 bool RecordedPorts::clearsUndeclaredBuffer(LabelId label, const Name &name) {
-  bool &answer = undeclaredClears[{label, keyOf(name)}];
+  bool &answer = recordedUndeclaredClears[{label, keyOf(name)}];
   if (source)
     answer = source->clearsUndeclaredBuffer(label, name);
   return answer;
 }
 
 std::optional<Interval> RecordedPorts::declaredIndices(const Name &name, size_t part) const {
-  std::optional<Interval> &answer = indices[{keyOf(name), part}];
+  std::optional<Interval> &answer = recordedIndexRanges[{keyOf(name), part}];
   if (source)
     answer = source->declaredIndices(name, part);
   return answer;
 }
 
-std::optional<uint32_t> RecordedPorts::operation(LabelId label, const Name &name) {
+std::optional<uint32_t> RecordedPorts::resolveOperation(LabelId label, const Name &name) {
   if (source)
-    operations[label] = source->operation(label, name);
-  return operations[label];
+    recordedOperations[label] = source->resolveOperation(label, name);
+  return recordedOperations[label];
 }
 
-bool RecordedPorts::changesState(llvm::StringRef operation) const {
+bool RecordedPorts::operationChangesState(llvm::StringRef operation) const {
   if (source)
-    changesStateByName[operation] = source->changesState(operation);
+    changesStateByName[operation] = source->operationChangesState(operation);
   return changesStateByName.lookup(operation);
 }
 

@@ -20,34 +20,35 @@ namespace tenon::ir {
 static void pickAnyValue(const ExprRef &place, std::vector<StmtRef> &parts) {
   DataType type = storedType(*place);
   if (type.hasVariants())
-    return parts.push_back(simple(Kind::Reset, {}, place));
+    return parts.push_back(simpleStmt(Kind::Reset, {}, place));
   for (uint32_t part = 0; part < type.partCount(); ++part)
     pickAnyValue(partOf(place, part), parts);
   if (type.isScalar())
-    parts.push_back(simple(Kind::Pick, {}, place,
-                           place->type == DataType() ? binary(Op::Span, number(type.low()), number(type.high()))
-                                                     : make({Op::Every, type})));
+    parts.push_back(simpleStmt(Kind::Pick, {}, place,
+                               place->type == DataType() ? binary(Op::Span, number(type.low()), number(type.high()))
+                                                         : make({Op::AllValues, type})));
 }
 
-static bool startsInFinitelyManyWays(DataType type) {
-  return all_of(type.columns(), [](const Column &column) { return column.isInVariant || column.item.isFinite(); });
+static bool hasFinitelyManyInitialValues(DataType type) {
+  return all_of(type.columns(),
+                [](const Column &column) { return column.isInVariant || column.sourceType.isFinite(); });
 }
 
 bool completeRestart(Unit &unit, const PassContext &context) {
-  if (!unit.restart)
+  if (!unit.restartStep)
     return true;
-  std::vector<StmtRef> parts = unit.restart->children;
+  std::vector<StmtRef> parts = unit.restartStep->children;
   for (const VariableRef &variable : stateVariablesOf(unit)) {
     if (variable->isDurable)
       continue;
     if (variable->initial) {
-      parts.push_back(simple(Kind::Store, {}, use(variable), literal(variable->type, *variable->initial)));
+      parts.push_back(simpleStmt(Kind::Store, {}, variableExpr(variable), literal(variable->type, *variable->initial)));
     } else if (variable->storage != Storage::Own) {
-      parts.push_back(simple(Kind::Reset, {}, use(variable)));
-    } else if (startsInFinitelyManyWays(variable->type)) {
-      pickAnyValue(use(variable), parts);
+      parts.push_back(simpleStmt(Kind::Reset, {}, variableExpr(variable)));
+    } else if (hasFinitelyManyInitialValues(variable->type)) {
+      pickAnyValue(variableExpr(variable), parts);
       if (variable->type.hasGaps())
-        parts.push_back(assume(avoidsGaps(use(variable), variable->type)));
+        parts.push_back(assume(hasOnlyEnumerators(variableExpr(variable), variable->type)));
     } else {
       context.diagnostics
           .error(variable->range, "'" + variable->name + "' has no initializer, so '" + unit.name +
@@ -56,7 +57,7 @@ bool completeRestart(Unit &unit, const PassContext &context) {
       return false;
     }
   }
-  unit.restart = withChildren(unit.restart, std::move(parts));
+  unit.restartStep = withChildren(unit.restartStep, std::move(parts));
   return true;
 }
 

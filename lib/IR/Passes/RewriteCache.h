@@ -23,7 +23,8 @@ public:
   }
 
 private:
-  llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> results; ///< Maps each node to itself, which keeps the key alive, and its rewritten form.
+  llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>>
+      results; ///< Maps each node to itself, which keeps the key alive, and its rewritten form.
 };
 
 } // namespace tenon::ir

@@ -16,72 +16,79 @@ namespace tenon::ir {
 
 namespace {
 
-class Readings final : public Rewriter {
+class RetryReadRecorder final : public Rewriter {
 public:
-  explicit Readings(SMRange range) : range(range) {}
+  explicit RetryReadRecorder(SMRange range) : range(range) {}
 
-  StmtRef statement(const StmtRef &s) override {
-    return s->kind == Kind::Note ? noteRead(*s) : s->kind == Kind::Invoke && s->target ? noteCall(*s) : rewriteParts(s);
+  StmtRef rewriteStmt(const StmtRef &s) override {
+    return s->kind == Kind::RememberRead          ? recordSharedRead(*s)
+           : s->kind == Kind::Invoke && s->target ? recordCallResult(*s)
+                                                  : rewriteParts(s);
   }
 
-  std::vector<StmtRef> resets;
-  /// One step for each shared read or call in the condition, enabled if the attempt made it and it would now give another value.
-  std::vector<StmtRef> repeats;
+  std::vector<StmtRef> resetStatements;
+  /// One step for each shared read or call in the condition, enabled if the attempt made it and it would now give
+  /// another value.
+  std::vector<StmtRef> changeDetectionSteps;
 
 private:
-  /// Returns a new scratch variable that lives for one attempt to pass the `assume`. Appends the assignment of `value` to `stores`.
-  ExprRef remember(const ExprRef &value, DataType type, std::vector<StmtRef> &stores) {
-    ExprRef place = scratch(type, range);
-    resets.push_back(simple(Kind::Reset, range, place));
+  /// Returns a new scratch variable that lives for one attempt to pass the `assume`. Appends the assignment of `value`
+  /// to `stores`.
+  ExprRef saveInScratch(const ExprRef &value, DataType type, std::vector<StmtRef> &stores) {
+    ExprRef place = newScratchExpr(type, range);
+    resetStatements.push_back(simpleStmt(Kind::Reset, range, place));
     stores.push_back(assign(place, value, {}));
     return place;
   }
 
-  StmtRef noteRead(const Stmt &note) {
+  StmtRef recordSharedRead(const Stmt &note) {
     std::vector<StmtRef> stores;
-    ExprRef isDone = remember(truth(true), DataType::boolean(), stores);
-    ExprRef old = remember(note.target, storedType(*note.target), stores);
+    ExprRef isDone = saveInScratch(boolLiteral(true), DataType::boolean(), stores);
+    ExprRef old = saveInScratch(note.target, storedType(*note.target), stores);
     ExprRef same = mapIndices(note.target, [&](const ExprRef &index, DataType array) {
-      return index->constant ? index : remember(index, DataType::positions(array.size()), stores);
+      return index->constant ? index : saveInScratch(index, DataType::zeroBasedRange(array.size()), stores);
     });
-    repeats.push_back(atomic(range, {assume(isDone), assume(binary(Op::NotEqual, same, old))}));
+    changeDetectionSteps.push_back(atomic(range, {assume(isDone), assume(binary(Op::NotEqual, same, old))}));
     return atomic(note.range, std::move(stores));
   }
 
-  StmtRef noteCall(Stmt call) {
+  StmtRef recordCallResult(Stmt call) {
     DataType resultType = call.signature->result.value_or(DataType());
-    ExprRef returned = temporary("result", resultType, call.range), result = std::exchange(call.target, returned);
+    ExprRef returned = newTemporaryExpr("result", resultType, call.range),
+            result = std::exchange(call.target, returned);
     std::vector<StmtRef> parts{make(call)};
-    ExprRef isDone = remember(truth(true), DataType::boolean(), parts), old = remember(returned, resultType, parts);
+    ExprRef isDone = saveInScratch(boolLiteral(true), DataType::boolean(), parts),
+            old = saveInScratch(returned, resultType, parts);
     for (auto [argument, type] : zip(call.operands, call.signature->parameters))
       if (!argument->constant)
-        argument = remember(argument, type, parts);
+        argument = saveInScratch(argument, type, parts);
     parts.push_back(assign(result, returned, call.range));
-    repeats.push_back(atomic(range, {assume(isDone), make(call), assume(binary(Op::NotEqual, returned, old))}));
+    changeDetectionSteps.push_back(
+        atomic(range, {assume(isDone), make(call), assume(binary(Op::NotEqual, returned, old))}));
     return block(call.range, std::move(parts));
   }
 
   SMRange range;
 };
 
-struct RoundsLowering final : Rewriter {
-  StmtRef statement(const StmtRef &s) override {
-    if (s->kind != Kind::Rounds || !s->waitsForChange)
+struct RetryLoopLowering final : Rewriter {
+  StmtRef rewriteStmt(const StmtRef &s) override {
+    if (s->kind != Kind::RetryLoop || !s->waitsForChange)
       return rewriteParts(s);
-    Readings readings(s->range);
-    StmtRef test = readings.statement(s->children.front());
-    if (readings.repeats.empty())
-      readings.repeats.push_back(assume(truth(false, s->range)));
-    return withChildren(s, {test, compound(Kind::Prelude, s->range, readings.resets),
-                            compound(Kind::Select, s->range, readings.repeats)});
+    RetryReadRecorder recorder(s->range);
+    StmtRef test = recorder.rewriteStmt(s->children.front());
+    if (recorder.changeDetectionSteps.empty())
+      recorder.changeDetectionSteps.push_back(assume(boolLiteral(false, s->range)));
+    return withChildren(s, {test, compoundStmt(Kind::Prelude, s->range, recorder.resetStatements),
+                            compoundStmt(Kind::Select, s->range, recorder.changeDetectionSteps)});
   }
 };
 
 } // namespace
 
 bool lowerRetryLoops(Unit &unit, const PassContext &) {
-  if (hasStatement(unit, Kind::Rounds))
-    RoundsLowering().run(unit);
+  if (hasStatement(unit, Kind::RetryLoop))
+    RetryLoopLowering().run(unit);
   return true;
 }
 

@@ -17,35 +17,37 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Returns true if a type contains a range that is not inside a container. A container cannot hold an out-of-range value.
-static bool hasStretchableRange(DataType type) {
-  type = type.innermost();
+/// Returns true if a type contains a range that is not inside a container. A container cannot hold an out-of-range
+/// value.
+static bool hasRangeOutsideContainers(DataType type) {
+  type = type.innermostElement();
   return type.is(DataType::Kind::Range) ||
-         (type.is(DataType::Kind::Record) && any_of(type.parts(), hasStretchableRange));
+         (type.is(DataType::Kind::Record) && any_of(type.parts(), hasRangeOutsideContainers));
 }
 
 /// Returns the value of a place, with each scalar of a range type marked as possibly out of range.
-static ExprRef stretchedParts(const ExprRef &place) {
+static ExprRef markScalarsOutOfRange(const ExprRef &place) {
   DataType type = storedType(*place);
-  if (!hasStretchableRange(type))
+  if (!hasRangeOutsideContainers(type))
     return place;
   if (type.isScalar())
     return make({Op::ToInt, {}, {place}, place->range});
-  if (place->effects.has(Effects::Calls)) // Do not split the place, since each part would repeat the calls in its indices.
+  if (place->effects.has(
+          Effects::HasCalls)) // Do not split the place, since each part would repeat the calls in its indices.
     return place;
   std::vector<ExprRef> parts(type.partCount());
   for (auto [number, part] : enumerate(parts))
-    part = stretchedParts(partOf(place, number));
+    part = markScalarsOutOfRange(partOf(place, number));
   return make({Op::Aggregate, type, std::move(parts), place->range});
 }
 
 /// Gives a domain `low..high` finite bounds again: a limit that was marked as possibly out of range now fails if it is.
-static ExprRef confined(const ExprRef &domain) {
+static ExprRef withCheckedLimits(const ExprRef &domain) {
   std::vector<ExprRef> limits = domain->operands;
   for (ExprRef &limit : limits)
     if (ExprRef plain = withoutStretching(limit); domain->op == Op::Span && !limit->bounds && plain->bounds)
       limit = conditionalOf(isWithin(limit, storedType(*plain)), plain,
-                            failure({}, "the limit of an index is outside of its range"));
+                            failingExpr({}, "the limit of an index is outside of its range"));
   return withOperands(domain, std::move(limits));
 }
 
@@ -57,7 +59,7 @@ static bool usesLabels(const Stmt &code) {
   return found;
 }
 
-static StmtRef withValue(Stmt s, const ExprRef &value) {
+static StmtRef withOperand(Stmt s, const ExprRef &value) {
   s.operands = {value};
   return make(std::move(s));
 }
@@ -66,107 +68,109 @@ namespace {
 
 class StretchMarker final : public Rewriter {
 public:
-  explicit StretchMarker(function_ref<bool(const Variable &)> mayStretch) : mayStretch(mayStretch) {}
+  explicit StretchMarker(function_ref<bool(const Variable &)> mayStretch) : mayLeaveRange(mayStretch) {}
 
-  ExprRef expression(const ExprRef &e) override {
+  ExprRef rewriteExpr(const ExprRef &e) override {
     bool isRead = !std::exchange(isAtTarget, false);
-    if (const Variable *root = rootOf(*e)) {
-      ExprRef place = mapIndices(e, [&](const ExprRef &index, DataType) { return expression(index); });
-      return isRead && stretched.contains(root) ? stretchedParts(place) : place;
+    if (const Variable *root = rootVariableOf(*e)) {
+      ExprRef place = mapIndices(e, [&](const ExprRef &index, DataType) { return rewriteExpr(index); });
+      return isRead && stretchedVariables.contains(root) ? markScalarsOutOfRange(place) : place;
     }
     if (!isRead || (e->constant && !e->function))
       return e;
     ExprRef result = rewriteParts(e);
-    // Two kinds of binder need a finite domain: a comprehension, since its set type is fixed, and a quantifier with side
-    // effects, since it is unrolled.
-    if (isBinder(e->op) && (e->op == Op::Collect || !e->operand(1).effects.isPure()))
-      return withOperands(result, {confined(result->operands[0]), result->operands[1]});
+    // Two kinds of binder need a finite domain: a comprehension, since its set type is fixed, and a quantifier with
+    // side effects, since it is unrolled.
+    if (isBinder(e->op) && (e->op == Op::UnionOver || !e->operand(1).effects.isPure()))
+      return withOperands(result, {withCheckedLimits(result->operands[0]), result->operands[1]});
     if (e->op != Op::Call)
       return result;
     Expr call = *result;
-    call.function = marked(e->function);
-    noteStores(*e->function->body);
+    call.function = markFunction(e->function);
+    collectStretchedVariables(*e->function->body);
     return call.function == e->function ? result : make(std::move(call));
   }
 
-  StmtRef statement(const StmtRef &s) override {
+  StmtRef rewriteStmt(const StmtRef &s) override {
     std::optional<SaveAndRestore<Variables>> outerStep;
     if (!isWithinStep)
-      outerStep.emplace(stretched, Variables());
+      outerStep.emplace(stretchedVariables, Variables());
     else if (s->isLoop())
-      noteStores(*s);
-    SaveAndRestore outerLabels(hasLabels, isWithinStep ? hasLabels : s->isAtomic() && usesLabels(*s));
-    StmtRef own = isWithinStep && s->kind == Kind::Update && stretchesOwnNumber(*s)
+      collectStretchedVariables(*s);
+    SaveAndRestore outerLabels(stepHasLabels, isWithinStep ? stepHasLabels : s->isAtomic() && usesLabels(*s));
+    StmtRef own = isWithinStep && s->kind == Kind::Update && mayPutOwnIntOutOfRange(*s)
                       ? assign(s->target, binary(s->op, s->target, s->value(), s->range), s->range)
                       : s;
     isAtTarget = s->target != nullptr;
     StmtRef result = rewriteParts(own);
-    if (s->kind == Kind::Choose && hasLabels && result->value() != s->value())
-      return withValue(*result, confined(result->value()));
-    if (!isWithinStep || !stretches(*result))
+    if (s->kind == Kind::Choose && stepHasLabels && result->value() != s->value())
+      return withOperand(*result, withCheckedLimits(result->value()));
+    if (!isWithinStep || !mayStoreOutOfRange(*result))
       return result;
-    stretched.insert(rootOf(*s->target));
+    stretchedVariables.insert(rootVariableOf(*s->target));
     // Mark the stored value as possibly out of range too, so that ThreadPlan.cpp does not treat the store as a failure.
-    return result->kind == Kind::Assign && stretchesOwnNumber(*result)
-               ? withValue(*result, make({Op::ToInt, {}, {result->value()}, result->value()->range}))
+    return result->kind == Kind::Assign && mayPutOwnIntOutOfRange(*result)
+               ? withOperand(*result, make({Op::ToInt, {}, {result->value()}, result->value()->range}))
                : result;
   }
 
 private:
   using Variables = std::set<const Variable *>;
 
-  /// Rewrites the indices of a name as reads. `isAtTarget` must be cleared for that, since rewriteParts() visits the name
-  /// before the target.
-  NameRef name(const NameRef &written) override {
+  /// Rewrites the indices of a name as reads. `isAtTarget` must be cleared for that, since rewriteParts() visits the
+  /// name before the target.
+  NameRef rewriteName(const NameRef &written) override {
     SaveAndRestore reads(isAtTarget, false);
-    return Rewriter::name(written);
+    return Rewriter::rewriteName(written);
   }
 
-  bool stretches(const Stmt &s) const {
-    const Variable *root = s.target ? rootOf(*s.target) : nullptr;
+  bool mayStoreOutOfRange(const Stmt &s) const {
+    const Variable *root = s.target ? rootVariableOf(*s.target) : nullptr;
     if (!root || (root->storage != Storage::Own && root->storage != Storage::Shared) ||
-        !is_contained({Kind::Assign, Kind::Update, Kind::Receive, Kind::Dequeue}, s.kind) || !mayStretch(*root))
+        !is_contained({Kind::Assign, Kind::Update, Kind::Receive, Kind::Dequeue}, s.kind) || !mayLeaveRange(*root))
       return false;
     DataType type = storedType(*s.target);
-    return hasStretchableRange(type) && (s.kind != Kind::Assign || !staysWithin(*s.value(), type));
+    return hasRangeOutsideContainers(type) && (s.kind != Kind::Assign || !isKnownToFit(*s.value(), type));
   }
 
-  bool stretchesOwnNumber(const Stmt &s) const {
-    return stretches(s) && s.target->op == Op::Variable && s.target->variable->storage == Storage::Own &&
+  bool mayPutOwnIntOutOfRange(const Stmt &s) const {
+    return mayStoreOutOfRange(s) && s.target->op == Op::Variable && s.target->variable->storage == Storage::Own &&
            s.value()->type == DataType();
   }
 
-  /// Adds to `stretchedVariables` every variable that the code may put out of range, directly or by copying such a value.
-  /// Iterates to a fixpoint.
-  void noteStores(const Stmt &code) {
-    auto isStretched = [&](const Variable &variable) { return stretched.contains(&variable); };
+  /// Adds to `stretchedVariables` every variable that the code may put out of range, directly or by copying such a
+  /// value. Iterates to a fixpoint.
+  void collectStretchedVariables(const Stmt &code) {
+    auto isStretched = [&](const Variable &variable) { return stretchedVariables.contains(&variable); };
     auto note = [&](const Stmt &s) {
-      const Variable *root = s.target ? rootOf(*s.target) : nullptr;
-      if (stretches(s) || (root && s.kind == Kind::Assign && mayStretch(*root) && mentions(*s.value(), isStretched) &&
-                           (root->storage == Storage::Own || root->storage == Storage::Shared)))
-        stretched.insert(root);
+      const Variable *root = s.target ? rootVariableOf(*s.target) : nullptr;
+      if (mayStoreOutOfRange(s) ||
+          (root && s.kind == Kind::Assign && mayLeaveRange(*root) && mentionsVariable(*s.value(), isStretched) &&
+           (root->storage == Storage::Own || root->storage == Storage::Shared)))
+        stretchedVariables.insert(root);
     };
-    for (size_t before = SIZE_MAX; std::exchange(before, stretched.size()) != stretched.size();)
+    for (size_t before = SIZE_MAX; std::exchange(before, stretchedVariables.size()) != stretchedVariables.size();)
       walk(code, {.statement = note, .entersCalls = true});
   }
 
-  FunctionRef marked(const FunctionRef &function) {
-    FunctionRef &known = functions[{function, isWithinStep, hasLabels, stretched}];
+  FunctionRef markFunction(const FunctionRef &function) {
+    FunctionRef &known = markedFunctions[{function, isWithinStep, stepHasLabels, stretchedVariables}];
     if (known)
       return known;
-    SaveAndRestore beforeCall(stretched);
+    SaveAndRestore beforeCall(stretchedVariables);
     Function copy = *function;
-    copy.body = statement(function->body);
+    copy.body = rewriteStmt(function->body);
     if (copy.body == function->body)
       return known = function;
     return known = make(std::move(copy));
   }
 
-  function_ref<bool(const Variable &)> mayStretch;
-  Variables stretched; ///< The variables that may be out of range at this point of the current step.
-  bool isAtTarget = false; ///< True if the next expression visited is a statement's target.
-  bool hasLabels = false; ///< True if the current step has an action or a communication, so that a `choose` in it needs a finite domain.
-  std::map<std::tuple<FunctionRef, bool, bool, Variables>, FunctionRef> functions;
+  function_ref<bool(const Variable &)> mayLeaveRange;
+  Variables stretchedVariables; ///< The variables that may be out of range at this point of the current step.
+  bool isAtTarget = false;      ///< True if the next expression visited is a statement's target.
+  bool stepHasLabels = false;   ///< True if the current step has an action or a communication, so that a `choose` in it
+                                ///< needs a finite domain.
+  std::map<std::tuple<FunctionRef, bool, bool, Variables>, FunctionRef> markedFunctions;
 };
 
 } // namespace

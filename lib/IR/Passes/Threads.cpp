@@ -17,28 +17,28 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-static VariableRef newLink(const Twine &name, DataType type, Storage storage, SMRange range) {
+static VariableRef newThreadLink(const Twine &name, DataType type, Storage storage, SMRange range) {
   std::shared_ptr<Variable> link = newVariable(name.str(), type, storage, range);
-  link->initial = leastOf(type)->constant;
-  link->linksThreads = true;
+  link->initial = literalNearestZero(type)->constant;
+  link->isThreadLink = true;
   return link;
 }
 
 /// Returns a saturating increment. The counter never overflows anyway, but this shows engines that the step cannot
 /// fail.
-static StmtRef countUp(const VariableRef &counter, SMRange range) {
-  ExprRef old = use(counter), hasRoom = binary(Op::Less, old, number(counter->type.high()));
-  return simple(Kind::Store, range, old, conditionalOf(hasRoom, binary(Op::Add, old, number(1)), old));
+static StmtRef saturatingIncrement(const VariableRef &counter, SMRange range) {
+  ExprRef old = variableExpr(counter), hasRoom = binary(Op::Less, old, number(counter->type.high()));
+  return simpleStmt(Kind::Store, range, old, conditionalOf(hasRoom, binary(Op::Add, old, number(1)), old));
 }
 
 static ExprRef handleOf(size_t thread) {
   return literal(threadType(), {Rational(DynamicAPInt(static_cast<int64_t>(thread) + 1))});
 }
 
-static bool areAlike(const Thread &a, const Thread &b) {
-  return a.site.Start == b.site.Start &&
-         std::ranges::equal(a.fixed, b.fixed, [](const ExprRef &one, const ExprRef &other) {
-           return !one || one->number() == other->number();
+static bool haveSameSiteAndArguments(const Thread &a, const Thread &b) {
+  return a.spawnSite.Start == b.spawnSite.Start &&
+         std::ranges::equal(a.constantArguments, b.constantArguments, [](const ExprRef &one, const ExprRef &other) {
+           return !one || one->constantInteger() == other->constantInteger();
          });
 }
 
@@ -50,103 +50,112 @@ public:
     bool joinsOne = false;
     for (const Stmt *use : uses)
       if (use->kind == Kind::Join && use->operands.empty() && !threads.empty()) {
-        started = newLink("_started", DataType::positions(threads.size() + 1), Storage::Local, use->range);
-        ended = newLink("_ended", started->type, Storage::Shared, use->range);
+        startedCounter =
+            newThreadLink("_started", DataType::zeroBasedRange(threads.size() + 1), Storage::Local, use->range);
+        endedCounter = newThreadLink("_ended", startedCounter->type, Storage::Shared, use->range);
       } else {
         joinsOne |= use->kind == Kind::Join;
       }
     for (size_t i = 0; i < threads.size(); ++i) {
       Thread &thread = threads[i];
       const Stmt &spawn =
-          **find_if(uses, [&](const Stmt *s) { return s->target && s->target->range.Start == thread.site.Start; });
-      thread.links = {
-          newLink("_runs" + Twine(i), DataType::boolean(), Storage::Shared, thread.site), ended, {}, joinsOne};
-      for (auto [fixed, parameter, value] : zip(thread.fixed, spawn.target->operands, spawn.operands))
-        thread.links.arguments.push_back(fixed ? nullptr
-                                               : newLink("_for" + Twine(i) + "_" + parameter->variable->name,
-                                                         parameter->variable->type, Storage::Shared, value->range));
-      addTurn(i);
+          **find_if(uses, [&](const Stmt *s) { return s->target && s->target->range.Start == thread.spawnSite.Start; });
+      thread.links = {newThreadLink("_runs" + Twine(i), DataType::boolean(), Storage::Shared, thread.spawnSite),
+                      endedCounter,
+                      {},
+                      joinsOne};
+      for (auto [fixed, parameter, value] : zip(thread.constantArguments, spawn.target->operands, spawn.operands))
+        thread.links.arguments.push_back(fixed
+                                             ? nullptr
+                                             : newThreadLink("_for" + Twine(i) + "_" + parameter->variable->name,
+                                                             parameter->variable->type, Storage::Shared, value->range));
+      addStartOrder(i);
     }
   }
 
-  ExprRef expression(const ExprRef &e) override {
-    if (!e->effects.has(Effects::Waits))
+  ExprRef rewriteExpr(const ExprRef &e) override {
+    if (!e->effects.has(Effects::MayWaitOrChoose))
       return e;
     Expr copy = *rewriteParts(e);
-    if (e->function && !functions.contains(e->function)) {
+    if (e->function && !loweredFunctions.contains(e->function)) {
       Function lowered = *e->function;
-      lowered.body = statement(lowered.body);
-      functions[e->function] = make(std::move(lowered));
+      lowered.body = rewriteStmt(lowered.body);
+      loweredFunctions[e->function] = make(std::move(lowered));
     }
-    copy.function = functions[e->function];
+    copy.function = loweredFunctions[e->function];
     return make(std::move(copy));
   }
 
-  StmtRef statement(const StmtRef &s) override {
-    return s->kind == Kind::Spawn ? spawn(*s) : s->kind == Kind::Join ? join(*s) : rewriteParts(s);
+  StmtRef rewriteStmt(const StmtRef &s) override {
+    return s->kind == Kind::Spawn ? lowerSpawn(*s) : s->kind == Kind::Join ? lowerJoin(*s) : rewriteParts(s);
   }
 
 private:
-  /// A thread's `rank` among the threads with the same `spawn` and constant arguments. They share the variable `counter`,
-  /// which holds the rank of the next one to start.
-  struct Turn {
+  /// A thread's `rank` among the threads with the same `spawn` and constant arguments. They share the variable
+  /// `counter`, which holds the rank of the next one to start.
+  struct StartOrder {
     VariableRef counter;
-    int64_t number = 0;
+    int64_t rank = 0;
   };
 
-  void addTurn(size_t i) {
-    auto isAlike = [&](const Thread &other) { return areAlike(other, threads[i]); };
-    Turn &turn = turns.emplace_back(Turn{nullptr, count_if(threads.take_front(i), isAlike)});
-    if (turn.number > 0)
-      turn.counter = turns[find_if(threads, isAlike) - threads.begin()].counter;
+  void addStartOrder(size_t i) {
+    auto isAlike = [&](const Thread &other) { return haveSameSiteAndArguments(other, threads[i]); };
+    StartOrder &turn = startOrders.emplace_back(StartOrder{nullptr, count_if(threads.take_front(i), isAlike)});
+    if (turn.rank > 0)
+      turn.counter = startOrders[find_if(threads, isAlike) - threads.begin()].counter;
     else if (size_t all = count_if(threads, isAlike); all > 1)
-      turn.counter = newLink("_turn", DataType::positions(all + 1), Storage::Local, threads[i].site);
+      turn.counter = newThreadLink("_turn", DataType::zeroBasedRange(all + 1), Storage::Local, threads[i].spawnSite);
   }
 
-  static StmtRef oneOf(SMRange range, std::vector<StmtRef> steps) {
+  static StmtRef selectAmong(SMRange range, std::vector<StmtRef> steps) {
     if (steps.empty()) // The `spawn` is unreachable.
-      return atomic(range, {assume(truth(false, range))});
-    return steps.size() == 1 ? steps.front() : compound(Kind::Select, range, std::move(steps));
+      return atomic(range, {assume(boolLiteral(false, range))});
+    return steps.size() == 1 ? steps.front() : compoundStmt(Kind::Select, range, std::move(steps));
   }
 
-  StmtRef spawn(const Stmt &s) const {
+  StmtRef lowerSpawn(const Stmt &s) const {
     std::vector<StmtRef> steps;
-    for (auto [i, thread, turn] : enumerate(threads, turns)) {
-      if (thread.site.Start != s.target->range.Start)
+    for (auto [i, thread, turn] : enumerate(threads, startOrders)) {
+      if (thread.spawnSite.Start != s.target->range.Start)
         continue;
-      ExprRef isMeant = turn.counter ? binary(Op::Equal, use(turn.counter), number(turn.number)) : truth(true);
+      ExprRef isMeant =
+          turn.counter ? binary(Op::Equal, variableExpr(turn.counter), number(turn.rank)) : boolLiteral(true);
       std::vector<StmtRef> stores;
-      for (auto [fixed, link, value] : zip(thread.fixed, thread.links.arguments, s.operands))
+      for (auto [fixed, link, value] : zip(thread.constantArguments, thread.links.arguments, s.operands))
         if (fixed)
           isMeant = bothOf(isMeant, binary(Op::Equal, value, fixed));
         else
-          stores.push_back(assign(use(link, value->range), value, s.range));
-      steps.push_back(atomic(
-          s.range, {assume(isMeant), block(s.range, stores),
-                    turn.counter ? assign(use(turn.counter), number(turn.number + 1), s.range) : nullptr,
-                    started ? countUp(started, s.range) : nullptr, assign(use(thread.links.runs), truth(true), s.range),
-                    simple(Kind::Return, s.range, nullptr, handleOf(i))}));
+          stores.push_back(assign(variableExpr(link, value->range), value, s.range));
+      steps.push_back(
+          atomic(s.range, {assume(isMeant), block(s.range, stores),
+                           turn.counter ? assign(variableExpr(turn.counter), number(turn.rank + 1), s.range) : nullptr,
+                           startedCounter ? saturatingIncrement(startedCounter, s.range) : nullptr,
+                           assign(variableExpr(thread.links.runningFlag), boolLiteral(true), s.range),
+                           simpleStmt(Kind::Return, s.range, nullptr, handleOf(i))}));
     }
-    return oneOf(s.range, std::move(steps));
+    return selectAmong(s.range, std::move(steps));
   }
 
-  StmtRef join(const Stmt &s) const {
+  StmtRef lowerJoin(const Stmt &s) const {
     if (s.operands.empty())
-      return atomic(s.range, {started ? assume(binary(Op::Equal, use(ended), use(started))) : nullptr});
+      return atomic(s.range, {startedCounter
+                                  ? assume(binary(Op::Equal, variableExpr(endedCounter), variableExpr(startedCounter)))
+                                  : nullptr});
     auto holds = [&](const ExprRef &handle) { return assume(binary(Op::Equal, s.value(), handle)); };
     ExprRef missing =
-        withSourceRange(failure(DataType::boolean(), "no thread has been started for this handle"), s.range);
-    std::vector<StmtRef> steps{
-        atomic(s.range, {holds(leastOf(threadType())), simple(Kind::Assert, s.range, nullptr, missing)})};
+        withSourceRange(failingExpr(DataType::boolean(), "no thread has been started for this handle"), s.range);
+    std::vector<StmtRef> steps{atomic(
+        s.range, {holds(literalNearestZero(threadType())), simpleStmt(Kind::Assert, s.range, nullptr, missing)})};
     for (auto [i, thread] : enumerate(threads))
-      steps.push_back(atomic(s.range, {holds(handleOf(i)), assume(negation(use(thread.links.runs)))}));
-    return oneOf(s.range, std::move(steps));
+      steps.push_back(atomic(s.range, {holds(handleOf(i)), assume(negation(variableExpr(thread.links.runningFlag)))}));
+    return selectAmong(s.range, std::move(steps));
   }
 
   MutableArrayRef<Thread> threads;
-  std::vector<Turn> turns;
-  VariableRef started, ended; ///< For `joinAll()`, the variables that count the started and the ended threads. Null if it is not used.
-  std::map<FunctionRef, FunctionRef> functions; ///< Maps each function to its lowered form.
+  std::vector<StartOrder> startOrders;
+  VariableRef startedCounter, endedCounter; ///< For `joinAll()`, the variables that count the started and the ended
+                                            ///< threads. Null if it is not used.
+  std::map<FunctionRef, FunctionRef> loweredFunctions; ///< Maps each function to its lowered form.
 };
 
 } // namespace
@@ -168,18 +177,19 @@ bool lowerThreads(Unit &unit, const PassContext &context) {
   return true;
 }
 
-void linkToParent(Unit &unit, const ThreadLinks &links, ArrayRef<VariableRef> parameters, SMRange range) {
-  std::vector<StmtRef> parts{assume(use(links.runs))};
+void addStartAndFinishSteps(Unit &unit, const ThreadLinks &links, ArrayRef<VariableRef> parameters, SMRange range) {
+  std::vector<StmtRef> parts{assume(variableExpr(links.runningFlag))};
   for (auto [link, parameter] : zip(links.arguments, parameters))
     if (link)
-      parts.push_back(
-          block(range, {assign(use(parameter), use(link), range), assign(use(link), leastOf(link->type), range)}));
-  unit.start = atomic(range, std::move(parts), "starts");
-  if (links.isJoined || links.ended)
-    unit.finish = atomic(range,
-                         {links.isJoined ? assign(use(links.runs), truth(false), range) : nullptr,
-                          links.ended ? countUp(links.ended, range) : nullptr},
-                         "ends");
+      parts.push_back(block(range, {assign(variableExpr(parameter), variableExpr(link), range),
+                                    assign(variableExpr(link), literalNearestZero(link->type), range)}));
+  unit.startStep = atomic(range, std::move(parts), "starts");
+  if (links.isJoined || links.endedCounter)
+    unit.finishStep =
+        atomic(range,
+               {links.isJoined ? assign(variableExpr(links.runningFlag), boolLiteral(false), range) : nullptr,
+                links.endedCounter ? saturatingIncrement(links.endedCounter, range) : nullptr},
+               "ends");
 }
 
 } // namespace tenon::ir

@@ -7,22 +7,24 @@
 
 namespace tenon::ir {
 
-/// The target of an update such as `x += e`, where other code can change the variable between the read and the write. The
-/// write to `list.last` still goes to the element that was read. An option gets the new value even if it has become `none`.
+/// The target of an update such as `x += e`, where other code can change the variable between the read and the write.
+/// The write to `list.last` still goes to the element that was read. An option gets the new value even if it has become
+/// `none`.
 class UpdatedPlace {
 public:
   explicit UpdatedPlace(const ExprRef &written);
 
-  /// Returns the place that the update must read: the whole list for a target such as `list.last.x`, and otherwise the target.
-  const ExprRef &source() const { return readPlace; }
+  /// Returns the place that the update must read: the whole list for a target such as `list.last.x`, and otherwise the
+  /// target.
+  const ExprRef &placeToRead() const { return readPlace; }
   /// Given the value `read` of placeToRead(), oldValueIn() returns the target's old value, with an option unwrapped.
   /// placeToWrite() returns where the new value goes.
-  ExprRef valueIn(const ExprRef &read) const { return partOfRead(place, read); }
-  ExprRef targetAfter(const ExprRef &read) const;
+  ExprRef oldValueIn(const ExprRef &read) const { return selectFromReadValue(place, read); }
+  ExprRef placeToWrite(const ExprRef &read) const;
 
 private:
-  ExprRef partOfRead(const ExprRef &part, const ExprRef &read) const;
-  ExprRef withPositions(const ExprRef &part, const ExprRef &read) const;
+  ExprRef selectFromReadValue(const ExprRef &part, const ExprRef &read) const;
+  ExprRef withLastAsIndex(const ExprRef &part, const ExprRef &read) const;
 
   ExprRef place, readPlace;
 };

@@ -27,27 +27,27 @@ struct DataType::Node {
   std::optional<DataType> index = {}; ///< An array's index type, unless that is `0..size-1`.
   std::vector<DataType> alternatives = {};
   std::vector<std::vector<uint32_t>> fieldsByTag = {};
-  std::vector<DynamicAPInt> numbers = {};
+  std::vector<DynamicAPInt> enumeratorNumbers = {};
   std::optional<int64_t> parametricOffset = {};
 
   // The remaining members are computed from those above.
-  size_t number = 0;
+  size_t id = 0;
   uint64_t scalarCount = 1;
   std::vector<Column> columns = {};
   bool isParametric = false;
 };
 
 /// The placeholder size() of an array or a set whose real size depends on N. It is too large for any pass to unroll.
-static constexpr uint32_t ParametricPlaces = 67;
+static constexpr uint32_t ParametricPlaceholderSize = 67;
 
 static DataType::Node parametricArrayNode(DataType element, DataType index, uint32_t size) {
   std::string name = element.name(),
-              rows = size == ParametricPlaces ? "" : " by " + std::to_string(size / ParametricPlaces);
-  name.insert(element.innermost().name().size(), "[" + index.name() + rows + "]");
+              rows = size == ParametricPlaceholderSize ? "" : " by " + std::to_string(size / ParametricPlaceholderSize);
+  name.insert(element.innermostElement().name().size(), "[" + index.name() + rows + "]");
   return {.kind = DataType::Kind::Array, .name = name, .size = size, .element = element, .index = index};
 }
 
-static std::vector<Column> layOutType(DataType type) {
+static std::vector<Column> computeColumns(DataType type) {
   if (type.isScalar())
     return {{type, type, {}}};
   if (type.isSet())
@@ -56,9 +56,9 @@ static std::vector<Column> layOutType(DataType type) {
   for (uint32_t part = 0; part < (type.isArray() ? 1 : type.partCount()); ++part)
     for (Column column : type.part(part).columns()) {
       if (type.isArray())
-        column.type = DataType::array(column.type.innermost(), column.length() * type.size());
-      column.steps.insert(column.steps.begin(),
-                          type.isArray() ? PartStep{{}, type.size(), type.index()} : PartStep{type.members()[part]});
+        column.type = DataType::array(column.type.innermostElement(), column.length() * type.size());
+      column.pathSteps.insert(column.pathSteps.begin(), type.isArray() ? PartStep{{}, type.size(), type.index()}
+                                                                       : PartStep{type.memberNames()[part]});
       column.isInVariant |= type.hasVariants();
       all.push_back(std::move(column));
     }
@@ -71,12 +71,12 @@ DataType::DataType(Node described) {
   static auto &lock = *new std::recursive_mutex;
   std::string key = described.name + ":" + join(described.members, ",");
   for (DataType field : concat<DataType>(described.fields, described.alternatives))
-    key += ":" + std::to_string(field.node->number);
-  for (const DynamicAPInt &member : described.numbers)
+    key += ":" + std::to_string(field.node->id);
+  for (const DynamicAPInt &member : described.enumeratorNumbers)
     key += "," + printInteger(member);
   for (const std::optional<DataType> &inner : {described.element, described.index})
     if (inner)
-      key += ":" + std::to_string(inner->node->number);
+      key += ":" + std::to_string(inner->node->id);
 
   std::lock_guard guard(lock);
   auto [entry, isNew] = known.try_emplace(key, std::move(described));
@@ -84,16 +84,16 @@ DataType::DataType(Node described) {
   node = &stored;
   if (!isNew)
     return;
-  stored.number = known.size();
+  stored.id = known.size();
   stored.scalarCount = isScalar() ? 1 : offsetOf(partCount());
-  stored.columns = layOutType(*this);
+  stored.columns = computeColumns(*this);
   std::optional<DataType> over = isSet() ? stored.element : stored.index;
   stored.isParametric = stored.parametricOffset || (over && over->isParametric()) ||
                         (stored.element && stored.element->isParametric()) ||
                         any_of(stored.fields, std::mem_fn(&DataType::isParametric));
   if (over && over->parametricOffset())
     for (Column &column : stored.columns)
-      column.type = DataType(parametricArrayNode(column.type.innermost(), *over, column.length()));
+      column.type = DataType(parametricArrayNode(column.type.innermostElement(), *over, column.length()));
 }
 
 DataType::DataType() {
@@ -125,12 +125,15 @@ DataType DataType::rangeWithGaps(std::vector<DynamicAPInt> numbers) {
   DataType all = range(numbers.front(), numbers.back());
   if (all.valueCount() == std::ssize(numbers))
     return all;
-  return DataType(
-      {.kind = Kind::Range, .name = all.name(), .low = all.low(), .high = all.high(), .numbers = std::move(numbers)});
+  return DataType({.kind = Kind::Range,
+                   .name = all.name(),
+                   .low = all.low(),
+                   .high = all.high(),
+                   .enumeratorNumbers = std::move(numbers)});
 }
 
-/// The range's high() is its value nearest to zero, not its real upper bound. ParametricContext::raiseMinSizeFor() makes
-/// N large enough for the range to include that value.
+/// The range's high() is its value nearest to zero, not its real upper bound. ParametricContext::raiseMinSizeFor()
+/// makes N large enough for the range to include that value.
 DataType DataType::parametricRange(int64_t low, int64_t offset) {
   std::string name =
       std::to_string(low) + "..N" + (offset > 0 ? "+" : "") + (offset == 0 ? "" : std::to_string(offset));
@@ -148,7 +151,7 @@ std::optional<int64_t> DataType::parametricOffset() const {
   return node->parametricOffset;
 }
 
-DataType DataType::positions(uint64_t count) {
+DataType DataType::zeroBasedRange(uint64_t count) {
   return range(DynamicAPInt(0), DynamicAPInt(static_cast<int64_t>(count) - 1));
 }
 
@@ -164,18 +167,18 @@ DataType DataType::record(StringRef name, std::vector<std::string> members, std:
 
 DataType DataType::array(DataType element, uint32_t size) {
   std::string name = element.name();
-  name.insert(element.innermost().name().size(), "[" + std::to_string(size) + "]");
+  name.insert(element.innermostElement().name().size(), "[" + std::to_string(size) + "]");
   return DataType({.kind = Kind::Array, .name = name, .size = size, .element = element});
 }
 
 DataType DataType::array(DataType element, DataType index) {
   if (index.parametricOffset())
-    return DataType(parametricArrayNode(element, index, ParametricPlaces));
+    return DataType(parametricArrayNode(element, index, ParametricPlaceholderSize));
   auto size = static_cast<uint32_t>(static_cast<int64_t>(index.valueCount()));
-  if (index == positions(size))
+  if (index == zeroBasedRange(size))
     return array(element, size);
   std::string name = element.name();
-  name.insert(element.innermost().name().size(), "[" + index.name() + "]");
+  name.insert(element.innermostElement().name().size(), "[" + index.name() + "]");
   return DataType({.kind = Kind::Array, .name = name, .size = size, .element = element, .index = index});
 }
 
@@ -185,7 +188,7 @@ static DataType::Node sequenceNode(DataType::Kind kind, const std::string &word,
           .size = capacity,
           .element = element,
           .members = {"length", "item"},
-          .fields = {DataType::positions(capacity + 1), DataType::array(element, capacity)}};
+          .fields = {DataType::zeroBasedRange(capacity + 1), DataType::array(element, capacity)}};
 }
 
 DataType DataType::list(DataType element, uint32_t capacity) {
@@ -212,7 +215,7 @@ DataType DataType::unionOf(StringRef name, std::vector<DataType> alternatives) {
   for (DataType record : alternatives) {
     tags.push_back(record.name());
     std::vector<uint32_t> &own = all.fieldsByTag.emplace_back();
-    for (auto [member, type] : zip(record.members(), record.parts())) {
+    for (auto [member, type] : zip(record.memberNames(), record.parts())) {
       if (own.emplace_back(llvm::find(known, std::pair(member, type)) - known.begin()) < known.size())
         continue;
       known.emplace_back(member, type);
@@ -229,8 +232,8 @@ DataType DataType::unionOf(StringRef name, std::vector<DataType> alternatives) {
 }
 
 DataType DataType::set(DataType member) {
-  auto size =
-      member.parametricOffset() ? ParametricPlaces : static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
+  auto size = member.parametricOffset() ? ParametricPlaceholderSize
+                                        : static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
   return DataType({.kind = Kind::Set, .name = "set<" + member.name() + ">", .size = size, .element = member});
 }
 
@@ -239,7 +242,7 @@ DataType DataType::queue(DataType message, uint32_t capacity, QueueTraits traits
   queue.name = "channel<" + message.name() + " buffer " + std::to_string(capacity) + (traits.loses ? " lossy" : "") +
                (traits.duplicates ? " duplicating" : "") + (traits.reorders ? " reordering" : "") + ">";
   queue.members = {"length", "item"};
-  queue.fields = {positions(capacity + 1), array(message, capacity)};
+  queue.fields = {zeroBasedRange(capacity + 1), array(message, capacity)};
   if (traits.duplicates) {
     queue.members.emplace_back("twice");
     queue.fields.push_back(array(boolean(), capacity));
@@ -267,8 +270,8 @@ const DynamicAPInt &DataType::high() const {
   return node->high;
 }
 
-ArrayRef<DynamicAPInt> DataType::numbers() const {
-  return node->numbers;
+ArrayRef<DynamicAPInt> DataType::enumeratorNumbers() const {
+  return node->enumeratorNumbers;
 }
 
 DataType DataType::element() const {
@@ -281,14 +284,14 @@ uint32_t DataType::size() const {
 }
 
 DataType DataType::index() const {
-  return node->index.value_or(positions(size()));
+  return node->index.value_or(zeroBasedRange(size()));
 }
 
 ArrayRef<DataType> DataType::alternatives() const {
   return node->alternatives;
 }
 
-ArrayRef<uint32_t> DataType::fieldsOf(uint32_t tag) const {
+ArrayRef<uint32_t> DataType::fieldsOfAlternative(uint32_t tag) const {
   return node->fieldsByTag[tag];
 }
 
@@ -296,17 +299,17 @@ uint32_t DataType::variantCount() const {
   return isUnion() ? alternatives().size() : hasVariants() ? size() + 1 : 0;
 }
 
-bool DataType::hasSlot(uint32_t variant, uint32_t slot) const {
-  return isUnion() ? is_contained(fieldsOf(variant), slot + 1) : slot < variant;
+bool DataType::variantUsesSlot(uint32_t variant, uint32_t slot) const {
+  return isUnion() ? is_contained(fieldsOfAlternative(variant), slot + 1) : slot < variant;
 }
 
-uint32_t DataType::sortedCapacity() const {
+uint32_t DataType::maxSortedSetCapacity() const {
   if (isArray())
-    return element().sortedCapacity();
+    return element().maxSortedSetCapacity();
   uint32_t most = isSortedSet() ? size() : 0;
   if (mayHaveUnusedSlots())
     for (DataType inner : parts())
-      most = std::max(most, inner.sortedCapacity());
+      most = std::max(most, inner.maxSortedSetCapacity());
   return most;
 }
 
@@ -316,7 +319,7 @@ bool DataType::mayHaveUnusedSlots() const {
 
 bool DataType::hasGaps() const {
   if (isScalar())
-    return !numbers().empty();
+    return !enumeratorNumbers().empty();
   return hasFields() ? any_of(node->fields, std::mem_fn(&DataType::hasGaps)) : element().hasGaps();
 }
 
@@ -324,13 +327,14 @@ QueueTraits DataType::traits() const {
   return node->traits;
 }
 
-ArrayRef<std::string> DataType::members() const {
+ArrayRef<std::string> DataType::memberNames() const {
   return node->members;
 }
 
-std::optional<uint32_t> DataType::find(StringRef member) const {
-  const auto *found = llvm::find(members(), member);
-  return found == members().end() ? std::nullopt : std::optional(static_cast<uint32_t>(found - members().begin()));
+std::optional<uint32_t> DataType::findMember(StringRef member) const {
+  const auto *found = llvm::find(memberNames(), member);
+  return found == memberNames().end() ? std::nullopt
+                                      : std::optional(static_cast<uint32_t>(found - memberNames().begin()));
 }
 
 uint32_t DataType::partCount() const {
@@ -358,13 +362,13 @@ uint64_t DataType::scalarCount() const {
   return node->scalarCount;
 }
 
-std::vector<DataType> DataType::scalars() const {
+std::vector<DataType> DataType::scalarTypes() const {
   if (columns().size() == 1)
-    return std::vector(static_cast<size_t>(scalarCount()), columns().front().type.innermost());
+    return std::vector(static_cast<size_t>(scalarCount()), columns().front().type.innermostElement());
   std::vector<DataType> all, ofPart;
   for (uint32_t number = 0; number < partCount(); ++number) {
     if (number == 0 || hasFields())
-      ofPart = part(number).scalars();
+      ofPart = part(number).scalarTypes();
     append_range(all, ofPart);
   }
   return all;
@@ -374,7 +378,7 @@ ArrayRef<Column> DataType::columns() const {
   return node->columns;
 }
 
-uint32_t DataType::columnOf(uint32_t field) const {
+uint32_t DataType::firstColumnOfField(uint32_t field) const {
   uint32_t column = 0;
   for (DataType earlier : ArrayRef(node->fields).take_front(field))
     column += earlier.columns().size();
@@ -382,31 +386,32 @@ uint32_t DataType::columnOf(uint32_t field) const {
 }
 
 bool DataType::isFinite() const {
-  return none_of(columns(),
-                 [](const Column &column) { return column.item.is(Kind::Int) || column.item.is(Kind::Real); });
+  return none_of(columns(), [](const Column &column) {
+    return column.sourceType.is(Kind::Int) || column.sourceType.is(Kind::Real);
+  });
 }
 
-bool DataType::holds(ArrayRef<Rational> value) const {
-  return equal(scalars(), value, [](DataType type, const Rational &scalar) {
+bool DataType::containsValue(ArrayRef<Rational> value) const {
+  return equal(scalarTypes(), value, [](DataType type, const Rational &scalar) {
     return (!type.isFinite() && !type.isParametric()) ||
            (type.low() <= scalar.numerator && scalar.numerator <= type.high());
   });
 }
 
-std::vector<Rational> DataType::leastValue() const {
+std::vector<Rational> DataType::valueNearestZero() const {
   auto hasZero = [](const Column &column) {
-    return column.type.innermost().low() <= 0 && column.type.innermost().high() >= 0;
+    return column.type.innermostElement().low() <= 0 && column.type.innermostElement().high() >= 0;
   };
   if (all_of(columns(), hasZero))
     return std::vector<Rational>(static_cast<size_t>(scalarCount()));
   std::vector<Rational> value;
-  for (DataType scalar : scalars())
+  for (DataType scalar : scalarTypes())
     value.emplace_back(std::clamp(DynamicAPInt(0), scalar.low(), scalar.high()));
   return value;
 }
 
 DataType DataType::valueType() const {
-  if (!innermost().is(Kind::Range) && !innermost().parametricOffset())
+  if (!innermostElement().is(Kind::Range) && !innermostElement().parametricOffset())
     return *this;
   if (node->index && node->index->parametricOffset())
     return DataType(parametricArrayNode(element().valueType(), index(), size()));
@@ -418,7 +423,7 @@ static void distributeScalars(DataType type, MutableArrayRef<std::vector<uint32_
     return columns.front().push_back(next++);
   if (type.hasFields()) {
     for (uint32_t part = 0; part < type.partCount(); ++part)
-      distributeScalars(type.part(part), columns.drop_front(type.columnOf(part)), next);
+      distributeScalars(type.part(part), columns.drop_front(type.firstColumnOfField(part)), next);
     return;
   }
   uint32_t count = type.partCount(), first = next;

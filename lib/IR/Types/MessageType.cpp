@@ -11,17 +11,17 @@ namespace tenon {
 MessageType::MessageType(bool isOperation, std::vector<DataType> parameterTypes, std::optional<DataType> resultType)
     : isOperation(isOperation), parameters(std::move(parameterTypes)), result(resultType) {
   for (DataType parameter : parameters)
-    append_range(scalars, parameter.scalars());
-  argumentScalars = scalars.size();
+    append_range(scalarTypes, parameter.scalarTypes());
+  argumentScalarCount = scalarTypes.size();
   if (result)
-    append_range(scalars, result->scalars());
+    append_range(scalarTypes, result->scalarTypes());
 }
 
-std::string failureName(const MessageType *message, Delivery delivery) {
-  assert(delivery != Delivery::Whole);
-  std::string name = delivery == Delivery::Undefined ? "undefined" : "failed";
-  size_t place = message && delivery == Delivery::Failed ? message->argumentScalars : 0;
-  while (message && place < message->scalars.size() && message->scalars[place].find(name))
+std::string failedValuePlaceholder(const MessageType *message, Delivery delivery) {
+  assert(delivery != Delivery::Complete);
+  std::string name = delivery == Delivery::ArgumentsFailed ? "undefined" : "failed";
+  size_t place = message && delivery == Delivery::ResultFailed ? message->argumentScalarCount : 0;
+  while (message && place < message->scalarTypes.size() && message->scalarTypes[place].findMember(name))
     name.insert(0, "_");
   return name;
 }

@@ -10,21 +10,21 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string primitiveName(StringRef file, StringRef record) {
+std::string primitiveTypeName(StringRef file, StringRef record) {
   return file.str() + "." + record.str();
 }
 
-bool isPrimitive(DataType type) {
+bool isLibraryPrimitive(DataType type) {
   return type.is(DataType::Kind::Record) && StringRef(type.name()).contains('.');
 }
 
-bool holdsPrimitive(DataType type) {
-  type = type.innermost();
-  return isPrimitive(type) || (type.hasFields() && any_of(type.parts(), holdsPrimitive));
+bool containsLibraryPrimitive(DataType type) {
+  type = type.innermostElement();
+  return isLibraryPrimitive(type) || (type.hasFields() && any_of(type.parts(), containsLibraryPrimitive));
 }
 
 bool isRendezvous(DataType message) {
-  return isPrimitive(message) && !message.find(ShownMember);
+  return isLibraryPrimitive(message) && !message.findMember(DisplayedMemberName);
 }
 
 bool isRendezvous(const MessageType *message) {
@@ -34,11 +34,11 @@ bool isRendezvous(const MessageType *message) {
 
 /// Returns the type of the library primitive that contains a column, if any, and how many path steps lead to it.
 static std::optional<std::pair<DataType, size_t>> findPrimitive(const ColumnPath &column) {
-  DataType type = column.type;
+  DataType type = column.variableType;
   for (auto [count, step] : enumerate(column.steps)) {
-    if (isPrimitive(type))
+    if (isLibraryPrimitive(type))
       return std::pair(type, count);
-    std::optional<uint32_t> field = type.hasFields() ? type.find(step.member) : std::nullopt;
+    std::optional<uint32_t> field = type.hasFields() ? type.findMember(step.member) : std::nullopt;
     if (!field && !type.isArray())
       break;
     type = field ? type.part(*field) : type.element();
@@ -52,32 +52,33 @@ std::optional<ArrayRef<PartStep>> stepsToPrimitive(const ColumnPath &column) {
 }
 
 bool isLock(const VariableModel &column) {
-  auto found = findPrimitive(column.written);
+  auto found = findPrimitive(column.sourcePath);
   if (!found)
-    return column.written.isMutex || column.written.isCond;
+    return column.sourcePath.isMutex || column.sourcePath.isCond;
   std::string name = found->first.name();
-  if (name == primitiveName("sync", "Semaphore"))
+  if (name == primitiveTypeName("sync", "Semaphore"))
     return column.initial && !is_contained(*column.initial, Rational());
-  return name == primitiveName("sync", "RWMutex") || name == primitiveName("sync", "ReadWriteLock");
+  return name == primitiveTypeName("sync", "RWMutex") || name == primitiveTypeName("sync", "ReadWriteLock");
 }
 
 bool isHiddenMember(const ColumnPath &column) {
   std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
-  return steps && column.steps[steps->size()].member != ShownMember;
+  return steps && column.steps[steps->size()].member != DisplayedMemberName;
 }
 
-std::string primitiveAt(const ColumnPath &column, size_t element) {
+std::string primitiveNameAt(const ColumnPath &column, size_t element) {
   std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
   if (!steps)
     return {};
   for (const PartStep &inner : drop_begin(column.steps, steps->size()))
-    element /= std::max<uint32_t>(inner.size, 1);
+    element /= std::max<uint32_t>(inner.arraySize, 1);
   std::string path;
   for (const PartStep &step : reverse(*steps)) {
-    path.insert(0, step.size == 0 ? "." + step.member : "[" + indexText(step.index, element % step.size) + "]");
-    element /= std::max<uint32_t>(step.size, 1);
+    path.insert(0, step.arraySize == 0 ? "." + step.member
+                                       : "[" + indexText(step.indexType, element % step.arraySize) + "]");
+    element /= std::max<uint32_t>(step.arraySize, 1);
   }
-  return column.root + path;
+  return column.variableName + path;
 }
 
 } // namespace tenon

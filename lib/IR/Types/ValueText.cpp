@@ -51,13 +51,13 @@ std::string textOf(DataType type, ArrayRef<Rational> value) {
   case Kind::Bool:
     return isTrue(value.front()) ? "true" : "false";
   case Kind::Enum:
-    return type.members()[static_cast<size_t>(static_cast<int64_t>(value.front().numerator))];
+    return type.memberNames()[static_cast<size_t>(static_cast<int64_t>(value.front().numerator))];
   case Kind::Queue:
     return textOfQueue(type, value);
   case Kind::Option:
     return isTrue(value.front()) ? textOf(type.element(), value.drop_front()) : "none";
   case Kind::Union:
-    for (uint32_t field : type.fieldsOf(int64_t(value.front().numerator)))
+    for (uint32_t field : type.fieldsOfAlternative(int64_t(value.front().numerator)))
       parts.push_back(textOf(type.part(field), partOfValue(type, value, field)));
     return textOf(type.part(0), value) + "{" + join(parts, ", ") + "}";
   case Kind::List:
@@ -97,7 +97,7 @@ static json::Value jsonOfVariant(DataType type, ArrayRef<int64_t> value) {
     return variant == 0 ? json::Array() : jsonOf(DataType::array(type.element(), variant), value.drop_front());
   DataType alternative = type.alternatives()[variant];
   json::Object members;
-  for (auto [name, field] : zip(alternative.members(), type.fieldsOf(variant)))
+  for (auto [name, field] : zip(alternative.memberNames(), type.fieldsOfAlternative(variant)))
     members[name] = jsonOf(type.part(field), partOfValue(type, value, field));
   return json::Object{{alternative.name(), std::move(members)}};
 }
@@ -106,7 +106,7 @@ json::Value jsonOf(DataType type, ArrayRef<int64_t> value) {
   if (type.hasVariants())
     return jsonOfVariant(type, value);
   if (type.isEnum())
-    return type.members()[value.front()];
+    return type.memberNames()[value.front()];
   if (type.isScalar())
     return type.is(DataType::Kind::Bool) ? json::Value(value.front() != 0) : json::Value(value.front());
   json::Array elements;
@@ -122,7 +122,7 @@ json::Value jsonOf(DataType type, ArrayRef<int64_t> value) {
   if (!type.hasFields())
     return elements;
   json::Object record;
-  for (auto [name, element] : zip(type.members(), elements))
+  for (auto [name, element] : zip(type.memberNames(), elements))
     record[name] = std::move(element);
   return record;
 }

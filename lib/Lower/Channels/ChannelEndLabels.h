@@ -8,18 +8,19 @@
 namespace tenon {
 
 /// The role in which a component uses a channel.
-enum class ChannelMark : char {
+enum class ChannelEndRole : char {
   Write = '!',
   Read = '?',
-  Fail = '%', ///< A read of a value outside the variable's range. Only a component can send one, not the environment.
-  Others = '*', ///< A failing read that matches every value for which the component has no label.
+  ReadOutOfRange =
+      '%', ///< A read of a value outside the variable's range. Only a component can send one, not the environment.
+  ReadUnlistedValue = '*', ///< A failing read that matches every value for which the component has no label.
 };
 
 /// A read or write of one component, before it is paired with a writer or reader.
 struct ChannelEndLabel {
-  ChannelMark mark = ChannelMark::Write;
+  ChannelEndRole role = ChannelEndRole::Write;
   LabelId channel = 0;
-  std::optional<LabelPath> values; ///< The message. Empty if computing the message fails.
+  std::optional<LabelPath> messageValues; ///< The message. Empty if computing the message fails.
 };
 using ChannelEndLabels = llvm::DenseMap<LabelId, ChannelEndLabel>;
 

@@ -35,13 +35,13 @@ const ChannelNames &Lowering::channelsOf(StringRef system) const {
   return channelCache.try_emplace(system, std::move(channels)).first->second;
 }
 
-ChannelValues messagesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own) {
+MessagesByChannel messagesInLeaf(const MessagesByChannel &values, const SystemLeaf &leaf, const Alphabet &own) {
   LabelTable &labels = *own.table();
   DenseSet<LabelId> named;
   for (LabelId action : own.labels())
     for (LabelId label : labelsInSystem(action, leaf, labels))
       named.insert(label);
-  ChannelValues inside;
+  MessagesByChannel inside;
   for (LabelId action : own.labels())
     for (LabelId channel : labelsInSystem(action, leaf, labels))
       for (LabelId value : values.lookup(channel))
@@ -51,12 +51,13 @@ ChannelValues messagesInLeaf(const ChannelValues &values, const SystemLeaf &leaf
   return inside;
 }
 
-static bool isMadeOfParts(const SystemLeaf &leaf) {
+static bool isCompositeOrConstraint(const SystemLeaf &leaf) {
   return leaf.kind == DefinitionKind::Composite || leaf.kind == DefinitionKind::Constraint;
 }
 
-/// Returns the messages such as `c[1]` that a leaf names explicitly, grouped by their channel action `c`. The labels are the leaf's local ones, because the leaf is composed before it is relabeled.
-static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, const ChannelNames &channels) {
+/// Returns the messages such as `c[1]` that a leaf names explicitly, grouped by their channel action `c`. The labels
+/// are the leaf's local ones, because the leaf is composed before it is relabeled.
+static MessagesByChannel explicitMessagesOf(const SystemLeaf &leaf, const Alphabet &own, const ChannelNames &channels) {
   ChannelNames joined(*own.table());
   for (LabelId action : own.labels())
     for (LabelId name : labelsInSystem(action, leaf, *own.table()))
@@ -65,13 +66,13 @@ static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, 
   return joined.messagesAmong(own.labels());
 }
 
-Lowered<LtsRef> processWithOuterMessages(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
-                                    Lowering &lowering) {
+Lowered<LtsRef> processMatchingMessages(const SystemLeaf &leaf, const ChannelNames &channels,
+                                        const MessagesByChannel &outer, Lowering &lowering) {
   Lowered<LtsRef> own = lowering.process(leaf, channels);
   if (!own || outer.empty())
     return own;
-  ChannelValues values = messagesInLeaf(outer, leaf, (*own)->alphabet());
-  for (const auto &inner : namedValuesOf(leaf, (*own)->alphabet(), channels))
+  MessagesByChannel values = messagesInLeaf(outer, leaf, (*own)->alphabet());
+  for (const auto &inner : explicitMessagesOf(leaf, (*own)->alphabet(), channels))
     values.insert(inner);
   return lowering.process(leaf, values);
 }
@@ -85,13 +86,13 @@ void addMessageEvent(Program &program, LabelId event, LabelId value) {
   }
 }
 
-Lowered<SystemParts> withOuterMessages(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
-                                       Lowering &lowering) {
+Lowered<SystemParts> matchingMonitoredMessages(SystemParts parts, const SystemModel &specification,
+                                               const MessagesByChannel &outer, Lowering &lowering) {
   const Model &model = lowering.theModel();
   ChannelNames channels(specification, model);
   for (auto [leaf, program] : zip(specification.leaves, parts.programs)) {
     if (!leaf.component) {
-      Lowered<LtsRef> lts = processWithOuterMessages(leaf, channels, outer, lowering);
+      Lowered<LtsRef> lts = processMatchingMessages(leaf, channels, outer, lowering);
       if (!lts)
         return std::unexpected(lts.error());
       program = programOf(**lts, leaf.name);
@@ -106,66 +107,69 @@ Lowered<SystemParts> withOuterMessages(SystemParts parts, const SystemModel &spe
 }
 
 /// Returns the names that these actions of a leaf have just before one of its relabeling or hiding operations.
-static std::vector<LabelId> namesBefore(const LabelOperation *operation, const SystemLeaf &leaf,
-                                        ArrayRef<LabelId> actions, LabelTable &labels) {
+static std::vector<LabelId> namesBeforeRelabeling(const LabelOperation *operation, const SystemLeaf &leaf,
+                                                  ArrayRef<LabelId> actions, LabelTable &labels) {
   size_t level = find(leaf.operations, operation) - leaf.operations.begin();
   std::vector<LabelId> names;
   for (LabelId action : actions)
-    traceLabelRenaming(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { names.push_back(way[level]); });
+    traceLabelRenaming(action, leaf, labels,
+                       [&](ArrayRef<LabelId> namesByLevel, size_t) { names.push_back(namesByLevel[level]); });
   return names;
 }
 
-bool hasExtendedLabel(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const ExtendedLabel &longer,
-                      LabelTable &labels) {
-  return is_contained(namesBefore(longer.operation, leaf, actions, labels), longer.label);
+bool hasLabelBeforeRelabeling(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const ExtendedLabel &longer,
+                              LabelTable &labels) {
+  return is_contained(namesBeforeRelabeling(longer.operation, leaf, actions, labels), longer.label);
 }
 
-void dropUnusedClauses(SystemLeaf &leaf, ArrayRef<LabelId> actions, const Model &model,
-                       function_ref<bool(const ExtendedLabel &)> isOfChannel) {
+void dropUnusedRelabelClauses(SystemLeaf &leaf, ArrayRef<LabelId> actions, const Model &model,
+                              function_ref<bool(const ExtendedLabel &)> isOfChannel) {
   LabelTable &labels = *model.labels;
   DenseMap<const LabelOperation *, DenseSet<LabelId>> unused;
   for (LabelId action : actions)
     for (const ExtendedLabel &longer : extendedLabelsOf(action, leaf, labels))
       if ((!isOfChannel || !isOfChannel(longer)) &&
-          none_of(namesBefore(longer.operation, leaf, actions, labels),
+          none_of(namesBeforeRelabeling(longer.operation, leaf, actions, labels),
                   [&](LabelId name) { return labels.covers(longer.label, name); }))
         unused[longer.operation].insert(longer.label);
   for (const LabelOperation *&operation : leaf.operations) {
     DenseSet<LabelId> dropped = unused.lookup(operation);
     if (dropped.empty())
       continue;
-    auto store = std::make_shared<std::pair<LabelOperation, std::shared_ptr<const void>>>(*operation, leaf.store);
+    auto store =
+        std::make_shared<std::pair<LabelOperation, std::shared_ptr<const void>>>(*operation, leaf.operationStorage);
     LabelOperation &rest = store->first;
     llvm::erase_if(rest.labels, [&](LabelId label) { return dropped.contains(label); });
     llvm::erase_if(rest.oldToNew, [&](const auto &clause) { return dropped.contains(clause.first); });
-    rest.listed = LabelMatcher(model.labels, rest.labels);
+    rest.listedLabelMatcher = LabelMatcher(model.labels, rest.labels);
     rest.relabelling = Relabelling(model.labels, rest.oldToNew);
     operation = &rest;
-    leaf.store = store;
+    leaf.operationStorage = store;
   }
 }
 
-std::optional<SyncRules> rulesWithMessages(SystemModel system, ArrayRef<LeafAction> actions, ArrayRef<LtsRef> plain,
-                                           const ChannelValues &values, const Model &model, const Budget &budget) {
+std::optional<SyncRules> syncRulesWithAddedMessages(SystemModel system, ArrayRef<LeafAction> actions,
+                                                    ArrayRef<LtsRef> plain, const MessagesByChannel &values,
+                                                    const Model &model, const Budget &budget) {
   for (auto [leaf, lts] : zip(system.leaves, plain))
-    dropUnusedClauses(leaf, lts->alphabet().labels(), model);
-  std::optional<SyncRules> rules = resolveRules(system, actions, model, std::identity(), budget);
+    dropUnusedRelabelClauses(leaf, lts->alphabet().labels(), model);
+  std::optional<SyncRules> rules = computeSyncRules(system, actions, model, std::identity(), budget);
   if (!rules)
     return rules;
-  for (SyncRule &rule : rules->all)
-    if (none_of(values, [&](const auto &channel) { return is_contained(channel.second, rule.name); }))
-      llvm::erase_if(rule.parts, [&](const SyncRule::Part &part) {
+  for (SyncRule &rule : rules->rules)
+    if (none_of(values, [&](const auto &channel) { return is_contained(channel.second, rule.labelInSystem); }))
+      llvm::erase_if(rule.participants, [&](const SyncRule::Participant &part) {
         return !plain[part.action.leaf]->alphabet().contains(part.action.label);
       });
-  llvm::erase_if(rules->all, [](const SyncRule &rule) { return rule.parts.empty(); });
+  llvm::erase_if(rules->rules, [](const SyncRule &rule) { return rule.participants.empty(); });
   return rules;
 }
 
 Lowered<LtsRef> Lowering::process(const SystemLeaf &leaf, const ChannelNames &channels) {
   Lowered<LtsRef> plain = process(leaf);
-  if (!plain || channels.empty() || !isMadeOfParts(leaf))
+  if (!plain || channels.empty() || !isCompositeOrConstraint(leaf))
     return plain;
-  ChannelValues values = namedValuesOf(leaf, (*plain)->alphabet(), channels);
+  MessagesByChannel values = explicitMessagesOf(leaf, (*plain)->alphabet(), channels);
   return values.empty() ? plain : process(leaf, values);
 }
 
@@ -173,7 +177,7 @@ Lowered<LtsRef> Lowering::lts(const DefinitionRef &definition, const ChannelName
   Lowered<LtsRef> plain = lts(definition);
   if (!plain || channels.empty())
     return plain;
-  ChannelValues values = channels.messagesAmong((*plain)->alphabet().labels());
+  MessagesByChannel values = channels.messagesAmong((*plain)->alphabet().labels());
   values.remove_if([&](const auto &entry) { return !(*plain)->alphabet().contains(entry.first); });
   if (!values.empty() && definition.kind == DefinitionKind::Composite)
     return composite(model.composites[definition.index], {}, values);
@@ -183,7 +187,7 @@ Lowered<LtsRef> Lowering::lts(const DefinitionRef &definition, const ChannelName
 }
 
 Lowered<LtsRef> Lowering::property(const DefinitionRef &definition, const ChannelNames &channels,
-                              const Alphabet &occurring) {
+                                   const Alphabet &occurring) {
   Lowered<LtsRef> whole = lts(definition, channels);
   if (!whole || channels.empty())
     return whole;
@@ -194,7 +198,7 @@ Lowered<LtsRef> Lowering::property(const DefinitionRef &definition, const Networ
   Lowered<LtsRef> whole = property(definition, channelsOf(network.name), network.alphabet());
   if (!whole)
     return whole;
-  return network.overRules(*whole);
+  return network.relabelledToRules(*whole);
 }
 
 } // namespace tenon

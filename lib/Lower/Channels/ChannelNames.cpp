@@ -25,7 +25,8 @@ ChannelNames::ChannelNames(const SystemModel &system, const Model &model) : labe
         for (LabelId name : labelsInSystem(step.label, leaf, *labels))
           add(name, step);
   if (!system.hasProvidersOrBuffers)
-    forEachUse([&](const SystemLeaf &leaf, const ChannelModel &channel) { addRenamedValues(leaf, channel); });
+    forEachUse(
+        [&](const SystemLeaf &leaf, const ChannelModel &channel) { addChannelsOfRenamedMessages(leaf, channel); });
 }
 
 const ChannelModel &ChannelNames::datalessChannel() {
@@ -35,12 +36,12 @@ const ChannelModel &ChannelNames::datalessChannel() {
 }
 
 /// Registers the undeclared channels that arise when a single message is relabeled or hidden, as in `/{yes/c[1]}`.
-void ChannelNames::addRenamedValues(const SystemLeaf &leaf, const ChannelModel &channel) {
+void ChannelNames::addChannelsOfRenamedMessages(const SystemLeaf &leaf, const ChannelModel &channel) {
   for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, *labels)) {
-    if (!channel.valuesNamed(longer.parts))
+    if (!channel.valuesNamed(longer.suffix))
       continue;
-    size_t count = longer.parts.size();
-    for (LabelId image : labelsInSystem(labels->extended(channel.label, longer.parts), leaf, *labels)) {
+    size_t count = longer.suffix.size();
+    for (LabelId image : labelsInSystem(labels->extended(channel.label, longer.suffix), leaf, *labels)) {
       if (find(channelOf(image)))
         continue;
       LabelPath path = labels->path(image);
@@ -52,14 +53,14 @@ void ChannelNames::addRenamedValues(const SystemLeaf &leaf, const ChannelModel &
   }
 }
 
-std::optional<ChannelNames::Suffix> ChannelNames::suffixOf(LabelId label) const {
+std::optional<ChannelNames::SplitLabel> ChannelNames::splitAtChannel(LabelId label) const {
   if (channels.empty() || find(label))
     return std::nullopt;
-  std::optional<Suffix> longest;
+  std::optional<SplitLabel> longest;
   for (LabelId name : labels->prefixes(label))
     if (const ChannelModel *channel = find(name)) {
       LabelPath parts = labels->after(name, label);
-      Suffix suffix{name, channel, parts, channel->messageNamed(parts)};
+      SplitLabel suffix{name, channel, parts, channel->messageNamed(parts)};
       if (suffix.message)
         return suffix;
       if (!longest)
@@ -69,12 +70,12 @@ std::optional<ChannelNames::Suffix> ChannelNames::suffixOf(LabelId label) const 
 }
 
 LabelId ChannelNames::channelOf(LabelId label) const {
-  std::optional<Suffix> suffix = suffixOf(label);
-  return suffix && suffix->message ? suffix->name : label;
+  std::optional<SplitLabel> suffix = splitAtChannel(label);
+  return suffix && suffix->message ? suffix->channelName : label;
 }
 
-ChannelValues ChannelNames::messagesAmong(ArrayRef<LabelId> among) const {
-  ChannelValues values;
+MessagesByChannel ChannelNames::messagesAmong(ArrayRef<LabelId> among) const {
+  MessagesByChannel values;
   for (LabelId label : among)
     if (LabelId channel = channelOf(label); channel != label)
       values[channel].push_back(label);
@@ -103,7 +104,7 @@ Lts ChannelNames::expandChannels(const Lts &lts, const Alphabet &occurring) cons
   });
 }
 
-Lts withValues(const Lts &lts, const ChannelValues &values) {
+Lts withValues(const Lts &lts, const MessagesByChannel &values) {
   return mapLabels(lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
     images.push_back(label);
     copy_if(values.lookup(label), std::back_inserter(images),

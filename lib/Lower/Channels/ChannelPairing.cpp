@@ -19,64 +19,68 @@ using namespace tenon;
 
 namespace {
 
-/// The LTS of one program. Copies of a component share one LTS, and `copyLabelOfLtsLabel` translates its labels for a copy.
-struct LocalStates {
+/// The LTS of one program. Copies of a component share one LTS, and `copyLabelOfLtsLabel` translates its labels for a
+/// copy.
+struct ProgramLts {
   LtsRef lts;
-  std::shared_ptr<const StateMeanings> meanings;
-  llvm::DenseMap<LabelId, LabelId> rules{};
+  std::shared_ptr<const StateMeanings> stateMeanings;
+  llvm::DenseMap<LabelId, LabelId> copyLabelOfLtsLabel{};
 
-  LabelId ruleOf(LabelId label) const { return rules.empty() ? label : rules.lookup(label); }
+  LabelId labelInCopy(LabelId label) const {
+    return copyLabelOfLtsLabel.empty() ? label : copyLabelOfLtsLabel.lookup(label);
+  }
 };
 
 /// Maps a component's index to the local labels with which it takes part in a synchronization.
-using Offers = std::map<uint32_t, llvm::SmallVector<LabelId, 1>>;
+using LabelsByComponent = std::map<uint32_t, llvm::SmallVector<LabelId, 1>>;
 
-struct ValueUse {
-  Offers writes, reads, fails;
+struct MessageUsers {
+  LabelsByComponent writes, reads, outOfRangeReads;
   bool isWritten = false; ///< True if some transition writes this value.
   bool isUndefined = false;
 };
 
-struct ChannelUse {
-  std::vector<uint32_t> users;
-  llvm::MapVector<LabelId, ValueUse> values;
-  Offers others; ///< The reads that fail on any value for which their component has no label.
-  const MessageType *message = nullptr;
+struct ChannelUsers {
+  std::vector<uint32_t> userComponents;
+  llvm::MapVector<LabelId, MessageUsers> usersOfMessage;
+  LabelsByComponent unlistedValueReads; ///< The reads that fail on any value for which their component has no label.
+  const MessageType *messageType = nullptr;
 
   /// Returns true for an operation, whose caller and provider have only the labels that occur on their transitions.
-  bool isOperation() const { return message && message->isOperation; }
+  bool isOperation() const { return messageType && messageType->isOperation; }
 };
 
 class ChannelPairing {
 public:
-  ChannelPairing(const ProgramSystem &system, std::vector<LocalStates> machines, const ChannelEndLabels &openLabels)
-      : system(system), openLabels(openLabels), table(*system.labels), machines(std::move(machines)),
-        images(system.components.size()), blocked(system.components.size()) {}
+  ChannelPairing(const ProgramSystem &system, std::vector<ProgramLts> machines, const ChannelEndLabels &openLabels)
+      : system(system), channelEndOfLabel(openLabels), table(*system.labels), componentLtss(std::move(machines)),
+        rulesOfLocalLabel(system.components.size()), blockedRulesByComponent(system.components.size()) {}
 
   Network run(const llvm::DenseSet<LabelId> &namedValues, const std::shared_ptr<const ProgramSystem> &joined) {
-    for (uint32_t m = 0; m < machines.size(); ++m)
+    for (uint32_t m = 0; m < componentLtss.size(); ++m)
       collectChannels(m);
-    for (uint32_t m = 0; m < machines.size(); ++m)
+    for (uint32_t m = 0; m < componentLtss.size(); ++m)
       collectLabels(m);
     llvm::DenseSet<LabelId> taken = namedValues;
-    for (auto &[channel, use] : channels)
-      for (auto &[value, valueUse] : use.values) {
+    for (auto &[channel, use] : usersOfChannel)
+      for (auto &[value, valueUse] : use.usersOfMessage) {
         LabelId name = system.visible(channel), seen = name;
         if (name != LabelTable::Tau)
           seen = table.withValues(name, table.after(channel, value));
         taken.insert(value);
-        pair(channel, value, seen);
+        addRulesForMessage(channel, value, seen);
       }
-    for (const auto &[event, offers] : events)
-      if (!channels.contains(event) && !taken.contains(event))
+    for (const auto &[event, offers] : participantsOfEvent)
+      if (!usersOfChannel.contains(event) && !taken.contains(event))
         addRule(event, system.visible(event), offers);
     network.table = system.labels;
     VariableId firstVariable = 0;
-    for (uint32_t m = 0; m < machines.size(); ++m) {
+    for (uint32_t m = 0; m < componentLtss.size(); ++m) {
       std::vector<StateId> order;
-      Component &component = network.components.emplace_back(Component{
-          system.components[m].name, mapped(m, order), std::make_shared<const RestProfile>(restProfileOf(system, m))});
-      auto meaningOf = [own = machines[m].meanings, order = std::move(order)](StateId state) {
+      Component &component =
+          network.components.emplace_back(Component{system.components[m].name, relabeledLts(m, order),
+                                                    std::make_shared<const RestProfile>(restProfileOf(system, m))});
+      auto meaningOf = [own = componentLtss[m].stateMeanings, order = std::move(order)](StateId state) {
         return (*own)(order.empty() ? state : order[state]);
       };
       if (joined)
@@ -91,45 +95,48 @@ private:
   void collectChannels(uint32_t m) {
     const Program &program = system.components[m];
     for (LabelId channel : program.channels)
-      channels[channel].users.push_back(m);
+      usersOfChannel[channel].userComponents.push_back(m);
     for (const ProgramTransition &transition : program.transitions)
       if (transition.action.communicates() && transition.action.message)
-        channels[transition.action.label].message = transition.action.message.get();
+        usersOfChannel[transition.action.label].messageType = transition.action.message.get();
   }
 
   void collectLabels(uint32_t m) {
-    const Lts &lts = *machines[m].lts;
+    const Lts &lts = *componentLtss[m].lts;
     llvm::DenseSet<LabelId> done = transitionLabelsOf(lts, /*isProperty=*/false);
     for (LabelId label : lts.alphabet().labels()) {
-      auto entry = openLabels.find(label);
-      if (entry == openLabels.end()) {
-        events[machines[m].ruleOf(label)][m] = {label};
+      auto entry = channelEndOfLabel.find(label);
+      if (entry == channelEndOfLabel.end()) {
+        participantsOfEvent[componentLtss[m].labelInCopy(label)][m] = {label};
         continue;
       }
       const ChannelEndLabel *open = &entry->second;
-      LabelId channel = machines[m].ruleOf(open->channel);
-      ChannelUse &use = channels[channel];
-      ValueUse &value =
-          use.values[open->values ? table.withValues(channel, *open->values)
-                                  : table.withValues(channel, PathPart(failureName(use.message, Delivery::Undefined)))];
-      value.isUndefined = !open->values;
-      value.isWritten |= open->mark == ChannelMark::Write && done.contains(label);
-      (open->mark == ChannelMark::Write  ? value.writes
-       : open->mark == ChannelMark::Read ? value.reads
-       : open->mark == ChannelMark::Fail ? value.fails
-                                         : use.others)[m] = {label};
+      LabelId channel = componentLtss[m].labelInCopy(open->channel);
+      ChannelUsers &use = usersOfChannel[channel];
+      MessageUsers &value =
+          use.usersOfMessage[open->messageValues
+                                 ? table.withValues(channel, *open->messageValues)
+                                 : table.withValues(channel, PathPart(failedValuePlaceholder(
+                                                                 use.messageType, Delivery::ArgumentsFailed)))];
+      value.isUndefined = !open->messageValues;
+      value.isWritten |= open->role == ChannelEndRole::Write && done.contains(label);
+      (open->role == ChannelEndRole::Write            ? value.writes
+       : open->role == ChannelEndRole::Read           ? value.reads
+       : open->role == ChannelEndRole::ReadOutOfRange ? value.outOfRangeReads
+                                                      : use.unlistedValueReads)[m] = {label};
     }
   }
 
-  /// Returns each writer-reader pair that can pass a value. If the channel has only one user, its partner is the environment, which sends only values that the reader accepts.
-  static std::vector<Offers> pairsOf(const ChannelUse &use, const ValueUse &value) {
-    Offers readers = value.reads;
-    for (const auto &[m, labels] : use.users.size() == 1 ? value.writes : value.fails)
+  /// Returns each writer-reader pair that can pass a value. If the channel has only one user, its partner is the
+  /// environment, which sends only values that the reader accepts.
+  static std::vector<LabelsByComponent> writerReaderPairs(const ChannelUsers &use, const MessageUsers &value) {
+    LabelsByComponent readers = value.reads;
+    for (const auto &[m, labels] : use.userComponents.size() == 1 ? value.writes : value.outOfRangeReads)
       llvm::append_range(readers[m], labels);
-    if (use.users.size() == 1)
-      return readers.empty() ? std::vector<Offers>() : std::vector<Offers>{readers};
-    readers.insert(use.others.begin(), use.others.end());
-    std::vector<Offers> pairs;
+    if (use.userComponents.size() == 1)
+      return readers.empty() ? std::vector<LabelsByComponent>() : std::vector<LabelsByComponent>{readers};
+    readers.insert(use.unlistedValueReads.begin(), use.unlistedValueReads.end());
+    std::vector<LabelsByComponent> pairs;
     for (const auto &writer : value.writes)
       for (const auto &reader : readers)
         if (writer.first != reader.first)
@@ -138,62 +145,69 @@ private:
   }
 
   /// Adds the synchronization rules for one value of a channel.
-  void pair(LabelId channel, LabelId label, LabelId seen) {
-    ChannelUse &use = channels[channel];
-    const ValueUse &value = use.values[label];
-    // Skip the label for an undefined message if no transition writes it. Every reader has that label, but few writers do.
+  void addRulesForMessage(LabelId channel, LabelId label, LabelId seen) {
+    ChannelUsers &use = usersOfChannel[channel];
+    const MessageUsers &value = use.usersOfMessage[label];
+    // Skip the label for an undefined message if no transition writes it. Every reader has that label, but few writers
+    // do.
     bool isVoid = !value.isWritten && value.isUndefined;
-    std::vector<Offers> pairs = isVoid ? std::vector<Offers>() : pairsOf(use, value);
-    // Processes that have this message as a plain action also synchronize on it. The exception is a label that is also a channel: the message `door[open]` and the operation `door.open` have the same label.
-    Offers followers = channels.contains(label) ? Offers() : events.lookup(label);
-    followers.merge(events.lookup(channel));
-    size_t &count = ruleCounts[label];
+    std::vector<LabelsByComponent> pairs = isVoid ? std::vector<LabelsByComponent>() : writerReaderPairs(use, value);
+    // Processes that have this message as a plain action also synchronize on it. The exception is a label that is also
+    // a channel: the message `door[open]` and the operation `door.open` have the same label.
+    LabelsByComponent followers =
+        usersOfChannel.contains(label) ? LabelsByComponent() : participantsOfEvent.lookup(label);
+    followers.merge(participantsOfEvent.lookup(channel));
+    size_t &count = ruleCountOfMessage[label];
     auto newRule = [&] { return ++count == 1 && pairs.size() <= 1 ? label : table.variant(label, count); };
-    for (Offers &offers : pairs) {
+    for (LabelsByComponent &offers : pairs) {
       offers.insert(followers.begin(), followers.end());
       addRule(newRule(), seen, offers);
     }
     if (!pairs.empty())
       return;
-    // A value without a writer-reader pair gets a rule that is never enabled, so that a channel whose writes are unreachable keeps one label in the alphabet.
-    if (isVoid ? use.values.size() > 1 || value.writes.empty() || !value.fails.empty() : use.isOperation())
+    // A value without a writer-reader pair gets a rule that is never enabled, so that a channel whose writes are
+    // unreachable keeps one label in the alphabet.
+    if (isVoid ? use.usersOfMessage.size() > 1 || value.writes.empty() || !value.outOfRangeReads.empty()
+               : use.isOperation())
       return;
     LabelId rule = newRule();
     addRule(rule, seen, {});
-    for (uint32_t m : use.users)
-      blocked[m].push_back(rule);
+    for (uint32_t m : use.userComponents)
+      blockedRulesByComponent[m].push_back(rule);
     for (uint32_t m : llvm::make_first_range(followers))
-      blocked[m].push_back(rule);
+      blockedRulesByComponent[m].push_back(rule);
   }
 
-  void addRule(LabelId rule, LabelId seen, const Offers &offers) {
+  void addRule(LabelId rule, LabelId seen, const LabelsByComponent &offers) {
     if (rule != seen)
-      network.seenAs[rule] = seen;
+      network.labelOfRenamedRule[rule] = seen;
     for (const auto &[m, labels] : offers)
       for (LabelId label : labels)
-        images[m][label].push_back(rule);
+        rulesOfLocalLabel[m][label].push_back(rule);
   }
 
-  /// Returns a component's LTS with each local label replaced by the labels of its synchronization rules. If the states are renumbered, `order` receives the old numbers.
-  LtsRef mapped(uint32_t m, std::vector<StateId> &order) {
+  /// Returns a component's LTS with each local label replaced by the labels of its synchronization rules. If the states
+  /// are renumbered, `order` receives the old numbers.
+  LtsRef relabeledLts(uint32_t m, std::vector<StateId> &order) {
     const Program &program = system.components[m];
     Lts lts = mapLabels(
-        *machines[m].lts, [&](LabelId label, llvm::SmallVectorImpl<LabelId> &rules) { rules = images[m][label]; },
-        blocked[m]);
+        *componentLtss[m].lts,
+        [&](LabelId label, llvm::SmallVectorImpl<LabelId> &rules) { rules = rulesOfLocalLabel[m][label]; },
+        blockedRulesByComponent[m]);
     if (!program.channels.empty())
       lts = std::move(lts).reachableFrom(Lts::initial(), order);
     return std::make_shared<const Lts>(lts.renamed(program.name));
   }
 
   const ProgramSystem &system;
-  const ChannelEndLabels &openLabels;
-  llvm::DenseMap<LabelId, size_t> ruleCounts;
+  const ChannelEndLabels &channelEndOfLabel;
+  llvm::DenseMap<LabelId, size_t> ruleCountOfMessage;
   LabelTable &table;
-  std::vector<LocalStates> machines;
-  llvm::MapVector<LabelId, ChannelUse> channels;
-  llvm::MapVector<LabelId, Offers> events;
-  std::vector<llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>>> images;
-  std::vector<std::vector<LabelId>> blocked;
+  std::vector<ProgramLts> componentLtss;
+  llvm::MapVector<LabelId, ChannelUsers> usersOfChannel;
+  llvm::MapVector<LabelId, LabelsByComponent> participantsOfEvent;
+  std::vector<llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>>> rulesOfLocalLabel;
+  std::vector<std::vector<LabelId>> blockedRulesByComponent;
   Network network{};
 };
 
@@ -223,8 +237,9 @@ static std::optional<llvm::DenseMap<LabelId, LabelId>> renamingBetween(const Pro
   return isCopy ? std::optional(std::move(forth)) : std::nullopt;
 }
 
-/// Converts a program without data directly to an LTS, or returns nothing. State i is location i, because state names and rest profiles refer to locations.
-static std::optional<Lts> asProcess(const Program &program, const std::shared_ptr<LabelTable> &labels) {
+/// Converts a program without data directly to an LTS, or returns nothing. State i is location i, because state names
+/// and rest profiles refer to locations.
+static std::optional<Lts> datalessProgramToLts(const Program &program, const std::shared_ptr<LabelTable> &labels) {
   auto isPlain = [](const ProgramTransition &t) {
     return t.action.kind == ActionKind::Event && t.action.terms().empty();
   };
@@ -251,16 +266,16 @@ static std::optional<Lts> asProcess(const Program &program, const std::shared_pt
 llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, const Budget &budget, uint64_t maxStates,
                                               const llvm::DenseSet<LabelId> &namedValues,
                                               const std::shared_ptr<const ProgramSystem> &joined) {
-  std::vector<LocalStates> machines;
+  std::vector<ProgramLts> machines;
   ChannelEndLabels open;
   llvm::DenseMap<size_t, size_t> lastOfSize;
   for (const Program &program : system.components) {
     size_t &last = lastOfSize.try_emplace(program.transitions.size(), machines.size()).first->second;
     if (auto rules = last < machines.size() ? renamingBetween(system.components[last], program) : std::nullopt) {
-      machines.push_back({machines[last].lts, machines[last].meanings, std::move(*rules)});
+      machines.push_back({machines[last].lts, machines[last].stateMeanings, std::move(*rules)});
       continue;
     }
-    std::optional<Lts> lts = asProcess(program, system.labels);
+    std::optional<Lts> lts = datalessProgramToLts(program, system.labels);
     StateMeanings meanings = [](StateId state) { return StateMeaning{{state}}; };
     if (!lts)
       if (llvm::Error error =

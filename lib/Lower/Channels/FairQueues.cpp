@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static bool hasOneUserAt(ActionKind end, const Program &queue, const ProgramSystem &system) {
+static bool hasOneUserAtEnd(ActionKind end, const Program &queue, const ProgramSystem &system) {
   SmallVector<LabelId, 2> rules;
   for (const ProgramTransition &transition : queue.transitions)
     if (transition.action.kind == end)
@@ -21,25 +21,26 @@ static bool hasOneUserAt(ActionKind end, const Program &queue, const ProgramSyst
   return !rules.empty() && all_equal(rules) && count_if(system.components, isUser) == 1;
 }
 
-static bool isExclusiveQueue(const Program &program, const ProgramSystem &system) {
-  return program.isBuffer && hasOneUserAt(ActionKind::Read, program, system) &&
-         hasOneUserAt(ActionKind::Write, program, system);
+static bool isOneReaderOneWriterQueue(const Program &program, const ProgramSystem &system) {
+  return program.isBuffer && hasOneUserAtEnd(ActionKind::Read, program, system) &&
+         hasOneUserAtEnd(ActionKind::Write, program, system);
 }
 
-bool hasExclusiveQueue(const ProgramSystem &system) {
-  return any_of(system.components, [&](const Program &program) { return isExclusiveQueue(program, system); });
+bool hasOneReaderOneWriterQueue(const ProgramSystem &system) {
+  return any_of(system.components, [&](const Program &program) { return isOneReaderOneWriterQueue(program, system); });
 }
 
 void disableEagerAtSharedQueues(const ProgramSystem &system, StepPlan &plan) {
   DenseSet<LabelId> contested;
   for (const Program &program : system.components)
-    if (program.isBuffer && !isExclusiveQueue(program, system))
+    if (program.isBuffer && !isOneReaderOneWriterQueue(program, system))
       contested.insert(program.channels.begin(), program.channels.end());
-  for (auto [program, locations] : zip(system.components, plan.components)) {
+  for (auto [program, locations] : zip(system.components, plan.locationPlans)) {
     ArrayRef<ProgramTransition> transitions = program.transitions;
-    for (StepPlan::AtLocation &at : locations)
-      if (any_of(at.safe, [&](uint32_t position) { return contested.contains(transitions[position].action.label); }))
-        at.safe.clear();
+    for (StepPlan::LocationPlan &at : locations)
+      if (any_of(at.safeTransitions,
+                 [&](uint32_t position) { return contested.contains(transitions[position].action.label); }))
+        at.safeTransitions.clear();
   }
 }
 

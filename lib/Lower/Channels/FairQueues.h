@@ -21,9 +21,10 @@
 namespace tenon {
 
 /// Returns true if some buffer has exactly one user at each end.
-bool hasExclusiveQueue(const ProgramSystem &system);
+bool hasOneReaderOneWriterQueue(const ProgramSystem &system);
 
-/// Disables eager steps (taken without interleaving) at each location where one of them would use a buffer that does not have exactly one reader and one writer.
+/// Disables eager steps (taken without interleaving) at each location where one of them would use a buffer that does
+/// not have exactly one reader and one writer.
 void disableEagerAtSharedQueues(const ProgramSystem &system, StepPlan &plan);
 
 } // namespace tenon

@@ -8,15 +8,15 @@ namespace tenon {
 
 static Term isInputWithin(const ProgramAction &action, const ScalarBounds &bounds, TermContext &terms) {
   Term first = action.inputs.front().name;
-  Term scalar = first->sort().length > 0 ? terms.select(first, terms.integer(static_cast<int64_t>(bounds.scalar)))
-                                         : action.inputs[static_cast<size_t>(bounds.scalar)].name;
+  Term scalar = first->sort().length > 0 ? terms.select(first, terms.integer(static_cast<int64_t>(bounds.scalarIndex)))
+                                         : action.inputs[static_cast<size_t>(bounds.scalarIndex)].name;
   if (scalar->sort() == Sort::boolean())
     return bounds.low == 0 ? terms.notOf(scalar) : scalar;
   return terms.andOf({terms.lessEqual(terms.number(Sort::integer(), bounds.low), scalar),
                       terms.lessEqual(scalar, terms.number(Sort::integer(), bounds.high))});
 }
 
-void avoidGapsInInputs(ProgramAction &action, const ChannelModel &channel, TermContext &terms) {
+void excludeEnumGapsFromInputs(ProgramAction &action, const ChannelModel &channel, TermContext &terms) {
   std::vector<DataType> types{channel.type};
   if (action.message && action.kind == ActionKind::Read)
     types = action.message->parameters;
@@ -25,10 +25,10 @@ void avoidGapsInInputs(ProgramAction &action, const ChannelModel &channel, TermC
   std::vector<Term> outside;
   uint64_t first = 0;
   for (DataType type : types) {
-    for (Gap &gap : gapsOf(type)) {
+    for (EnumGap &gap : gapsOf(type)) {
       std::vector<Term> inside;
       for (ScalarBounds &bounds : gap) {
-        bounds.scalar += first;
+        bounds.scalarIndex += first;
         inside.push_back(isInputWithin(action, bounds, terms));
       }
       outside.push_back(terms.notOf(terms.andOf(inside)));

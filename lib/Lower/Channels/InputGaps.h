@@ -8,8 +8,9 @@
 
 namespace tenon {
 
-/// Restricts the inputs of a communication so that they avoid gapsOf() their types, the numbers between the members of an enum. Use this only if the sender is the environment, since a component may send such numbers.
-void avoidGapsInInputs(ProgramAction &action, const ChannelModel &channel, TermContext &terms);
+/// Restricts the inputs of a communication so that they avoid gapsOf() their types, the numbers between the members of
+/// an enum. Use this only if the sender is the environment, since a component may send such numbers.
+void excludeEnumGapsFromInputs(ProgramAction &action, const ChannelModel &channel, TermContext &terms);
 
 } // namespace tenon
 

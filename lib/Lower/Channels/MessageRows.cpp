@@ -12,8 +12,9 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Removes the terms of one message field from the front of `row`, and returns them as whole arrays (columns) or as scalars.
-static std::vector<Term> takePart(ArrayRef<Term> &row, DataType part, bool wantsColumns, TermContext &terms) {
+/// Removes the terms of one message field from the front of `row`, and returns them as whole arrays (columns) or as
+/// scalars.
+static std::vector<Term> popMessagePart(ArrayRef<Term> &row, DataType part, bool wantsColumns, TermContext &terms) {
   auto isArray = [](Term value) { return value->sort().kind == SortKind::Array; };
   bool hasColumns = any_of(row.take_front(part.columns().size()), isArray);
   uint64_t count = hasColumns ? part.columns().size() : part.scalarCount();
@@ -21,7 +22,7 @@ static std::vector<Term> takePart(ArrayRef<Term> &row, DataType part, bool wants
   if (hasColumns == wantsColumns)
     return own;
   if (hasColumns)
-    return scalarsOfRow(own, part, terms);
+    return flattenMessage(own, part, terms);
   std::vector<Term> columns;
   for (auto [column, offsets] : zip_equal(part.columns(), scalarsByColumn(part))) {
     auto elements = to_vector(map_range(offsets, [&](uint32_t offset) { return own[offset]; }));
@@ -33,25 +34,29 @@ static std::vector<Term> takePart(ArrayRef<Term> &row, DataType part, bool wants
 std::vector<Term> sentTermsOf(ArrayRef<Term> row, ArrayRef<DataType> parts, bool inColumns, TermContext &terms) {
   std::vector<Term> sent;
   for (DataType part : parts)
-    append_range(sent, takePart(row, part, inColumns && ir::holdsLongSequence(part), terms));
+    append_range(sent, popMessagePart(row, part, inColumns && ir::containsLongSequence(part), terms));
   assert(row.empty() && "the row has just the parts of the message");
   return sent;
 }
 
-/// Returns a Copy term that overwrites the array `old` with a received array. The Copy groups the inputs, so that TermContext::copy() can later replace them by the writer's array. It reads `old`, as the stores of a short list do, so that the same variables are live at every list capacity.
-static Term overwritten(Term old, Term column, TermContext &terms) {
+/// Returns a Copy term that overwrites the array `old` with a received array. The Copy groups the inputs, so that
+/// TermContext::copy() can later replace them by the writer's array. It reads `old`, as the stores of a short list do,
+/// so that the same variables are live at every list capacity.
+static Term copyColumnOverOldValue(Term old, Term column, TermContext &terms) {
   Term start = terms.integer(0), count = terms.integer(static_cast<int64_t>(column->sort().length));
   return terms.copy(old, start, count, column, start);
 }
 
-std::vector<Term> rowOfInputs(ArrayRef<Term> inputs, ArrayRef<DataType> parts, ArrayRef<ir::ExprRef> places,
-                              function_ref<Term(const ir::Variable &)> oldValueOf, TermContext &terms) {
+std::vector<Term> receivedValuesForTargets(ArrayRef<Term> inputs, ArrayRef<DataType> parts,
+                                           ArrayRef<ir::ExprRef> places,
+                                           function_ref<Term(const ir::Variable &)> oldValueOf, TermContext &terms) {
   auto isArray = [](const ir::ExprRef &place) { return place->type.isArray(); };
   std::vector<Term> row;
   for (DataType part : parts)
-    for (Term value : takePart(inputs, part, any_of(places.slice(row.size(), part.columns().size()), isArray), terms)) {
+    for (Term value :
+         popMessagePart(inputs, part, any_of(places.slice(row.size(), part.columns().size()), isArray), terms)) {
       const ir::ExprRef &place = places[row.size()];
-      row.push_back(isArray(place) ? overwritten(oldValueOf(*place->variable), value, terms) : value);
+      row.push_back(isArray(place) ? copyColumnOverOldValue(oldValueOf(*place->variable), value, terms) : value);
     }
   return row;
 }

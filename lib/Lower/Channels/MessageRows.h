@@ -14,14 +14,17 @@
 
 namespace tenon {
 
-/// Converts a message from a statement's form (`row`) to the terms that an action sends. `parts` are the types of its fields. With `inColumns`, long lists are sent as whole arrays.
+/// Converts a message from a statement's form (`row`) to the terms that an action sends. `parts` are the types of its
+/// fields. With `inColumns`, long lists are sent as whole arrays.
 std::vector<Term> sentTermsOf(llvm::ArrayRef<Term> row, llvm::ArrayRef<DataType> parts, bool inColumns,
                               TermContext &terms);
 
-/// Converts the input terms of a received message, whose fields have the types `parts`, to one value for each assignment target in `places`.
-std::vector<Term> rowOfInputs(llvm::ArrayRef<Term> inputs, llvm::ArrayRef<DataType> parts,
-                              llvm::ArrayRef<ir::ExprRef> places,
-                              llvm::function_ref<Term(const ir::Variable &)> oldValueOf, TermContext &terms);
+/// Converts the input terms of a received message, whose fields have the types `parts`, to one value for each
+/// assignment target in `places`.
+std::vector<Term> receivedValuesForTargets(llvm::ArrayRef<Term> inputs, llvm::ArrayRef<DataType> parts,
+                                           llvm::ArrayRef<ir::ExprRef> places,
+                                           llvm::function_ref<Term(const ir::Variable &)> oldValueOf,
+                                           TermContext &terms);
 
 } // namespace tenon
 

@@ -20,7 +20,7 @@ using namespace llvm;
 namespace tenon {
 
 SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
-    : namedMessages(system.leaves.size()), system(system), model(model), labels(*model.labels),
+    : relabeledMessagesByLeaf(system.leaves.size()), system(system), model(model), labels(*model.labels),
       channelNames(system, model) {
   using Role = LeafAction::Role;
   for (uint32_t position = 0; position < system.leaves.size(); ++position) {
@@ -31,18 +31,18 @@ SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
       for (uint32_t number : role == Role::Reads ? leaf.component->reads : leaf.component->writes) {
         const ChannelModel &channel = model.channels[number];
         actionsOfLeaves.push_back(
-            {position, channel.label, channel.buffer || channel.isOperation() ? Role::ByName : role});
+            {position, channel.label, channel.buffer || channel.isOperation() ? Role::BufferOrOperation : role});
         for (LabelId label : labelsInSystem(channel.label, leaf, labels)) {
-          Users &users = channels[label];
+          ChannelUsers &users = usersOfChannel[label];
           (role == Role::Reads ? users.readers : users.writers).push_back(position);
         }
       }
     for (LabelId action : leaf.component->alphabet)
       for (LabelId label : labelsInSystem(action, leaf, labels))
-        actions.insert(label);
+        plainActionLabels.insert(label);
   }
   for (LeafAction action : system.hasProvidersOrBuffers ? std::vector<LeafAction>() : actionsOfLeaves)
-    findNamedMessages(action.leaf, model.channels[*model.findChannel(action.label)], action.role);
+    collectRelabeledMessages(action.leaf, model.channels[*model.findChannel(action.label)], action.role);
 }
 
 //===----------------------------------------------------------------------===//
@@ -50,11 +50,12 @@ SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
 //===----------------------------------------------------------------------===//
 
 /// Returns one input per field of a channel's message, as seen by the events that synchronize with the communication.
-static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext &terms, bool inColumns = false) {
+static std::vector<StepInput> inputsForMessageFields(const ChannelModel &channel, TermContext &terms,
+                                                     bool inColumns = false) {
   std::vector<StepInput> fields;
-  for (const DataType &type :
-       channel.message ? typesOfRow(partsOfMessage(*channel.message), inColumns) : std::vector{channel.type}) {
-    ProgramVariable field = variableOf({}, type);
+  for (const DataType &type : channel.message ? typesOfMessageValues(partsOfMessage(*channel.message), inColumns)
+                                              : std::vector{channel.type}) {
+    ProgramVariable field = programVariableOfType({}, type);
     fields.push_back(
         {terms.variable(FirstInput + static_cast<VariableId>(fields.size()), field.sort), field.low, field.high});
   }
@@ -66,21 +67,21 @@ bool SystemChannels::checkMessageLabels(const Program &program, bool isMonitor, 
   constexpr uint64_t MaxNamedValues = 256;
   TermContext terms;
   for (LabelId label : program.events) {
-    std::optional<ChannelNames::Suffix> suffix = channelNames.suffixOf(label);
-    if (!suffix || actions.contains(label) || suffix->isFailedMessage())
+    std::optional<ChannelNames::SplitLabel> suffix = channelNames.splitAtChannel(label);
+    if (!suffix || plainActionLabels.contains(label) || suffix->isFailedMessage())
       continue;
     auto hasAction = [&](const Program &part) {
       return any_of(part.events, [&](LabelId event) { return labels.plain(event) == label; });
     };
     const ChannelModel &channel = *suffix->channel;
-    if (suffix->isWhole() ? countValues(messageOf(channel, terms)) <= MaxNamedValues || isTarget(program.name) ||
-                                whyUnbounded(system, lowering).empty()
-                          : !isMonitor || any_of(parts.components, hasAction))
+    if (suffix->isDeliveredMessage() ? countValues(inputsForMessageFields(channel, terms)) <= MaxNamedValues ||
+                                           isTarget(program.name) || whyUnbounded(system, lowering).empty()
+                                     : !isMonitor || any_of(parts.components, hasAction))
       continue;
-    StringRef name = labels.text(suffix->name), kind = channel.isOperation() ? "operation" : "channel";
+    StringRef name = labels.text(suffix->channelName), kind = channel.isOperation() ? "operation" : "channel";
     lowering.theDiagnostics()
         .error(where, "'" + program.name + "' has the label '" + labels.text(label) + "', but " +
-                          (suffix->isWhole()
+                          (suffix->isDeliveredMessage()
                                ? (kind + " '" + name + "' has more than " + Twine(MaxNamedValues) + " values").str()
                                : ("that is no value of " + kind + " '" + name + "'").str()))
         .note(channel.range,
@@ -95,10 +96,10 @@ bool SystemChannels::checkMessageLabels(const Program &program, bool isMonitor, 
 static Term isMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms,
                       bool inColumns = false) {
   std::vector<Term> row, parts;
-  for (const StepInput &field : messageOf(channel, terms, inColumns))
+  for (const StepInput &field : inputsForMessageFields(channel, terms, inColumns))
     row.push_back(field.name);
   std::vector<Term> scalars =
-      scalarsOfRow(row, channel.message ? partsOfMessage(*channel.message) : std::vector{channel.type}, terms);
+      flattenMessage(row, channel.message ? partsOfMessage(*channel.message) : std::vector{channel.type}, terms);
   for (auto [value, scalar] : zip_first(values, scalars)) {
     Term number = terms.number(scalar->sort(), DynamicAPInt(value));
     parts.push_back(number->constant().numerator == value ? terms.equal(scalar, number) : terms.boolean(false));
@@ -110,11 +111,13 @@ void SystemChannels::matchMessageEvents(Program &program, TermContext &terms, bo
   DenseMap<LabelId, ProgramAction> picks;
   MapVector<LabelId, ProgramAction> others; // For each channel, the action that matches the values that no label names.
   for (LabelId label : program.events)
-    if (std::optional<ChannelNames::Suffix> suffix = channelNames.suffixOf(label); suffix && suffix->message) {
-      ProgramAction &pick = picks[label], &rest = others[suffix->name];
-      pick.label = rest.label = suffix->name;
-      pick.guardAfter = suffix->isWhole() ? isMessage(*suffix->channel, suffix->message->values, terms, inColumns)
-                                          : terms.boolean(false);
+    if (std::optional<ChannelNames::SplitLabel> suffix = channelNames.splitAtChannel(label);
+        suffix && suffix->message) {
+      ProgramAction &pick = picks[label], &rest = others[suffix->channelName];
+      pick.label = rest.label = suffix->channelName;
+      pick.guardAfter = suffix->isDeliveredMessage()
+                            ? isMessage(*suffix->channel, suffix->message->values, terms, inColumns)
+                            : terms.boolean(false);
       pick.acceptsUndefined = suffix->isFailedMessage();
       rest.guardAfter =
           terms.andOf({rest.guardAfter ? rest.guardAfter : terms.boolean(true), terms.notOf(pick.guardAfter)});
@@ -164,52 +167,55 @@ void SystemChannels::normalizeValueLabels(Program &program, DenseSet<LabelId> &v
 // Values that are renamed or hidden one by one
 //===----------------------------------------------------------------------===//
 
-void SystemChannels::findNamedMessages(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role) {
+void SystemChannels::collectRelabeledMessages(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role) {
   for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, system.leaves[leaf], labels)) {
-    std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.parts);
+    std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.suffix);
     if (!values)
       continue;
-    LabelId own = labels.extended(channel.label, longer.parts);
-    namedValues.insert({longer.operation, longer.label});
-    namedMessages[leaf][own] = {&channel, *values};
+    LabelId own = labels.extended(channel.label, longer.suffix);
+    clausesNamingMessages.insert({longer.operation, longer.label});
+    relabeledMessagesByLeaf[leaf][own] = {&channel, *values};
     actionsOfLeaves.push_back({leaf, own, role});
   }
 }
 
-/// Splits each event that has a channel's name, such as `c`. It matches all messages, so it needs a separate event `c.3` if `c.3` is relabeled or hidden individually. Returns the leaf with the relabeling clauses that apply to the new events.
-SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
+/// Splits each event that has a channel's name, such as `c`. It matches all messages, so it needs a separate event
+/// `c.3` if `c.3` is relabeled or hidden individually. Returns the leaf with the relabeling clauses that apply to the
+/// new events.
+SystemLeaf SystemChannels::splitEventsByMessage(uint32_t leaf, Program &program) {
   SystemLeaf result = system.leaves[leaf];
   const std::vector<LabelId> events = program.events;
   DenseSet<LabelId> settled(events.begin(), events.end());
   auto isOfChannel = [&](const ExtendedLabel &longer) {
-    return namedValues.contains({longer.operation, longer.label});
+    return clausesNamingMessages.contains({longer.operation, longer.label});
   };
   for (LabelId event : events)
     for (const ExtendedLabel &longer : extendedLabelsOf(event, result, labels)) {
-      LabelId own = labels.extended(event, longer.parts);
-      if (!isOfChannel(longer) || !settled.insert(own).second || hasExtendedLabel(result, events, longer, labels))
+      LabelId own = labels.extended(event, longer.suffix);
+      if (!isOfChannel(longer) || !settled.insert(own).second ||
+          hasLabelBeforeRelabeling(result, events, longer, labels))
         continue;
       addMessageEvent(program, event, own);
-      splitMessages.push_back({leaf, own});
+      splitMessageEvents.push_back({leaf, own});
     }
   // Keep the clauses that name a message, including one that an inner relabeling has already renamed.
   auto isOfValue = [&](const ExtendedLabel &longer) {
-    for (auto [user, values] : zip(system.leaves, namedMessages))
+    for (auto [user, values] : zip(system.leaves, relabeledMessagesByLeaf))
       if (is_contained(user.operations, longer.operation) &&
-          hasExtendedLabel(user, SmallVector<LabelId>(make_first_range(values)), longer, labels))
+          hasLabelBeforeRelabeling(user, SmallVector<LabelId>(make_first_range(values)), longer, labels))
         return true;
     return isOfChannel(longer);
   };
   if (!result.component)
-    dropUnusedClauses(result, events, model, isOfValue);
+    dropUnusedRelabelClauses(result, events, model, isOfValue);
   return result;
 }
 
 /// Returns constant terms for the message with these scalar values.
 static std::vector<Term> constantMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms) {
   std::vector<Term> message;
-  for (const StepInput &field : messageOf(channel, terms)) {
-    DataValue value = leastValue(field.type());
+  for (const StepInput &field : inputsForMessageFields(channel, terms)) {
+    DataValue value = valueNearestZero(field.asVariable());
     for (Rational &element : value.elements.edit())
       element = DynamicAPInt(std::exchange(values, values.drop_front()).front());
     message.push_back(constantOf(terms, value));
@@ -221,39 +227,41 @@ static std::vector<Term> constantMessage(const ChannelModel &channel, ArrayRef<i
 static void restrictMessages(ProgramAction &action, Term condition, TermContext &terms) {
   auto orTrue = [&](Term term) { return withInputs(terms, term, {}); };
   if (action.kind == ActionKind::Write) {
-    action.guard = terms.andOf({orTrue(action.guard), withInputs(terms, condition, action.sent)});
+    action.guard = terms.andOf({orTrue(action.guard), withInputs(terms, condition, action.sentValues)});
     return;
   }
   action.guardAfter = terms.andOf({condition, orTrue(action.guardAfter)});
   action.definedAfter = terms.implies(condition, orTrue(action.definedAfter));
   for (const StepInput &input : action.blocksOutOfRange ? std::vector<StepInput>() : action.inputs)
-    action.definedAfter = terms.andOf({input.admits(terms, input.name), action.definedAfter});
+    action.definedAfter = terms.andOf({input.boundsCondition(terms, input.name), action.definedAfter});
   action.isCompound = true;
 }
 
-/// Rewrites a communication of the fixed message `own` into one of the message `values` on another channel, as `/{d[2]/c[1]}` requires. A reader whose variable cannot hold `own` fails if a component sends, and is blocked if only the environment does.
-static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const ChannelModel &channel,
-                             ArrayRef<int64_t> values, bool hasPartner, TermContext &terms) {
+/// Rewrites a communication of the fixed message `own` into one of the message `values` on another channel, as
+/// `/{d[2]/c[1]}` requires. A reader whose variable cannot hold `own` fails if a component sends, and is blocked if
+/// only the environment does.
+static void replaceMessageByRelabeled(ProgramAction &action, ArrayRef<Term> own, const ChannelModel &channel,
+                                      ArrayRef<int64_t> values, bool hasPartner, TermContext &terms) {
   action.message = channel.message;
   action.isCompound = true;
   if (action.kind == ActionKind::Write) {
     action.guard = terms.andOf({withInputs(terms, std::exchange(action.defined, nullptr), {}), action.guard});
-    action.sent = constantMessage(channel, values, terms);
+    action.sentValues = constantMessage(channel, values, terms);
     return;
   }
   for (auto [input, value] : zip(action.inputs, own))
-    if (!hasPartner && input.admits(terms, value) == terms.boolean(false))
+    if (!hasPartner && input.boundsCondition(terms, value) == terms.boolean(false))
       action.guard = terms.boolean(false);
   for (Term *term : {&action.guardAfter, &action.definedAfter})
     *term = withInputs(terms, *term, own);
-  if (action.fits)
-    action.fits = withInputs(terms, action.fits, own);
+  if (action.staysInRange)
+    action.staysInRange = withInputs(terms, action.staysInRange, own);
   for (ProgramAction::Store &store : action.stores)
     store.value = withInputs(terms, store.value, own);
-  for (FailureCauses::Cause &cause : action.causes.all)
+  for (FailureCauses::Cause &cause : action.failureCauses.causes)
     for (Term *term : {&cause.condition, &cause.value})
       *term = *term ? withInputs(terms, *term, own) : nullptr;
-  action.inputs = messageOf(channel, terms);
+  action.inputs = inputsForMessageFields(channel, terms);
   for (StepInput &input : action.inputs)
     if (Sort sort = input.name->sort(); (!input.low || (hasPartner && !channel.message && !channel.carries(values))) &&
                                         (sort.length > 0 ? sort.elementSort() : sort).kind == SortKind::Int) {
@@ -269,10 +277,10 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
 //===----------------------------------------------------------------------===//
 
 /// Returns the range of the numbers that a leaf declares for one of its communications.
-ProgramVariable SystemChannels::boundsOf(const SyncRule::Part &part) const {
-  if (!namedMessages[part.action.leaf].contains(part.action.label))
-    return variableOf({}, model.channels[*model.findChannel(part.action.label)].type.innermost());
-  std::vector<int64_t> values = channelNames.suffixOf(part.label)->message->values;
+ProgramVariable SystemChannels::declaredRangeOf(const SyncRule::Participant &part) const {
+  if (!relabeledMessagesByLeaf[part.action.leaf].contains(part.action.label))
+    return programVariableOfType({}, model.channels[*model.findChannel(part.action.label)].type.innermostElement());
+  std::vector<int64_t> values = channelNames.splitAtChannel(part.label)->message->values;
   ProgramVariable bounds;
   bounds.low = DynamicAPInt(*min_element(values));
   bounds.high = DynamicAPInt(*max_element(values));
@@ -290,8 +298,8 @@ static ProgramVariable hullOf(ProgramVariable one, const ProgramVariable &other)
 /// Sets a read's input range to the values that its writers can send and its variable can store. A relabeling can
 /// connect channels with different ranges.
 void SystemChannels::setReadRange(ProgramAction &read) const {
-  auto users = channels.find(read.label);
-  if (!read.receiverBounds || users == channels.end() || !users->second.valueRange)
+  auto users = usersOfChannel.find(read.label);
+  if (!read.receiverBounds || users == usersOfChannel.end() || !users->second.valueRange)
     return;
   for (StepInput &input : read.inputs) {
     input.low = read.receiverBounds->low;
@@ -300,14 +308,15 @@ void SystemChannels::setReadRange(ProgramAction &read) const {
   }
 }
 
-/// Relabels a program's JointStep records (its steps that synchronize). Each gets the label of the whole channel, even if it passes only some messages.
-void SystemChannels::renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const {
+/// Relabels a program's JointStep records (its steps that synchronize). Each gets the label of the whole channel, even
+/// if it passes only some messages.
+void SystemChannels::renameJointSteps(uint32_t leaf, Program &program, const RuleLabelsByAction &images) const {
   for (const JointStep &step : std::exchange(program.jointSteps, {})) {
     SmallVector<LabelId, 1> owns{step.label};
-    for (const auto &[own, single] : namedMessages[leaf])
+    for (const auto &[own, single] : relabeledMessagesByLeaf[leaf])
       if (single.channel->label == step.label)
         owns.push_back(own);
-    for (const LeafAction &value : splitMessages)
+    for (const LeafAction &value : splitMessageEvents)
       if (value.leaf == leaf && labels.covers(step.label, value.label))
         owns.push_back(value.label);
     for (LabelId own : owns)
@@ -316,8 +325,9 @@ void SystemChannels::renameJointSteps(uint32_t leaf, Program &program, const Rul
   }
 }
 
-void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const {
-  append_range(program.channels, make_first_range(namedMessages[leaf]));
+void SystemChannels::relabelWithRules(uint32_t leaf, Program &program, const RuleLabelsByAction &images,
+                                      TermContext &terms) const {
+  append_range(program.channels, make_first_range(relabeledMessagesByLeaf[leaf]));
   for (std::vector<LabelId> *alphabet : {&program.channels, &program.events}) {
     std::set<LabelId> all;
     for (LabelId own : *alphabet)
@@ -328,7 +338,7 @@ void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabel
   renameJointSteps(leaf, program, images);
   for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
     SmallVector<Term, 0> apart;
-    for (const auto &[own, single] : namedMessages[leaf]) {
+    for (const auto &[own, single] : relabeledMessagesByLeaf[leaf]) {
       if (!transition.action.communicates() || single.channel->label != transition.action.label)
         continue;
       Term isMeant = isMessage(*single.channel, single.values, terms);
@@ -337,10 +347,10 @@ void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabel
         ProgramAction &action = program.transitions.emplace_back(transition).action;
         restrictMessages(action, isMeant, terms);
         action.label = channelNames.channelOf(label);
-        translateMessage(action, constantMessage(*single.channel, single.values, terms),
-                         *channelNames.find(action.label),
-                         label == action.label ? std::vector<int64_t>() : channelNames.suffixOf(label)->message->values,
-                         channels.at(action.label).isShared, terms);
+        replaceMessageByRelabeled(
+            action, constantMessage(*single.channel, single.values, terms), *channelNames.find(action.label),
+            label == action.label ? std::vector<int64_t>() : channelNames.splitAtChannel(label)->message->values,
+            usersOfChannel.at(action.label).hasSeveralLeaves, terms);
       }
     }
     if (transition.action.label == LabelTable::Tau)
@@ -357,106 +367,110 @@ void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabel
 
 /// Records a rule's label, visibility and channel users. Returns false after an error.
 bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics) {
-  if (rule.scope != 0)
+  if (rule.hidingScope != 0)
     result.hidden.push_back(rule.label);
-  else if (rule.label != rule.name)
-    result.seenAs[rule.label] = rule.name;
-  const ChannelModel *channel = channelNames.find(rule.name);
+  else if (rule.label != rule.labelInSystem)
+    result.seenAs[rule.label] = rule.labelInSystem;
+  const ChannelModel *channel = channelNames.find(rule.labelInSystem);
   if (!channel)
     return true;
   channelNames.add(rule.label, *channel);
-  Users users = channels.lookup(rule.name);
+  ChannelUsers users = usersOfChannel.lookup(rule.labelInSystem);
   SmallDenseSet<uint32_t> leaves;
-  for (const SyncRule::Part &part : rule.parts)
-    if (part.action.role != LeafAction::Role::Joins)
+  for (const SyncRule::Participant &part : rule.participants)
+    if (part.action.role != LeafAction::Role::AlwaysParticipates)
       leaves.insert(part.action.leaf);
-  users.isShared = leaves.size() > 1;
+  users.hasSeveralLeaves = leaves.size() > 1;
   if (channel->buffer)
     result.buffered.insert(rule.label);
-  for (auto [action, label] : rule.parts)
-    if (namedMessages[action.leaf].contains(action.label) &&
+  for (auto [action, label] : rule.participants)
+    if (relabeledMessagesByLeaf[action.leaf].contains(action.label) &&
         (label == rule.label ? channel != &ChannelNames::datalessChannel()
-                             : !channelNames.suffixOf(label)->isWhole())) {
+                             : !channelNames.splitAtChannel(label)->isDeliveredMessage())) {
       diagnostics.error(system.leaves[action.leaf].range,
                         "'" + labels.text(action.label) + "' is one value, and cannot become the channel '" +
-                            labels.plainText(rule.name).str() + "'; name one of its values");
+                            labels.plainText(rule.labelInSystem).str() + "'; name one of its values");
       return false;
     }
   bool hasNumbers = channel != &ChannelNames::datalessChannel() && !channel->isOperation() &&
-                    channel->type.innermost().valueType() == DataType();
-  for (const SyncRule::Part &part : rule.parts)
-    if (users.isShared && hasNumbers && part.action.role != LeafAction::Role::Joins)
-      users.valueRange = users.valueRange ? hullOf(*users.valueRange, boundsOf(part)) : boundsOf(part);
-  channels[rule.label] = std::move(users);
+                    channel->type.innermostElement().valueType() == DataType();
+  for (const SyncRule::Participant &part : rule.participants)
+    if (users.hasSeveralLeaves && hasNumbers && part.action.role != LeafAction::Role::AlwaysParticipates)
+      users.valueRange = users.valueRange ? hullOf(*users.valueRange, declaredRangeOf(part)) : declaredRangeOf(part);
+  usersOfChannel[rule.label] = std::move(users);
   return true;
 }
 
-void sendArguments(ProgramAction &step, TermContext &terms) {
+void convertStepToArgumentSend(ProgramAction &step, TermContext &terms) {
   // A step that fails after computing its arguments must be enabled even if its guard is false, as a failing event is.
   if (step.defined && step.guard)
     step.guard = terms.orOf({terms.notOf(step.defined), step.guard});
   std::swap(step.defined, step.definedAfter);
   step.kind = ActionKind::Write;
-  step.sent = step.arguments;
+  step.sentValues = step.arguments;
   step.message = step.signature;
 }
 
 void SystemChannels::restrictEnvironmentInputs(Program &program, TermContext &terms) const {
   for (ProgramTransition &transition : program.transitions)
     if (ProgramAction &action = transition.action; !action.inputs.empty() && !passesColumns(action))
-      if (auto users = channels.find(action.label); users != channels.end() && !users->second.isShared)
-        avoidGapsInInputs(action, *channelNames.find(action.label), terms);
+      if (auto users = usersOfChannel.find(action.label);
+          users != usersOfChannel.end() && !users->second.hasSeveralLeaves)
+        excludeEnumGapsFromInputs(action, *channelNames.find(action.label), terms);
 }
 
 /// Turns each named step whose labels include its arguments into a write to a channel without a reader. Returns false
 /// after an error.
-static bool spellSteps(const SyncRules &rules, const SystemModel &system, const ChannelNames &channelNames,
-                       ProgramSystem &result, DiagnosticEngine &diagnostics) {
+static bool convertNamedStepsToWrites(const SyncRules &rules, const SystemModel &system,
+                                      const ChannelNames &channelNames, ProgramSystem &result,
+                                      DiagnosticEngine &diagnostics) {
   DenseMap<LabelId, SMRange> spelled;
   DenseSet<LabelId> good;
-  for (const SyncRule &rule : rules.all)
-    for (const SyncRule::Part &part : rule.parts) {
+  for (const SyncRule &rule : rules.rules)
+    for (const SyncRule::Participant &part : rule.participants) {
       const ComponentModel *component = system.leaves[part.action.leaf].component;
       const ChannelModel *channel =
-          component && component->isStep(part.action.label) ? channelNames.find(rule.name) : nullptr;
+          component && component->isStep(part.action.label) ? channelNames.find(rule.labelInSystem) : nullptr;
       Program &program = result.components[part.action.leaf];
-      // A step that is relabeled to a single message such as `c.3` is an error, since it has no arguments that could form that label.
+      // A step that is relabeled to a single message such as `c.3` is an error, since it has no arguments that could
+      // form that label.
       auto isMessage = [&](LabelId event) {
         return event != rule.label && channelNames.channelOf(event) == rule.label;
       };
       if (channel && !is_contained(program.events, rule.label) && any_of(program.events, isMessage))
-        spelled[rule.name] = channel->range;
+        spelled[rule.labelInSystem] = channel->range;
       if (!channel || std::erase(program.events, rule.label) == 0)
         continue;
-      spelled[rule.name] = channel->range;
+      spelled[rule.labelInSystem] = channel->range;
       good.insert(rule.label);
       program.channels.insert(lower_bound(program.channels, rule.label), rule.label);
       for (ProgramTransition &transition : program.transitions)
         if (ProgramAction &action = transition.action; action.label == rule.label) {
           if (action.signature)
-            sendArguments(action, *result.terms);
+            convertStepToArgumentSend(action, *result.terms);
           if (!channel->message || !action.signature || *channel->message != *action.signature)
             good.erase(rule.label);
         }
     }
-  for (const SyncRule &rule : rules.all)
-    if (spelled.contains(rule.name) && !good.contains(rule.label)) {
+  for (const SyncRule &rule : rules.rules)
+    if (spelled.contains(rule.labelInSystem) && !good.contains(rule.label)) {
       diagnostics
-          .error(spelled[rule.name], "in '" + system.name + "', '" + result.labels->plainText(rule.name) +
-                                         "' is the name of a step and of something with other values")
+          .error(spelled[rule.labelInSystem], "in '" + system.name + "', '" +
+                                                  result.labels->plainText(rule.labelInSystem) +
+                                                  "' is the name of a step and of something with other values")
           .note("only a `property` takes part in a step; give the two different names");
       return false;
     }
   return true;
 }
 
-static bool usesMemory(const ComponentModel &source, const Program &program, Lowering &lowering) {
+static bool accessesSharedVariables(const ComponentModel &source, const Program &program, Lowering &lowering) {
   auto isUse = [&](const ProgramTransition &t) { return !sharedVariablesOf(t.action, program.variables).empty(); };
   return !source.shared.empty() && (any_of(program.transitions, isUse) || usesSharedVariables(source, lowering));
 }
 
-Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen,
-                                               const ChannelValues &outer) {
+Lowered<ProgramSystem> SystemChannels::applySyncRules(SystemParts parts, Lowering &lowering, bool isOpen,
+                                                      const MessagesByChannel &outer) {
   ProgramSystem result{parts.terms, lowering.theModel().labels, {}, std::move(parts.programs), {}, {}};
   std::vector<LtsRef> processes;
   SystemModel split = system;
@@ -468,16 +482,17 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     Program &program = result.components[number];
     program.name = leaf.name;
     program.shownName = leaf.shownName == leaf.name ? "" : leaf.shownName;
-    processes.push_back(leaf.component ? nullptr : processWithOuterMessages(leaf, channelNames, outer, lowering).value_or(nullptr));
-    if (!namedValues.empty())
-      split.leaves[number] = splitEvents(number, program);
+    processes.push_back(
+        leaf.component ? nullptr : processMatchingMessages(leaf, channelNames, outer, lowering).value_or(nullptr));
+    if (!clausesNamingMessages.empty())
+      split.leaves[number] = splitEventsByMessage(number, program);
     for (LabelId event : program.events)
       actionsOfLeaves.push_back({number, event});
     for (LabelId channel : program.channels)
       if (!used.contains({number, channel})) // The channel occurs only in an alphabet extension.
         actionsOfLeaves.push_back({number, channel, LeafAction::Role::Reads});
   }
-  std::optional<SyncRules> rules = resolveRules(
+  std::optional<SyncRules> rules = computeSyncRules(
       split, actionsOfLeaves, model, [&](LabelId label) { return channelNames.channelOf(label); },
       lowering.theBudget());
   if (!rules)
@@ -489,26 +504,26 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
                                  Twine(SyncRules::MaxRulesPerName) + " ways")
         .note("the ways multiply with each composition that has several labels of this name; merge fewer of them");
   if (rules->nameWithTooManyRules ||
-      !all_of(rules->all, [&](const SyncRule &rule) { return addRule(rule, result, lowering.theDiagnostics()); }))
+      !all_of(rules->rules, [&](const SyncRule &rule) { return addRule(rule, result, lowering.theDiagnostics()); }))
     return reportedErrors();
   llvm::sort(result.hidden);
-  std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
+  std::vector<RuleLabelsByAction> images = rules->ruleLabelsByLeaf(system.leaves.size());
   // If an event is relabeled to several names, keep its separate message events only under the names that are channels.
-  for (const LeafAction &value : splitMessages)
+  for (const LeafAction &value : splitMessageEvents)
     erase_if(images[value.leaf][value.label],
              [&](LabelId label) { return !channelNames.find(channelNames.channelOf(label)); });
-  result.servers = serverParts(*rules, system, processes, images, lowering.theModel());
+  result.servers = restProfilesOfServerLeaves(*rules, system, processes, images, lowering.theModel());
   for (uint32_t number = 0; number < system.leaves.size(); ++number)
-    applyRules(number, result.components[number], images[number], *result.terms);
-  if (!spellSteps(*rules, system, channelNames, result, lowering.theDiagnostics()))
+    relabelWithRules(number, result.components[number], images[number], *result.terms);
+  if (!convertNamedStepsToWrites(*rules, system, channelNames, result, lowering.theDiagnostics()))
     return reportedErrors();
   if (system.hasProvidersOrBuffers)
-    resolveCalls(result.components, system.isAlone || isOpen, *result.terms);
-  if (!isOpen && !system.isPart)
+    resolveCalls(result.components, system.isDefinitionInIsolation || isOpen, *result.terms);
+  if (!isOpen && !system.isPartOfLargerSystem)
     for (Program &program : result.components)
       restrictEnvironmentInputs(program, *result.terms);
   for (auto [number, leaf, program] : enumerate(system.leaves, result.components))
-    if (leaf.component && usesMemory(*leaf.component, program, lowering))
+    if (leaf.component && accessesSharedVariables(*leaf.component, program, lowering))
       result.servers[number].needsIdleState = true;
   return result;
 }
@@ -517,8 +532,8 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
 // Messages in columns
 //===----------------------------------------------------------------------===//
 
-bool SystemChannels::mayPassColumns() const {
-  return namedValues.empty() && any_of(actionsOfLeaves, [&](const LeafAction &action) {
+bool SystemChannels::maySendListsAsArrays() const {
+  return clausesNamingMessages.empty() && any_of(actionsOfLeaves, [&](const LeafAction &action) {
            std::optional<uint32_t> channel = model.findChannel(action.label);
            return channel && isLongMessage(model.channels[*channel].message.get());
          });
@@ -533,7 +548,7 @@ bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) 
       return true;
     // A named step cannot send a list as whole arrays, since it always sends its arguments as scalars.
     return !action.signature && own && common && (own == common || *own == *common) &&
-           (action.inputs.empty() || channels.lookup(action.label).isShared);
+           (action.inputs.empty() || usersOfChannel.lookup(action.label).hasSeveralLeaves);
   };
   return all_of(connectedParts.components, [&](const Program &part) { return all_of(part.transitions, isAlike); });
 }
@@ -544,7 +559,7 @@ bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) 
 
 /// Removes a buffer's `clear` transitions if no other component uses that action. Otherwise it would occur
 /// spontaneously.
-void SystemChannels::dropUnusedClear(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
+void SystemChannels::dropUnusedBufferClear(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
   bool isUsed =
       channelNames.find(channelNames.channelOf(clear)); // True if `clear` was relabeled to a channel or a message.
   for (auto [leaf, program] : zip(system.leaves, programs))
@@ -555,20 +570,21 @@ void SystemChannels::dropUnusedClear(std::vector<Program> &programs, size_t buff
 
 void SystemChannels::resolveCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const {
   DenseSet<const MessageType *> offered;
-  for (const auto &[name, users] : channels)
+  for (const auto &[name, users] : usersOfChannel)
     if (!users.readers.empty())
       offered.insert(channelNames.find(name)->message.get());
   for (size_t i = 0; i < programs.size() && !isOpen; ++i) {
     auto lacksPartner = [&](const ProgramAction &action, ActionKind kind) {
       return action.kind == kind && action.isOperation() &&
-             all_of(kind == ActionKind::Read ? channels.at(action.label).writers : channels.at(action.label).readers,
+             all_of(kind == ActionKind::Read ? usersOfChannel.at(action.label).writers
+                                             : usersOfChannel.at(action.label).readers,
                     [&](size_t other) { return other == i; });
     };
     erase_if(programs[i].transitions,
              [&](const ProgramTransition &t) { return lacksPartner(t.action, ActionKind::Read); });
     for (ProgramTransition &call : programs[i].transitions)
       if (lacksPartner(call.action, ActionKind::Write) &&
-          (offered.contains(call.action.message.get()) || channels.at(call.action.label).writers.size() > 1)) {
+          (offered.contains(call.action.message.get()) || usersOfChannel.at(call.action.label).writers.size() > 1)) {
         call.text = ("nobody offers " + labels.plainText(call.action.label)).str();
         call.action =
             ProgramAction::constraint(forSomeChoice(call.action, withInputs(terms, call.action.guard, {}), terms));
@@ -578,7 +594,7 @@ void SystemChannels::resolveCalls(std::vector<Program> &programs, bool isOpen, T
   for (auto [i, leaf] : enumerate(system.leaves))
     if (leaf.component && leaf.component->isBuffer)
       for (LabelId clear : programs[i].events)
-        dropUnusedClear(programs, i, clear);
+        dropUnusedBufferClear(programs, i, clear);
 }
 
 } // namespace tenon

@@ -6,6 +6,7 @@
 
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/IR/Types/Primitives.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
@@ -14,7 +15,7 @@
 
 using namespace tenon;
 
-static Program declare(const ComponentModel &component, const Model &model, TermContext &terms) {
+static Program programWithDeclarations(const ComponentModel &component, const Model &model, TermContext &terms) {
   Program program;
   program.name = component.name;
   program.isBuffer = component.isBuffer;
@@ -22,16 +23,17 @@ static Program declare(const ComponentModel &component, const Model &model, Term
   program.mayPoll = component.mayPoll;
   program.isLibrary = !component.isBuffer && !component.isShared && model.library.contains(component.declaredName);
   for (const VariableModel &declared : llvm::concat<const VariableModel>(component.variables, component.shared)) {
-    ProgramVariable variable = variableOf(declared.name, declared.type);
+    ProgramVariable variable = programVariableOfType(declared.name, declared.type);
     variable.range = declared.range;
-    variable.item = declared.item;
-    if (!declared.isScratch && declared.declared && declared.declared->innermost().is(DataType::Kind::Queue))
-      variable.queues = declared.declared;
-    if (!declared.written.root.empty())
-      variable.written = std::make_shared<const ColumnPath>(declared.written);
+    variable.elementType = declared.sourceType;
+    if (!declared.isScratch && declared.declaredType &&
+        declared.declaredType->innermostElement().is(DataType::Kind::Queue))
+      variable.channelQueuesType = declared.declaredType;
+    if (!declared.sourcePath.variableName.empty())
+      variable.sourcePath = std::make_shared<const ColumnPath>(declared.sourcePath);
     variable.isScratch = declared.isScratch;
     variable.isLock = isLock(declared);
-    variable.linksThreads = declared.linksThreads;
+    variable.linksThreads = declared.isThreadLink;
     variable.isShared = component.isShared || program.variables.size() >= component.variables.size();
     if (declared.initial)
       variable.initial = constantOf(terms, {variable.sort, *declared.initial});
@@ -52,120 +54,123 @@ class ComponentBuilder {
 public:
   ComponentBuilder(const ComponentModel &source, const Model &model, TermContext &terms,
                    std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> shouldContinue)
-      : component(source), model(model), problem(problem), shouldContinue(shouldContinue),
-        program(declare(source, model, terms)), graph(controlGraphOf(source)),
+      : component(source), model(model), firstError(problem), shouldContinue(shouldContinue),
+        program(programWithDeclarations(source, model, terms)), graph(controlGraphOf(source)),
         transitions(source, model, program.variables, terms, problem),
-        finder(graph, [this](const ir::Stmt &action) { return transitions.exitKinds(action); }) {}
+        stepFinder(graph, [this](const ir::Stmt &action) { return transitions.exitKinds(action); }) {}
 
-  Program build(const StepRules &rules);
+  Program build(const StepLoweringOptions &rules);
 
 private:
   /// A location under construction, whose transitions still have control points as their targets.
-  struct Draft {
+  struct LocationDraft {
     Point point = 0;
     ProgramLocation location;
     std::vector<ProgramTransition> transitions = {};
-    uint32_t firstWork = ~uint32_t(0); ///< The least ControlEdge::sourceOrder of this location's steps, for sorting.
-    bool isAsleep = false;
+    uint32_t firstEdgeOrder =
+        ~uint32_t(0); ///< The least ControlEdge::sourceOrder of this location's steps, for sorting.
+    bool isWaitingForWakeup = false;
   };
 
-  Draft draftOf(Point point);
-  std::vector<Draft> drafts();
-  void addEverywhere(llvm::ArrayRef<Draft> all);
+  LocationDraft draftLocationAt(Point point);
+  std::vector<LocationDraft> draftAllLocations();
+  void addOperationsAndCrashes(llvm::ArrayRef<LocationDraft> all);
   void addStep(Location from, const ir::Stmt &step, Location to);
-  void addStartAndFinish();
+  void addThreadStartAndFinish();
   void nameLocations();
 
   const ComponentModel &component;
   const Model &model;
-  std::optional<Diagnostic> &problem;
+  std::optional<Diagnostic> &firstError;
   llvm::function_ref<bool(llvm::SMRange)> shouldContinue;
-  size_t unpolledPieces = 0;
+  size_t piecesSinceBudgetPoll = 0;
   bool isStopped = false;
-  llvm::SMRange latestPlace;
+  llvm::SMRange latestSourceRange;
   Program program;
   ControlGraph graph;
   StepTransitions transitions;
-  StepFinder finder;
+  StepFinder stepFinder;
 };
 
 } // namespace
 
-ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
-  constexpr size_t PiecesBetweenPolls = 4096;
-  std::optional<StepLocation> place = isStopped ? std::nullopt : finder.stepsFrom(point);
+ComponentBuilder::LocationDraft ComponentBuilder::draftLocationAt(Point point) {
+  std::optional<StepLocation> place = isStopped ? std::nullopt : stepFinder.stepsFrom(point);
   if (!place) {
-    if (!problem && !isStopped)
-      problem
+    if (!firstError && !isStopped)
+      firstError
           .emplace(Diagnostic{Severity::Error,
-                              latestPlace.isValid() ? latestPlace : component.range,
+                              latestSourceRange.isValid() ? latestSourceRange : component.range,
                               "'" + component.name + "' has too many steps",
                               {}})
           .note("a step goes on past the accesses that `&&`, `||` or a quantifier leaves out, so n of these make n*n/2 "
                 "steps; a loop takes one step for each, and `when` or `atomic` one in all");
     return {point, {}};
   }
-  latestPlace = place->range;
-  Draft draft{point, {place->name, place->isAccepting, place->isEnd, place->range, place->isIdle}};
+  latestSourceRange = place->range;
+  LocationDraft draft{point, {place->name, place->isAccepting, place->isEnd, place->range, place->isIdle}};
   auto orderOf = [](const StepPath &path) {
-    return path.pieces.empty() ? ~uint32_t(0) : path.pieces.back().edge->order;
+    return path.pieces.empty() ? ~uint32_t(0) : path.pieces.back().edge->sourceOrder;
   };
   llvm::stable_sort(place->paths, [&](const StepPath &a, const StepPath &b) { return orderOf(a) < orderOf(b); });
   for (const StepPath &path : place->paths) {
-    if ((unpolledPieces += path.pieces.size()) > PiecesBetweenPolls) {
-      unpolledPieces = 0;
+    if ((piecesSinceBudgetPoll += path.pieces.size()) > tuning::StepPiecesPerBudgetPoll) {
+      piecesSinceBudgetPoll = 0;
       isStopped = !shouldContinue(place->range);
     }
     if (isStopped)
       break;
-    draft.firstWork = std::min(draft.firstWork, orderOf(path));
+    draft.firstEdgeOrder = std::min(draft.firstEdgeOrder, orderOf(path));
     for (const StepPath::Piece &piece : path.pieces)
-      draft.isAsleep |= piece.edge->action && piece.edge->action->endsSleep;
-    bool isSpurious = llvm::any_of(
-        path.pieces, [](const StepPath::Piece &piece) { return piece.edge->action && piece.edge->action->isSpurious; });
+      draft.isWaitingForWakeup |= piece.edge->action && piece.edge->action->endsSleep;
+    bool isSpurious = llvm::any_of(path.pieces, [](const StepPath::Piece &piece) {
+      return piece.edge->action && piece.edge->action->isSpuriousWakeup;
+    });
     for (ProgramTransition &transition : transitions.transitionsOf(path)) {
-      transition.to = path.isFailureOnly || transition.isPartialStep ? point : finder.nextRestPoint(transition.to);
+      transition.to =
+          path.isFailureOnly || transition.isPartialStep ? point : stepFinder.nextStepBoundary(transition.to);
       transition.isUnfair = path.isUnfair;
-      transition.isSpurious = isSpurious;
-      transition.isQuiet = llvm::is_contained(component.quietLabels, transition.action.label);
+      transition.isSpuriousWakeup = isSpurious;
+      transition.mayBeBusyWaiting = llvm::is_contained(component.quietLabels, transition.action.label);
       transition.hasOwnFairness = component.fairness.isValid();
       if (path.pieces.empty())
         transition.range = place->range;
       draft.transitions.push_back(std::move(transition));
     }
   }
-  draft.location.reads = std::exchange(transitions.reads, {});
+  draft.location.reads = std::exchange(transitions.sharedReadsBeforeSync, {});
   return draft;
 }
 
-std::vector<ComponentBuilder::Draft> ComponentBuilder::drafts() {
+std::vector<ComponentBuilder::LocationDraft> ComponentBuilder::draftAllLocations() {
   llvm::SetVector<Point> points;
   auto add = [&](Point point) {
     if (point != ErrorPoint)
       points.insert(point);
   };
-  for (Point point : graph.restPoints)
-    add(finder.nextRestPoint(point));
-  std::vector<Draft> all;
+  for (Point point : graph.stepBoundaryPoints)
+    add(stepFinder.nextStepBoundary(point));
+  std::vector<LocationDraft> all;
   while (all.size() < points.size())
-    for (const ProgramTransition &transition : all.emplace_back(draftOf(points[all.size()])).transitions)
+    for (const ProgramTransition &transition : all.emplace_back(draftLocationAt(points[all.size()])).transitions)
       add(transition.to);
   // Sort the locations into source order.
-  llvm::sort(all, [&](const Draft &a, const Draft &b) {
-    return component.isAutomaton ? a.point < b.point : std::tie(a.firstWork, a.point) < std::tie(b.firstWork, b.point);
+  llvm::sort(all, [&](const LocationDraft &a, const LocationDraft &b) {
+    return component.isAutomaton ? a.point < b.point
+                                 : std::tie(a.firstEdgeOrder, a.point) < std::tie(b.firstEdgeOrder, b.point);
   });
   return all;
 }
 
-Program ComponentBuilder::build(const StepRules &rules) {
-  transitions.rules = rules;
-  transitions.rules.shouldContinue = shouldContinue;
-  std::vector<Draft> all = drafts();
+Program ComponentBuilder::build(const StepLoweringOptions &rules) {
+  transitions.loweringOptions = rules;
+  transitions.loweringOptions.shouldContinue = shouldContinue;
+  std::vector<LocationDraft> all = draftAllLocations();
   std::vector<Location> locationOf(graph.points.size());
   for (auto [number, draft] : llvm::enumerate(all))
     locationOf[draft.point] = static_cast<Location>(number);
   auto locate = [&](Point point) { return point == ErrorPoint ? ErrorLocation : locationOf[point]; };
-  for (Draft &draft : all) {
+  for (LocationDraft &draft : all) {
     program.locations.push_back(draft.location);
     for (ProgramTransition &transition : draft.transitions) {
       transition.from = locate(draft.point);
@@ -173,17 +178,17 @@ Program ComponentBuilder::build(const StepRules &rules) {
       program.transitions.push_back(std::move(transition));
     }
   }
-  program.initial = locate(finder.nextRestPoint(graph.initial));
+  program.initial = locate(stepFinder.nextStepBoundary(graph.initial));
   if (component.crash || !component.operations.empty())
-    addEverywhere(all);
+    addOperationsAndCrashes(all);
   // The location after a crash has no control point, so it gets the first unused number.
   for (auto [at, location] : llvm::enumerate(program.locations))
-    location.point = at < all.size() ? all[at].point : graph.points.size();
-  if (component.code->start)
-    addStartAndFinish();
+    location.controlPointId = at < all.size() ? all[at].point : graph.points.size();
+  if (component.code->startStep)
+    addThreadStartAndFinish();
   nameLocations();
   program.jointSteps = std::move(transitions.jointSteps);
-  if (rules.tests == RangeTests::Never)
+  if (rules.rangeTests == RangeTests::Never)
     program.variables = withoutRanges(std::move(program.variables));
   return std::move(program);
 }
@@ -199,35 +204,35 @@ void ComponentBuilder::addStep(Location from, const ir::Stmt &step, Location to)
 
 /// Adds a thread's start step and its finish steps. Before its start, a thread neither moves nor accepts calls. It also
 /// finishes after a crash.
-void ComponentBuilder::addStartAndFinish() {
+void ComponentBuilder::addThreadStartAndFinish() {
   auto points = static_cast<Point>(graph.points.size() + 1);
   auto add = [&](ProgramLocation location) {
-    location.point = location.end ? points + location.point : 2 * points;
+    location.controlPointId = location.end ? points + location.controlPointId : 2 * points;
     program.locations.push_back(std::move(location));
     return static_cast<Location>(program.locations.size() - 1);
   };
-  for (Location at = 0, count = program.locations.size(); component.code->finish && at < count; ++at)
+  for (Location at = 0, count = program.locations.size(); component.code->finishStep && at < count; ++at)
     if (program.locations[at].end) {
-      addStep(at, *component.code->finish, add(program.locations[at]));
+      addStep(at, *component.code->finishStep, add(program.locations[at]));
       program.locations[at].end = false;
       program.locations[at].name = "Finish";
     }
   Location unstarted = add({"Unstarted", !component.hasAccept, /*end=*/false, component.range, /*idle=*/true});
-  addStep(unstarted, *component.code->start, std::exchange(program.initial, unstarted));
+  addStep(unstarted, *component.code->startStep, std::exchange(program.initial, unstarted));
   program.isSpawned = true;
   llvm::stable_sort(program.transitions,
                     [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }
 
 /// Adds the transitions that can occur at any location: operations and restarts, also after the last step, and crashes.
-void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
+void ComponentBuilder::addOperationsAndCrashes(llvm::ArrayRef<LocationDraft> all) {
   std::vector<ProgramTransition> offers, restarts, added;
   for (const ir::StmtRef &operation : component.code->operations) {
     ControlEdge edge{ControlEdge::Kind::Work, 0, operation.get()};
     llvm::append_range(offers, transitions.transitionsOf({{{&edge}}, std::nullopt}));
   }
   if (component.restart) {
-    ControlEdge edge{ControlEdge::Kind::Work, 0, component.code->restart.get()};
+    ControlEdge edge{ControlEdge::Kind::Work, 0, component.code->restartStep.get()};
     restarts = transitions.transitionsOf({{{&edge}}, std::nullopt});
   }
   bool crashes = component.crash && !component.restart;
@@ -243,13 +248,13 @@ void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
       added.push_back(std::move(offer));
     }
     for (ProgramTransition restart :
-         isOver || all[at].isAsleep ? llvm::ArrayRef<ProgramTransition>() : llvm::ArrayRef(restarts)) {
+         isOver || all[at].isWaitingForWakeup ? llvm::ArrayRef<ProgramTransition>() : llvm::ArrayRef(restarts)) {
       restart.from = at;
       restart.to = program.initial;
       restart.isRestart = true;
       added.push_back(std::move(restart));
     }
-    if (crashes && !isOver && !all[at].isAsleep)
+    if (crashes && !isOver && !all[at].isWaitingForWakeup)
       added.emplace_back(ProgramTransition{at, {}, crashed, component.crash->range, {}}).action.label =
           component.crash->labels.front();
   }
@@ -261,8 +266,8 @@ void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
 }
 
 /// Derives a name for an unnamed location from its first transition, such as `SetX` for an assignment to `x`.
-static std::string nameAfter(llvm::ArrayRef<ProgramTransition> transitions, const Program &program,
-                             const LabelTable &labels) {
+static std::string locationNameFromTransitions(llvm::ArrayRef<ProgramTransition> transitions, const Program &program,
+                                               const LabelTable &labels) {
   if (transitions.empty())
     return "Stop";
   const ProgramAction &action = transitions.front().action;
@@ -304,7 +309,7 @@ void ComponentBuilder::nameLocations() {
       continue;
     std::string base = location.end ? "End" : component.isAutomaton ? "" : location.name;
     if (base.empty())
-      base = nameAfter(program.from(i), program, *model.labels);
+      base = locationNameFromTransitions(program.transitionsFrom(i), program, *model.labels);
     std::string separator = llvm::isDigit(base.back()) ? "_" : "";
     location.name = base;
     unsigned &number = nextNumber.try_emplace(base, 2).first->second;
@@ -313,8 +318,9 @@ void ComponentBuilder::nameLocations() {
   }
 }
 
-Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                         std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> shouldContinue,
-                         const StepRules &rules) {
+Program tenon::translateComponentBody(const ComponentModel &component, const Model &model, TermContext &terms,
+                                      std::optional<Diagnostic> &problem,
+                                      llvm::function_ref<bool(llvm::SMRange)> shouldContinue,
+                                      const StepLoweringOptions &rules) {
   return ComponentBuilder(component, model, terms, problem, shouldContinue).build(rules);
 }

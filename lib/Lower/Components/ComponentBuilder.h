@@ -7,10 +7,13 @@
 
 namespace tenon {
 
-/// Translates a C-like or automaton component to a program, with a location for each point between two steps, even an unreachable one. `problem` receives the error of an invalid step. `shouldContinue` is polled with the current statement. If it returns false, translation stops and the program is incomplete.
-Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                  std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> shouldContinue,
-                  const StepRules &rules = {});
+/// Translates a C-like or automaton component to a program, with a location for each point between two steps, even an
+/// unreachable one. `problem` receives the error of an invalid step. `shouldContinue` is polled with the current
+/// statement. If it returns false, translation stops and the program is incomplete.
+Program translateComponentBody(const ComponentModel &component, const Model &model, TermContext &terms,
+                               std::optional<Diagnostic> &problem,
+                               llvm::function_ref<bool(llvm::SMRange)> shouldContinue,
+                               const StepLoweringOptions &rules = {});
 
 } // namespace tenon
 

@@ -10,14 +10,15 @@
 namespace tenon {
 
 struct ComponentLabels {
-  std::vector<LabelId> events, channels; ///< The alphabet, as Program::events and Program::channels.
-  llvm::DenseSet<LabelId> done;          ///< The labels on some transition, even an unreachable one.
+  std::vector<LabelId> events, channels;       ///< The alphabet, as Program::events and Program::channels.
+  llvm::DenseSet<LabelId> labelsOnTransitions; ///< The labels on some transition, even an unreachable one.
 };
 
-/// Caches the labels of each component, because the review of a system's verdicts needs them and its goals have usually lowered the same components.
-struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {
+/// Caches the labels of each component, because the review of a system's verdicts needs them and its goals have usually
+/// lowered the same components.
+struct ComponentLabelCache : llvm::DenseMap<const ComponentModel *, ComponentLabels> {
   /// Keeps alive the components that leaves own, so that the address of a key is never reused.
-  std::vector<std::shared_ptr<const void>> owners;
+  std::vector<std::shared_ptr<const void>> keptAliveComponents;
 };
 
 /// Returns the labels of a leaf's component, lowering it unless they are cached. Returns nothing if the budget runs

@@ -16,12 +16,12 @@ static std::string textOfPoint(Point point) {
   return point == ErrorPoint ? "ERROR" : std::to_string(point);
 }
 
-static std::string markIf(bool isSet, const Twine &word) {
+static std::string annotationIf(bool isSet, const Twine &word) {
   return isSet ? (" @" + word).str() : "";
 }
 
 /// Returns the text of an edge without its statement, including the targets of any jumps in its action.
-static std::string headOfEdge(const ControlEdge &edge) {
+static std::string edgeHeaderText(const ControlEdge &edge) {
   using Kind = ir::Stmt::Kind;
   static constexpr const char *Words[] = {"pass", "gate",  "choice", "accept", "access", "entry",
                                           "exit", "round", "repeat", "finish", "work"};
@@ -30,37 +30,38 @@ static std::string headOfEdge(const ControlEdge &edge) {
   };
   std::string head = Words[static_cast<size_t>(edge.kind)] + (" -> " + textOfPoint(edge.to));
   for (auto [jump, word] : {std::pair(Kind::Break, "break"), {Kind::Continue, "continue"}, {Kind::Return, "return"}})
-    head += markIf(has(jump), word + ("(" + textOfPoint(edge.targetOf(jump)) + ")"));
-  return head + markIf(!edge.endsStep, "goes-on") +
-         markIf(has(Kind::Return) && !edge.returnEndsStep, "return-goes-on") + markIf(edge.isIdle, "idle") +
-         markIf(edge.isUnfair, "unfair") + markIf(edge.test && !edge.isBranch, "waits") +
-         markIf(edge.falsifiedAssume.has_value(),
-                "fails-assume(" + textOfPoint(edge.falsifiedAssume.value_or(0)) + ")") +
-         markIf(!edge.chosenValuesText.empty(), "with(" + edge.chosenValuesText + ")");
+    head += annotationIf(has(jump), word + ("(" + textOfPoint(edge.targetOfJump(jump)) + ")"));
+  return head + annotationIf(!edge.endsStep, "goes-on") +
+         annotationIf(has(Kind::Return) && !edge.returnEndsStep, "return-goes-on") + annotationIf(edge.isIdle, "idle") +
+         annotationIf(edge.isUnfair, "unfair") + annotationIf(edge.test && !edge.hasOppositeEdge, "waits") +
+         annotationIf(edge.falsifiedAssume.has_value(),
+                      "fails-assume(" + textOfPoint(edge.falsifiedAssume.value_or(0)) + ")") +
+         annotationIf(!edge.chosenValuesText.empty(), "with(" + edge.chosenValuesText + ")");
 }
 
-static std::string headOfPoint(const ControlGraph &graph, Point number, bool isRest) {
+static std::string pointHeaderText(const ControlGraph &graph, Point number, bool isRest) {
   const ControlPoint &point = graph.points[number];
   std::string head = "point " + textOfPoint(number) + (point.name.empty() ? "" : " " + point.name) +
-                     markIf(number == graph.initial, "initial") + markIf(number == graph.end, "end") +
-                     markIf(isRest, "rest") + markIf(!point.isAccepting, "reject") +
-                     markIf(point.endsUnfair, "ends-unfair");
+                     annotationIf(number == graph.initial, "initial") + annotationIf(number == graph.end, "end") +
+                     annotationIf(isRest, "rest") + annotationIf(!point.isAccepting, "reject") +
+                     annotationIf(point.endsUnfair, "ends-unfair");
   if (!point.stepRegion)
     return head;
   auto [first, last] = *point.stepRegion;
-  return head + markIf(last != ErrorPoint, "confined(" + textOfPoint(first) + ".." + textOfPoint(last) + ")");
+  return head + annotationIf(last != ErrorPoint, "confined(" + textOfPoint(first) + ".." + textOfPoint(last) + ")");
 }
 
 /// Returns the edges of a point, followed by its ControlPoint::assumeRetestEdge if it has one.
 static std::vector<const ControlEdge *> printedEdgesOf(const ControlPoint &point) {
   std::vector<const ControlEdge *> all;
   append_range(all, make_pointer_range(point.edges));
-  if (point.retest)
-    all.push_back(&*point.retest);
+  if (point.assumeRetestEdge)
+    all.push_back(&*point.assumeRetestEdge);
   return all;
 }
 
-/// Returns the text of each edge's statement. A test is printed without the code that computes its operands, which has separate edges.
+/// Returns the text of each edge's statement. A test is printed without the code that computes its operands, which has
+/// separate edges.
 static DenseMap<const ControlEdge *, std::string> statementTextsOf(const ControlGraph &graph,
                                                                    const ir::PrintNames &names) {
   std::vector<const ControlEdge *> edges;
@@ -71,7 +72,8 @@ static DenseMap<const ControlEdge *, std::string> statementTextsOf(const Control
       if (!edge->test && !edge->action)
         continue;
       if (const ir::Stmt *test = edge->test)
-        tests.push_back(ir::simple(test->kind, {}, nullptr, edge->isNegated ? negation(test->value()) : test->value()));
+        tests.push_back(
+            ir::simpleStmt(test->kind, {}, nullptr, edge->isNegated ? negation(test->value()) : test->value()));
       edges.push_back(edge);
       statements.push_back(edge->test ? tests.back().get() : edge->action);
     }
@@ -83,12 +85,12 @@ static DenseMap<const ControlEdge *, std::string> statementTextsOf(const Control
 
 std::string print(const ControlGraph &graph, const ir::PrintNames &names) {
   DenseMap<const ControlEdge *, std::string> texts = statementTextsOf(graph, names);
-  std::set<Point> rests(graph.restPoints.begin(), graph.restPoints.end());
+  std::set<Point> rests(graph.stepBoundaryPoints.begin(), graph.stepBoundaryPoints.end());
   std::string all;
   for (auto [number, point] : enumerate(graph.points)) {
-    all += "  " + headOfPoint(graph, number, rests.contains(number)) + "\n";
+    all += "  " + pointHeaderText(graph, number, rests.contains(number)) + "\n";
     for (auto [position, edge] : enumerate(printedEdgesOf(point)))
-      all += (position < point.edges.size() ? "    " : "    retest ") + headOfEdge(*edge) +
+      all += (position < point.edges.size() ? "    " : "    retest ") + edgeHeaderText(*edge) +
              (texts.contains(edge) ? ": " + texts[edge] : "") + "\n";
   }
   return all;

@@ -10,43 +10,45 @@
 #include "tenon/IR/Code/ParametricValues.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Code/Zeros.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace tenon;
 
-ProgramVariable tenon::variableOf(std::string name, const DataType &type) {
+ProgramVariable tenon::programVariableOfType(std::string name, const DataType &type) {
   ProgramVariable variable;
   variable.name = std::move(name);
   variable.sort = sortOf(type);
-  variable.item = type.innermost();
-  if (variable.item.isRangeOrEnum()) {
-    variable.low = Rational(variable.item.low());
-    variable.high = Rational(variable.item.high());
+  variable.elementType = type.innermostElement();
+  if (variable.elementType.isRangeOrEnum()) {
+    variable.low = Rational(variable.elementType.low());
+    variable.high = Rational(variable.elementType.high());
   }
   return variable;
 }
 
-bool tenon::checkLoopsOf(const ir::Expr &condition, DiagnosticEngine &diagnostics) {
-  if (!condition.effects.has(ir::Effects::Loops))
+bool tenon::checkLoopsAreBounded(const ir::Expr &condition, DiagnosticEngine &diagnostics) {
+  if (!condition.effects.has(ir::Effects::HasLoops))
     return true;
   std::vector<ProgramVariable> variables;
   llvm::DenseMap<const ir::Variable *, VariableId> ids;
   walk(condition, {.expression = [&](const ir::Expr &e) {
          if (e.variable && ids.try_emplace(e.variable.get(), variables.size()).second)
-           variables.push_back(variableOf({}, e.variable->type));
+           variables.push_back(programVariableOfType({}, e.variable->type));
        }});
   TermContext terms;
-  DataTerms expressions(terms, variables, [&](const ir::Variable &variable) { return ids.lookup(&variable); });
+  ExprToTermTranslator expressions(terms, variables,
+                                   [&](const ir::Variable &variable) { return ids.lookup(&variable); });
   if (condition.op == ir::Op::Tuple)
     for (const ir::ExprRef &part : condition.operands)
       expressions.lower(*part);
   else
     expressions.lower(condition);
-  if (expressions.problem)
-    diagnostics.add(*expressions.problem);
-  return !expressions.problem;
+  if (expressions.unboundedLoopError)
+    diagnostics.add(*expressions.unboundedLoopError);
+  return !expressions.unboundedLoopError;
 }
 
 /// Adds missing parentheses at both ends. The source range of `(a + b) * c` starts at `a`, and so omits the first one.
@@ -74,19 +76,19 @@ std::string tenon::sourceText(llvm::SMRange range) {
   return withBalancedParentheses(llvm::join(words, " "));
 }
 
-DefinedTerm DataTerms::lower(const ir::Expr &e) {
+DefinedTerm ExprToTermTranslator::lower(const ir::Expr &e) {
   if (strictTranslator && !e.mayFail)
     return {strictTranslator->lower(e).value, terms.boolean(true)};
-  if (auto known = done.find(&e); known != done.end())
+  if (auto known = loweredTermCache.find(&e); known != loweredTermCache.end())
     return known->second;
-  DefinedTerm result = compute(e);
-  if (trustsRanges ? !e.mayFail : e.op == ir::Op::Sure || !result.defined)
+  DefinedTerm result = lowerUncached(e);
+  if (omitsRedundantBoundsChecks ? !e.mayFail : e.op == ir::Op::CannotFail || !result.defined)
     result.defined = terms.boolean(true);
-  done[&e] = result;
+  loweredTermCache[&e] = result;
   return result;
 }
 
-DefinedTerm DataTerms::compute(const ir::Expr &e) {
+DefinedTerm ExprToTermTranslator::lowerUncached(const ir::Expr &e) {
   if (e.constant && e.type.isArray() && ir::isAllZero(e.constant))
     return {terms.fill(terms.number(sortOf(e.type.element()), {}), e.type.size())};
   if (e.constant)
@@ -102,34 +104,34 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
     return lowerShortCircuit(e);
   case ir::Op::Succeeds:
     return {lower(e.operand(0)).defined};
-  case ir::Op::Sorts:
-    return {termOfMark(OrderMark::Sorts, terms)};
+  case ir::Op::KeepsSorted:
+    return {termOfMark(OrderMark::SortsMembers, terms)};
   case ir::Op::NeedsOrder:
-    return {termOfMark(OrderMark::NeedsOrder, terms)};
+    return {termOfMark(OrderMark::NeedsSortedMembers, terms)};
   case ir::Op::Fail:
-    return {terms.number(sortOf(e.type), {}), registerFailure(e.text, terms.boolean(false))};
-  case ir::Op::Touch: {
-    SharedAccess access{e.site, e.isWrite(), terms.boolean(true), lower(e.offset()).value};
+    return {terms.number(sortOf(e.type), {}), registerFailure(e.failureMessage, terms.boolean(false))};
+  case ir::Op::RecordAccess: {
+    SharedAccess access{e.accessSite, e.isWrite(), terms.boolean(true), lower(e.offset()).value};
     accessCache[&e] = {access};
     return {terms.boolean(true), terms.boolean(true)};
   }
   case ir::Op::Do:
-    return lowerDo(e);
+    return lowerStatementExpression(e);
   default:
     return lowerOperator(e);
   }
 }
 
-DefinedTerm DataTerms::lowerDo(const ir::Expr &e) {
+DefinedTerm ExprToTermTranslator::lowerStatementExpression(const ir::Expr &e) {
   assert(e.operand(0).op == ir::Op::Variable && "the layout asks for whole columns of the result");
   const ir::Variable *column = e.operand(0).variable.get();
-  ComputedBody &body = (strictTranslator ? strictTranslator->bodies : bodies)[e.body.get()];
-  if (!body.values.contains(column))
-    body = computeBody(e, *this);
-  DefinedTerm result{body.values.lookup(column), body.defined};
-  if (!body.reads.empty())
-    accessCache[&e] = body.reads;
-  for (const FailureCauses::Cause &cause : body.causes.all) {
+  BodyEvaluation &body = (strictTranslator ? strictTranslator->evaluatedBodyCache : evaluatedBodyCache)[e.body.get()];
+  if (!body.finalValueOfVariable.contains(column))
+    body = evaluateStatementExpression(e, *this);
+  DefinedTerm result{body.finalValueOfVariable.lookup(column), body.defined};
+  if (!body.sharedReads.empty())
+    accessCache[&e] = body.sharedReads;
+  for (const FailureCauses::Cause &cause : body.failureCauses.causes) {
     llvm::StringRef why = cause.kind == FailureCauses::Kind::OutOfRange  ? "a value in a function is out of range"
                           : cause.kind == FailureCauses::Kind::Assertion ? "an assertion in a function fails"
                                                                          : cause.detail;
@@ -139,21 +141,21 @@ DefinedTerm DataTerms::lowerDo(const ir::Expr &e) {
   return result;
 }
 
-Term DataTerms::registerFailure(llvm::StringRef failure, Term defined) {
+Term ExprToTermTranslator::registerFailure(llvm::StringRef failure, Term defined) {
   if (failure.empty())
     return defined;
-  if (!llvm::is_contained(failures, failure))
-    failures.push_back(failure);
+  if (!llvm::is_contained(failureMessages, failure))
+    failureMessages.push_back(failure);
   return failure == ignoredFailure ? terms.boolean(true) : defined;
 }
 
-std::vector<FailureCauses::Cause> DataTerms::namedFailures(const ir::Expr &expression) {
+std::vector<FailureCauses::Cause> ExprToTermTranslator::failureCausesOf(const ir::Expr &expression) {
   std::vector<FailureCauses::Cause> causes;
   Term defined = lower(expression).defined;
   if (defined == terms.boolean(true))
     return causes;
-  for (llvm::StringRef failure : failures) {
-    DataTerms lenient(terms, variables, idOf);
+  for (llvm::StringRef failure : failureMessages) {
+    ExprToTermTranslator lenient(terms, variables, idOf);
     lenient.ignoredFailure = failure;
     lenient.strictTranslator = this;
     if (Term otherwise = lenient.lower(expression).defined; otherwise != defined) {
@@ -164,33 +166,33 @@ std::vector<FailureCauses::Cause> DataTerms::namedFailures(const ir::Expr &expre
   return causes;
 }
 
-Term DataTerms::isInside(Term index, const Sort &array) {
+Term ExprToTermTranslator::indexInBoundsCondition(Term index, const Sort &array) {
   Term length = terms.number(Sort::integer(), llvm::DynamicAPInt(static_cast<int64_t>(array.length)));
   return terms.andOf({terms.lessEqual(terms.integer(0), index), terms.less(index, length)});
 }
 
-Term DataTerms::isInside(Term index, DataType array) {
-  return ir::isParametricContainer(array) ? terms.boolean(true) : isInside(index, sortOf(array));
+Term ExprToTermTranslator::indexInBoundsCondition(Term index, DataType array) {
+  return ir::isParametricContainer(array) ? terms.boolean(true) : indexInBoundsCondition(index, sortOf(array));
 }
 
-Term DataTerms::isWithinParametric(Term value, DataType range) {
+Term ExprToTermTranslator::inParametricRangeCondition(Term value, DataType range) {
   Term last = terms.add(termOf(*ir::sizeSymbol()), terms.integer(range.parametricOffset().value_or(0)));
   return terms.andOf(
       {terms.lessEqual(terms.number(Sort::integer(), range.low()), value), terms.lessEqual(value, last)});
 }
 
-Term DataTerms::termOf(const ir::Variable &variable) {
+Term ExprToTermTranslator::termOf(const ir::Variable &variable) {
   DataType type = variable.type;
   if (variable.storage != ir::Storage::Bound)
     return terms.variable(idOf(variable), sortOf(type));
-  return type.isRangeOrEnum() ? terms.index(variable.number, type.low(), type.high())
-                              : terms.index(variable.number, std::nullopt, std::nullopt);
+  return type.isRangeOrEnum() ? terms.index(variable.firstColumnId, type.low(), type.high())
+                              : terms.index(variable.firstColumnId, std::nullopt, std::nullopt);
 }
 
-DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
+DefinedTerm ExprToTermTranslator::lowerBinder(const ir::Expr &e) {
   const ir::Expr &span = e.domain();
   DefinedTerm low = lower(span.low()), high = lower(span.high()), counts = lower(span.filter()),
-              body = lower(e.instance());
+              body = lower(e.binderBody());
   Term index = termOf(*e.variable), always = terms.boolean(true);
   auto over = [&](TermOp op, Term filter, Term value, Term otherwise = nullptr) {
     return terms.bind(op, index, low.value, high.value, filter, value, otherwise);
@@ -214,13 +216,14 @@ DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
       : e.op >= ir::Op::Sum
           ? terms.notOf(over(TermOp::Exists, counts.value, fails))
           : over(TermOp::First, terms.andOf({counts.value, terms.orOf({fails, stops})}), body.defined, always);
-  // If the binder ranges over a set, a failure of that set is already in `low.defined`. Only the filter of a Min or Max can fail on its own.
+  // If the binder ranges over a set, a failure of that set is already in `low.defined`. Only the filter of a Min or Max
+  // can fail on its own.
   Term isFilterDefined =
       e.op > ir::Op::Sum ? terms.notOf(over(TermOp::Exists, always, terms.notOf(counts.defined))) : always;
   return {value, terms.andOf({low.defined, high.defined, isFilterDefined, isBodyDefined})};
 }
 
-DefinedTerm DataTerms::lowerShortCircuit(const ir::Expr &expression) {
+DefinedTerm ExprToTermTranslator::lowerShortCircuit(const ir::Expr &expression) {
   DefinedTerm first = lower(expression.operand(0)), second = lower(expression.operand(1));
   auto after = [&](Term condition, Term defined) { return terms.orOf({terms.notOf(condition), defined}); };
   if (expression.op == ir::Op::And)
@@ -234,7 +237,7 @@ DefinedTerm DataTerms::lowerShortCircuit(const ir::Expr &expression) {
       terms.andOf({first.defined, after(first.value, second.defined), after(terms.notOf(first.value), third.defined)})};
 }
 
-DefinedTerm DataTerms::lowerOperator(const ir::Expr &expression) {
+DefinedTerm ExprToTermTranslator::lowerOperator(const ir::Expr &expression) {
   llvm::SmallVector<Term, 2> values, conditions;
   for (const ir::ExprRef &operand : expression.operands) {
     DefinedTerm lowered = lower(*operand);
@@ -242,20 +245,19 @@ DefinedTerm DataTerms::lowerOperator(const ir::Expr &expression) {
     conditions.push_back(lowered.defined);
   }
   if (expression.op == ir::Op::Element)
-    conditions.push_back(isInside(values[1], expression.operand(0).type));
+    conditions.push_back(indexInBoundsCondition(values[1], expression.operand(0).type));
   else if (expression.op == ir::Op::Divide || expression.op == ir::Op::Remainder)
     conditions.push_back(terms.notEqual(values[1], terms.number(values[1]->sort(), {})));
-  else if (failsByItself(expression)) // A shift or a power needs a nonnegative count.
+  else if (operatorMayFail(expression)) // A shift or a power needs a nonnegative count.
     conditions.push_back(terms.lessEqual(terms.integer(0), values[1]));
-  return {apply(expression, values), terms.andOf(conditions)};
+  return {applyOperator(expression, values), terms.andOf(conditions)};
 }
 
 /// Lowers a shift or a power. With a constant count, uses a form that all engines support, such as a product.
-Term DataTerms::applyShiftOrPower(const ir::Expr &e, Term base, Term count) {
-  constexpr int64_t MaxFactors = 64;
+Term ExprToTermTranslator::applyShiftOrPower(const ir::Expr &e, Term base, Term count) {
   const Sort &sort = base->sort();
   llvm::DynamicAPInt known = isConstant(count) ? count->constant().numerator : llvm::DynamicAPInt(-1);
-  if (e.op == ir::Op::Power && known >= 0 && known <= MaxFactors) {
+  if (e.op == ir::Op::Power && known >= 0 && known <= tuning::MaxExponentLoweredToProduct) {
     Term product = known == 0 ? terms.number(sort, llvm::DynamicAPInt(1)) : base;
     for (int64_t i = 1; known > i; ++i)
       product = terms.multiply(product, base);
@@ -268,7 +270,7 @@ Term DataTerms::applyShiftOrPower(const ir::Expr &e, Term base, Term count) {
   return terms.make(*termOpOf(e.op), {base, count}, sort);
 }
 
-Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands) {
+Term ExprToTermTranslator::applyOperator(const ir::Expr &expression, llvm::ArrayRef<Term> operands) {
   Term a = operands[0], b = operands.back();
   Sort sort = sortOf(expression.type);
   switch (expression.op) {
@@ -280,8 +282,8 @@ Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands)
     return terms.make(TermOp::Copy, operands, sort);
   case ir::Op::Element:
     return terms.select(a, b);
-  case ir::Op::Then:
-  case ir::Op::Sure:
+  case ir::Op::AfterEvaluating:
+  case ir::Op::CannotFail:
   case ir::Op::ToEnum:
     return b;
   case ir::Op::ToInt:

@@ -3,6 +3,7 @@
 #include "InitialSolver.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/BitVector.h"
@@ -24,60 +25,60 @@ public:
   std::shared_ptr<const InitialRows> sample(Term condition, size_t most);
 
 private:
-  static constexpr size_t MaxNumbers = 1 << 24;
-
-  Term overElements(Term condition);
-  bool extend(Term condition);
-  std::shared_ptr<const InitialRows> takeRows();
+  Term scalarizeCondition(Term condition);
+  bool extendAssignment(Term condition);
+  std::shared_ptr<const InitialRows> takeSortedSolutions();
 
   const ProgramSystem &system;
   TermContext terms;
   WorkMeter meter;
-  std::vector<Term> names;
+  std::vector<Term> elementVariables;
   std::vector<SmallDomain> domains;
-  std::vector<int64_t> row;
+  std::vector<int64_t> currentAssignment;
   BitVector isUnassigned;
-  size_t triesLeft = 0, termsOfElement = 1;
-  /// When sampling, the search tries an element's values from a random one with probability 1/`randomStartOneIn`, and otherwise from the least one. This member is 0 when all solutions are listed.
-  unsigned rarity = 0;
+  size_t triesLeft = 0, subtermsPerElement = 1;
+  /// When sampling, the search tries an element's values from a random one with probability 1/`randomStartOneIn`, and
+  /// otherwise from the least one. This member is 0 when all solutions are listed.
+  unsigned randomStartOneIn = 0;
   std::minstd_rand random; // NOLINT(cert-msc*): The fixed seed makes samples reproducible.
-  InitialRows found;
+  InitialRows foundSolutions;
 };
 
 } // namespace
 
 /// Rewrites the condition with one variable per array element. Returns null if there are too many elements or values.
-Term InitialSolver::overElements(Term condition) {
-  constexpr size_t MaxElements = 4096;
+Term InitialSolver::scalarizeCondition(Term condition) {
   DenseMap<VariableId, Term> wholes;
-  for (VariableId id : found.variables) {
+  for (VariableId id : foundSolutions.variables) {
     const Sort &sort = system.variables[id].sort;
     std::optional<SmallDomain> domain = smallDomainOf(system.variables[id]);
-    if (!domain || names.size() + sort.length > MaxElements)
+    if (!domain || elementVariables.size() + sort.length > tuning::MaxInitialSolverScalars)
       return nullptr;
     for (uint64_t i = 0; i < std::max<uint64_t>(sort.length, 1); ++i)
-      names.push_back(terms.variable(names.size(), sort.length == 0 ? sort : sort.elementSort()));
-    domains.resize(names.size(), *domain);
-    wholes[id] = sort.length == 0 ? names.back() : arrayOfElements(ArrayRef(names).take_back(sort.length), terms);
+      elementVariables.push_back(terms.variable(elementVariables.size(), sort.length == 0 ? sort : sort.elementSort()));
+    domains.resize(elementVariables.size(), *domain);
+    wholes[id] = sort.length == 0 ? elementVariables.back()
+                                  : arrayOfElements(ArrayRef(elementVariables).take_back(sort.length), terms);
   }
-  row.resize(names.size());
-  isUnassigned.resize(names.size(), true);
+  currentAssignment.resize(elementVariables.size());
+  isUnassigned.resize(elementVariables.size(), true);
 
   condition = terms.substitute(condition, [&](VariableId id) { return wholes.lookup(id); });
-  termsOfElement += subtermsOf(condition).size() / std::max<size_t>(names.size(), 1);
+  subtermsPerElement += subtermsOf(condition).size() / std::max<size_t>(elementVariables.size(), 1);
   return condition;
 }
 
-/// Extends the partial assignment by backtracking, and records the solutions. Returns false if the search stops early: at a limit, or when sampling has found a solution.
-bool InitialSolver::extend(Term condition) {
-  constexpr Work WorkOfTerm = 50;
+/// Extends the partial assignment by backtracking, and records the solutions. Returns false if the search stops early:
+/// at a limit, or when sampling has found a solution.
+bool InitialSolver::extendAssignment(Term condition) {
   if (!condition->hasVariables() && !isConstant(condition))
     condition = constantOf(terms, evaluate(condition, {}));
   if (condition == terms.boolean(false))
     return true;
   if (isUnassigned.none()) {
-    found.rows.push_back(row);
-    return rarity == 0 && found.rows.size() * row.size() <= MaxNumbers;
+    foundSolutions.rows.push_back(currentAssignment);
+    return randomStartOneIn == 0 &&
+           foundSolutions.rows.size() * currentAssignment.size() <= tuning::MaxListedInitialScalars;
   }
 
   Term first = condition;
@@ -86,58 +87,60 @@ bool InitialSolver::extend(Term condition) {
   VariableId next = first->hasVariables() ? first->variable() : isUnassigned.find_first();
   isUnassigned.reset(next);
 
-  uint64_t count = domains[next].size(), start = rarity != 0 && random() % rarity == 0 ? random() % count : 0;
+  uint64_t count = domains[next].size(),
+           start = randomStartOneIn != 0 && random() % randomStartOneIn == 0 ? random() % count : 0;
   for (uint64_t tried = 0; tried < count; ++tried) {
-    row[next] = domains[next].low + static_cast<int64_t>((start + tried) % count);
-    Term value = terms.number(names[next]->sort(), DynamicAPInt(row[next]));
-    if (triesLeft-- == 0 || !meter.spend(WorkOfTerm * termsOfElement * (isUnassigned.count() + 1)) ||
-        !extend(terms.substitute(condition, [&](VariableId id) { return id == next ? value : nullptr; })))
+    currentAssignment[next] = domains[next].low + static_cast<int64_t>((start + tried) % count);
+    Term value = terms.number(elementVariables[next]->sort(), DynamicAPInt(currentAssignment[next]));
+    if (triesLeft-- == 0 ||
+        !meter.spend(tuning::WorkPerInitialSolverTerm * subtermsPerElement * (isUnassigned.count() + 1)) ||
+        !extendAssignment(terms.substitute(condition, [&](VariableId id) { return id == next ? value : nullptr; })))
       return false;
   }
   isUnassigned.set(next);
   return true;
 }
 
-std::shared_ptr<const InitialRows> InitialSolver::takeRows() {
-  llvm::sort(found.rows);
-  found.rows.erase(llvm::unique(found.rows), found.rows.end());
-  return std::make_shared<const InitialRows>(std::move(found));
+std::shared_ptr<const InitialRows> InitialSolver::takeSortedSolutions() {
+  llvm::sort(foundSolutions.rows);
+  foundSolutions.rows.erase(llvm::unique(foundSolutions.rows), foundSolutions.rows.end());
+  return std::make_shared<const InitialRows>(std::move(foundSolutions));
 }
 
 std::shared_ptr<const InitialRows> InitialSolver::listAll(Term condition) {
-  constexpr size_t MaxTries = 1 << 22;
-  triesLeft = MaxTries;
-  found.variables = variablesOf(system.initially);
-  Term plain = overElements(condition);
-  return plain && extend(plain) ? takeRows() : nullptr;
+  triesLeft = tuning::MaxInitialSolverAssignments;
+  foundSolutions.variables = variablesOf(system.initially);
+  Term plain = scalarizeCondition(condition);
+  return plain && extendAssignment(plain) ? takeSortedSolutions() : nullptr;
 }
 
-/// Samples solutions, restarting the search for each so that one bad early choice cannot use up the budget. Some attempts prefer the least values, because large random sets rarely satisfy an invariant.
+/// Samples solutions, restarting the search for each so that one bad early choice cannot use up the budget. Some
+/// attempts prefer the least values, because large random sets rarely satisfy an invariant.
 std::shared_ptr<const InitialRows> InitialSolver::sample(Term condition, size_t most) {
-  constexpr size_t TriesOfElement = 8;
-  constexpr unsigned Rarities = 4;
   // Assign all uninitialized variables, since each one left out would multiply the initial states by its values.
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.initial)
-      found.variables.push_back(id);
+      foundSolutions.variables.push_back(id);
 
-  Term plain = overElements(condition);
-  for (unsigned attempt = 0; plain && !names.empty() && !meter.isStopped() && found.rows.size() < most; ++attempt) {
-    rarity = 1U << attempt % Rarities;
-    triesLeft = TriesOfElement * names.size();
+  Term plain = scalarizeCondition(condition);
+  for (unsigned attempt = 0;
+       plain && !elementVariables.empty() && !meter.isStopped() && foundSolutions.rows.size() < most; ++attempt) {
+    randomStartOneIn = 1U << attempt % tuning::InitialSampleRandomnessLevels;
+    triesLeft = tuning::InitialSampleTriesPerScalar * elementVariables.size();
     isUnassigned.set();
-    if (extend(plain)) // The search was exhaustive, so there is no solution.
+    if (extendAssignment(plain)) // The search was exhaustive, so there is no solution.
       break;
   }
-  return found.rows.empty() ? nullptr : takeRows();
+  return foundSolutions.rows.empty() ? nullptr : takeSortedSolutions();
 }
 
-std::shared_ptr<const InitialRows> allInitialRows(const ProgramSystem &system, Term condition, const Budget &budget) {
+std::shared_ptr<const InitialRows> enumerateInitialValuations(const ProgramSystem &system, Term condition,
+                                                              const Budget &budget) {
   return InitialSolver(system, budget).listAll(condition);
 }
 
-std::shared_ptr<const InitialRows> randomInitialRows(const ProgramSystem &system, Term condition, size_t most,
-                                                     const Budget &budget) {
+std::shared_ptr<const InitialRows> sampleInitialValuations(const ProgramSystem &system, Term condition, size_t most,
+                                                           const Budget &budget) {
   return InitialSolver(system, budget).sample(condition, most);
 }
 

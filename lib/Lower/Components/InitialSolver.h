@@ -15,12 +15,13 @@ namespace tenon {
 
 /// Returns all solutions of the condition, which is ProgramSystem::initially with its binders expanded as far as
 /// possible. Returns null if there are too many values to try, or if the budget runs out.
-std::shared_ptr<const InitialRows> allInitialRows(const ProgramSystem &system, Term condition, const Budget &budget);
+std::shared_ptr<const InitialRows> enumerateInitialValuations(const ProgramSystem &system, Term condition,
+                                                              const Budget &budget);
 
 /// Samples `most` solutions in a reproducible order, or fewer if the budget runs out. The samples also assign the
 /// uninitialized variables that the condition does not mention. Returns null if it finds no solution.
-std::shared_ptr<const InitialRows> randomInitialRows(const ProgramSystem &system, Term condition, size_t most,
-                                                     const Budget &budget);
+std::shared_ptr<const InitialRows> sampleInitialValuations(const ProgramSystem &system, Term condition, size_t most,
+                                                           const Budget &budget);
 
 } // namespace tenon
 

@@ -13,36 +13,37 @@ using namespace tenon;
 
 namespace {
 
-struct LatestPartsInColumns : LatestParts {};
+struct LastSystemColumnPartCache : LastSystemPartCache {};
 
-struct EarlierVersion {
+struct PreviousModelLowering {
   Lowering *lowering = nullptr;
 };
 
 } // namespace
 
-bool PartCache::copyFrom(const PartCache &known, const PartCacheKey &source) {
-  auto alike = known.positions.find(source.code);
-  if (alike == known.positions.end())
+bool PartCache::copyPartIfCached(const PartCache &known, const PartCacheKey &source) {
+  auto alike = known.partIndicesByCode.find(source.codeIdentity);
+  if (alike == known.partIndicesByCode.end())
     return false;
-  auto found = llvm::find_if(alike->second, [&](size_t position) { return known.sources[position] == source; });
+  auto found = llvm::find_if(alike->second, [&](size_t position) { return known.keyOfPart[position] == source; });
   if (found == alike->second.end())
     return false;
   size_t position = *found;
-  add(source, known.parts.programs[position], known.labels[position]);
+  add(source, known.parts.programs[position], known.labelsOfPart[position]);
   return true;
 }
 
 void PartCache::add(PartCacheKey source, Program program, ComponentLabels ownLabels) {
-  if (source.code)
-    positions[source.code].push_back(sources.size());
-  sources.push_back(std::move(source));
+  if (source.codeIdentity)
+    partIndicesByCode[source.codeIdentity].push_back(keyOfPart.size());
+  keyOfPart.push_back(std::move(source));
   parts.programs.push_back(std::move(program));
-  labels.push_back(std::move(ownLabels));
+  labelsOfPart.push_back(std::move(ownLabels));
 }
 
-/// Returns the components that the model declares, as opposed to the copies made for single leaves. A copy shares the original's IR, but may have other names for the variables that mirror its buffers (BufferMirrors.h).
-static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
+/// Returns the components that the model declares, as opposed to the copies made for single leaves. A copy shares the
+/// original's IR, but may have other names for the variables that mirror its buffers (BufferMirrors.h).
+static llvm::DenseSet<const ComponentModel *> declaredComponentsOf(const Model &model) {
   llvm::DenseSet<const ComponentModel *> originals;
   for (const ComponentModel &component : model.components)
     originals.insert(&component);
@@ -51,30 +52,33 @@ static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
   return originals;
 }
 
-/// Lowers each leaf, reusing the programs in the cache `earlier`. The cache may be null, and must have been built with the same options.
+/// Lowers each leaf, reusing the programs in the cache `earlier`. The cache may be null, and must have been built with
+/// the same options.
 static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
                                         bool inColumns, const PartCache *earlier = nullptr) {
   if (std::string why = whyPeeksUndefined(system, lowering.theModel()); !why.empty())
     return std::unexpected(LoweringFailure{Budget::Limit::States, std::move(why)});
-  if (options.ranges == RangeTests::AtOnce && system.hasBound())
+  if (options.ranges == RangeTests::AtOnce && system.hasBoundRestriction())
     options.ranges = RangeTests::AfterBound;
   PartCache result;
   result.parts.terms = earlier ? std::make_shared<TermContext>(earlier->parts.terms, earlier->parts.terms->size())
                                : std::make_shared<TermContext>();
   ChannelNames channels(system, lowering.theModel());
-  llvm::DenseSet<const ComponentModel *> originals = originalsIn(lowering.theModel());
+  llvm::DenseSet<const ComponentModel *> originals = declaredComponentsOf(lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
     if (leaf.component) {
-      PartCacheKey source{leaf.component, stretchableVariablesOf(leaf, system),
-                          boundedVariablesOf(leaf, system).flip()};
+      PartCacheKey source{leaf.component, variablesAllowedOutOfRange(leaf, system),
+                          variablesReadByBound(leaf, system).flip()};
       if (leaf.component->code && originals.contains(leaf.component))
-        source.code = leaf.component->code.get();
-      if (!result.copyFrom(result, source) && !(earlier && result.copyFrom(*earlier, source))) {
+        source.codeIdentity = leaf.component->code.get();
+      if (!result.copyPartIfCached(result, source) && !(earlier && result.copyPartIfCached(*earlier, source))) {
         ComponentLabels labels;
-        Lowered<Program> program = programWithinBudget(
-            *leaf.component, lowering, *result.parts.terms, options,
-            {.stretchable = source.stretchable, .inColumns = inColumns, .ignoredByBound = source.ignoredByBound},
-            &labels);
+        Lowered<Program> program =
+            lowerComponentWithinBudget(*leaf.component, lowering, *result.parts.terms, options,
+                                       {.mayLeaveRangeInStep = source.mayLeaveRangeInStep,
+                                        .passesListsAsArrays = inColumns,
+                                        .variablesNotReadByBound = source.variablesNotReadByBound},
+                                       &labels);
         if (!program)
           return std::unexpected(program.error());
         result.add(std::move(source), std::move(*program), std::move(labels));
@@ -85,10 +89,10 @@ static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &low
       return std::unexpected(lts.error());
     }
     if (Budget::Limit limit = lowering.pollBudget(0); limit != Budget::Limit::None)
-      return std::unexpected(LoweringFailure::at(limit, lowering.theBudget()));
+      return std::unexpected(LoweringFailure::fromLimit(limit, lowering.theBudget()));
     if (leaf.component && options.ranges == RangeTests::AtOnce && !options.makesAttempts &&
         lowering.theModel().findSystem(system.name) == &system)
-      lowering.memo<KnownLabels>()[leaf.component] = result.labels.back();
+      lowering.memo<ComponentLabelCache>()[leaf.component] = result.labelsOfPart.back();
   }
   return result;
 }
@@ -99,33 +103,34 @@ bool tenon::arePartsCached(const SystemModel &system, const Lowering &lowering, 
          llvm::all_of(system.leaves, std::mem_fn(&SystemLeaf::component));
 }
 
-LatestParts &tenon::latestPartsOf(Lowering &lowering, bool inColumns) {
-  return inColumns ? lowering.memo<LatestPartsInColumns>() : lowering.memo<LatestParts>();
+LastSystemPartCache &tenon::lastSystemPartCacheOf(Lowering &lowering, bool inColumns) {
+  return inColumns ? lowering.memo<LastSystemColumnPartCache>() : lowering.memo<LastSystemPartCache>();
 }
 
 void tenon::reusePartsOf(Lowering &earlier, Lowering &lowering) {
-  lowering.memo<EarlierVersion>().lowering = &earlier;
+  lowering.memo<PreviousModelLowering>().lowering = &earlier;
 }
 
 /// Returns the cached parts of this system from the previous version of the model, or null.
 static const PartCache *earlierPartsOf(const SystemModel &system, Lowering &lowering, bool inColumns) {
-  Lowering *earlier = lowering.memo<EarlierVersion>().lowering;
+  Lowering *earlier = lowering.memo<PreviousModelLowering>().lowering;
   if (!earlier || earlier->theModel().writesOutDecisions != lowering.theModel().writesOutDecisions)
     return nullptr;
-  const LatestParts &latest = latestPartsOf(*earlier, inColumns);
-  bool isSame = latest.system && latest.system->name == system.name && latest.system->hasBound() == system.hasBound();
+  const LastSystemPartCache &latest = lastSystemPartCacheOf(*earlier, inColumns);
+  bool isSame = latest.system && latest.system->name == system.name &&
+                latest.system->hasBoundRestriction() == system.hasBoundRestriction();
   return isSame ? &latest : nullptr;
 }
 
-Lowered<SystemParts> tenon::lowerPartsInForm(const SystemModel &system, Lowering &lowering,
-                                             const ProgramOptions &options, bool inColumns) {
+Lowered<SystemParts> tenon::lowerPartsWithMessageForm(const SystemModel &system, Lowering &lowering,
+                                                      const ProgramOptions &options, bool inColumns) {
   if (!arePartsCached(system, lowering, options)) {
     Lowered<PartCache> traced = lowerEachPart(system, lowering, options, inColumns);
     if (!traced)
       return std::unexpected(traced.error());
     return std::move(traced->parts);
   }
-  LatestParts &latest = latestPartsOf(lowering, inColumns);
+  LastSystemPartCache &latest = lastSystemPartCacheOf(lowering, inColumns);
   if (latest.system != &system) {
     Lowered<PartCache> traced =
         lowerEachPart(system, lowering, options, inColumns, earlierPartsOf(system, lowering, inColumns));
@@ -138,15 +143,15 @@ Lowered<SystemParts> tenon::lowerPartsInForm(const SystemModel &system, Lowering
 }
 
 Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
-  return lowerPartsInForm(system, lowering, options, /*inColumns=*/false);
+  return lowerPartsWithMessageForm(system, lowering, options, /*inColumns=*/false);
 }
 
-bool tenon::mayUseColumns(const SystemModel &system, Lowering &lowering) {
+bool tenon::mayPassMessagesAsArrays(const SystemModel &system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   return llvm::any_of(model.channels, [](const ChannelModel &one) { return isLongMessage(one.message.get()); }) &&
-         SystemChannels(system, model).mayPassColumns();
+         SystemChannels(system, model).maySendListsAsArrays();
 }
 
-bool tenon::prepareParts(const SystemModel &system, Lowering &lowering) {
-  return static_cast<bool>(lowerPartsInForm(system, lowering, {}, mayUseColumns(system, lowering)));
+bool tenon::lowerAndCacheParts(const SystemModel &system, Lowering &lowering) {
+  return static_cast<bool>(lowerPartsWithMessageForm(system, lowering, {}, mayPassMessagesAsArrays(system, lowering)));
 }

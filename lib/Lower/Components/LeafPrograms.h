@@ -17,8 +17,9 @@ namespace tenon {
 
 /// A cache key: all that a component's program depends on, apart from the options and the model's channels.
 struct PartCacheKey {
-  const void *code = nullptr; ///< The address of the component's IR, or of the component if it is a per-leaf copy. Null for a process.
-  llvm::BitVector stretchable = {}, ignoredByBound = {};
+  const void *codeIdentity =
+      nullptr; ///< The address of the component's IR, or of the component if it is a per-leaf copy. Null for a process.
+  llvm::BitVector mayLeaveRangeInStep = {}, variablesNotReadByBound = {};
 
   bool operator==(const PartCacheKey &) const = default;
 };
@@ -26,36 +27,40 @@ struct PartCacheKey {
 /// The parts of a system with their cache keys, so that identical parts are not translated again.
 struct PartCache {
   /// Appends a copy of the part in `known` with an equal key, if any. Its terms must be in this object's TermContext.
-  bool copyFrom(const PartCache &known, const PartCacheKey &source);
+  bool copyPartIfCached(const PartCache &known, const PartCacheKey &source);
   void add(PartCacheKey source, Program program, ComponentLabels ownLabels);
 
   SystemParts parts;
-  std::vector<PartCacheKey> sources = {};
-  std::vector<ComponentLabels> labels = {};
+  std::vector<PartCacheKey> keyOfPart = {};
+  std::vector<ComponentLabels> labelsOfPart = {};
   /// The indices of the parts with each PartCacheKey::codeIdentity.
-  llvm::DenseMap<const void *, std::vector<size_t>> positions{};
+  llvm::DenseMap<const void *, std::vector<size_t>> partIndicesByCode{};
 };
 
-/// The parts of the most recently lowered system, cached because all of its goals and the review of their verdicts need them.
-struct LatestParts : PartCache {
+/// The parts of the most recently lowered system, cached because all of its goals and the review of their verdicts need
+/// them.
+struct LastSystemPartCache : PartCache {
   const SystemModel *system = nullptr;
-  std::optional<ProgramSystem> connected = {};
+  std::optional<ProgramSystem> synchronizedPrograms = {};
 };
 
-LatestParts &latestPartsOf(Lowering &lowering, bool inColumns);
-/// Returns true if a system's parts are kept in the LastSystemPartCache. A system with an FSP process is not, since the process's program can be too large to store twice.
+LastSystemPartCache &lastSystemPartCacheOf(Lowering &lowering, bool inColumns);
+/// Returns true if a system's parts are kept in the LastSystemPartCache. A system with an FSP process is not, since the
+/// process's program can be too large to store twice.
 bool arePartsCached(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options);
 
-/// Like lowerParts(), but `inColumns` decides whether long lists in messages are passed as whole arrays (ColumnMessages.h).
-Lowered<SystemParts> lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
-                                      bool inColumns);
-/// Returns true if the system may be able to pass long lists as whole arrays. That is certain only once the synchronization rules show who sends each list.
-bool mayUseColumns(const SystemModel &system, Lowering &lowering);
+/// Like lowerParts(), but `inColumns` decides whether long lists in messages are passed as whole arrays
+/// (ColumnMessages.h).
+Lowered<SystemParts> lowerPartsWithMessageForm(const SystemModel &system, Lowering &lowering,
+                                               const ProgramOptions &options, bool inColumns);
+/// Returns true if the system may be able to pass long lists as whole arrays. That is certain only once the
+/// synchronization rules show who sends each list.
+bool mayPassMessagesAsArrays(const SystemModel &system, Lowering &lowering);
 
 /// Translates a component, and reports its errors. `options` supplies the remaining fields of `rules`.
-Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
-                                     const ProgramOptions &options, StepRules rules = {},
-                                     ComponentLabels *labels = nullptr);
+Lowered<Program> lowerComponentWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
+                                            const ProgramOptions &options, StepLoweringOptions rules = {},
+                                            ComponentLabels *labels = nullptr);
 
 } // namespace tenon
 

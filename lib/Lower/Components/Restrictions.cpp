@@ -15,6 +15,7 @@
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/Properties/MappedTerms.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringSet.h"
 
@@ -24,10 +25,11 @@ using namespace llvm;
 
 namespace tenon {
 
-static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms, uint64_t most) {
+static Term withBindersUnrolled(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms,
+                                uint64_t most) {
   // Keep the binders over sorted sets, since the symmetry proof must see how a condition depends on a set's order.
   auto isSorted = [&](VariableId id) {
-    return variables[id].written && variables[id].written->type.sortedCapacity() > 1;
+    return variables[id].sourcePath && variables[id].sourcePath->variableType.maxSortedSetCapacity() > 1;
   };
   if (any_of(variablesOf(condition), isSorted))
     return condition;
@@ -35,44 +37,49 @@ static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, T
   return expandBinders(plain, variables, terms, Budget(), {.maxInstances = most}) ? condition : plain;
 }
 
-/// Unrolls the small binders of a condition that is checked after each step. A step changes few array elements, so most instances then simplify away. Binders over long lists stay, since the instances for unused slots would not.
-static Term withInstancesForSteps(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms) {
-  constexpr uint64_t FewInstances = 256;
+/// Unrolls the small binders of a condition that is checked after each step. A step changes few array elements, so most
+/// instances then simplify away. Binders over long lists stay, since the instances for unused slots would not.
+static Term withSmallBindersUnrolled(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms) {
   auto isLongList = [&](VariableId id) { return hasLongLists(variables[id]); };
-  return any_of(variablesOf(condition), isLongList) ? condition
-                                                    : withInstances(condition, variables, terms, FewInstances);
+  return any_of(variablesOf(condition), isLongList)
+             ? condition
+             : withBindersUnrolled(condition, variables, terms, tuning::MaxRestrictionBinderInstances);
 }
 
 /// Returns true if a type can hold an out-of-range value without loss. An overfull list cannot: it drops its last
 /// items.
-static bool isElastic(DataType type) {
-  type = type.innermost();
-  return type.isScalar() || type.isSet() || (type.is(DataType::Kind::Record) && all_of(type.parts(), isElastic));
+static bool canHoldOutOfRangeValue(DataType type) {
+  type = type.innermostElement();
+  return type.isScalar() || type.isSet() ||
+         (type.is(DataType::Kind::Record) && all_of(type.parts(), canHoldOutOfRangeValue));
 }
 
-BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
+BitVector variablesReadByBound(const SystemLeaf &leaf, const SystemModel &system) {
   StringSet<> own, shared;
   auto note = [&](const ir::Expr &e) {
     if (!e.variable || e.variable->storage != ir::Storage::Observed)
       return;
-    const SystemLeaf &owner = system.leaves[e.variable->leaf];
+    const SystemLeaf &owner = system.leaves[e.variable->ownerLeaf];
     if (owner.component->isShared || &owner == &leaf)
-      (owner.component->isShared ? shared : own).insert(owner.component->variables[e.variable->number].written.root);
+      (owner.component->isShared ? shared : own)
+          .insert(owner.component->variables[e.variable->firstColumnId].sourcePath.variableName);
   };
   for (const Restriction &restriction : system.restrictions)
-    if (restriction.isBound)
+    if (restriction.isBoundRestriction)
       walk(*restriction.condition, {.expression = note});
   BitVector bounded;
   for (const VariableModel &column : concat<const VariableModel>(leaf.component->variables, leaf.component->shared))
-    bounded.push_back((bounded.size() < leaf.component->variables.size() ? own : shared).contains(column.written.root));
+    bounded.push_back(
+        (bounded.size() < leaf.component->variables.size() ? own : shared).contains(column.sourcePath.variableName));
   return bounded;
 }
 
-BitVector stretchableVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
-  BitVector bounded = boundedVariablesOf(leaf, system), stretchable;
+BitVector variablesAllowedOutOfRange(const SystemLeaf &leaf, const SystemModel &system) {
+  BitVector bounded = variablesReadByBound(leaf, system), stretchable;
   for (const VariableModel &column : concat<const VariableModel>(leaf.component->variables, leaf.component->shared)) {
     stretchable.push_back(bounded[stretchable.size()] && !column.isLocal &&
-                          (column.declared ? isElastic(*column.declared) : !stretchable.empty() && stretchable.back()));
+                          (column.declaredType ? canHoldOutOfRangeValue(*column.declaredType)
+                                               : !stretchable.empty() && stretchable.back()));
   }
   return stretchable;
 }
@@ -80,16 +87,16 @@ BitVector stretchableVariablesOf(const SystemLeaf &leaf, const SystemModel &syst
 Term stepViolationOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs) {
   TermContext &terms = *programs.terms;
   std::vector<ProgramVariable> variables = doubledVariables(programs.variables);
-  DefinedTerm broken = DataTerms(terms, variables, variablesOfLeaves(system)).lower(negation);
-  return simplifiedByRanges(withInstancesForSteps(terms.implies(broken.defined, broken.value), variables, terms),
+  DefinedTerm broken = ExprToTermTranslator(terms, variables, systemVariableIdMapper(system)).lower(negation);
+  return simplifiedByRanges(withSmallBindersUnrolled(terms.implies(broken.defined, broken.value), variables, terms),
                             variables, terms);
 }
 
-std::optional<std::vector<Term>> mappedTerms(const ir::Expr &tuple, const SystemModel &system, ProgramSystem &programs,
-                                             DiagnosticEngine &diagnostics) {
-  if (!checkLoopsOf(tuple, diagnostics))
+std::optional<std::vector<Term>> lowerRefinementMappingSide(const ir::Expr &tuple, const SystemModel &system,
+                                                            ProgramSystem &programs, DiagnosticEngine &diagnostics) {
+  if (!checkLoopsAreBounded(tuple, diagnostics))
     return std::nullopt;
-  DataTerms expressions(*programs.terms, programs.variables, variablesOfLeaves(system));
+  ExprToTermTranslator expressions(*programs.terms, programs.variables, systemVariableIdMapper(system));
   std::vector<Term> all{programs.terms->boolean(true)};
   for (const ir::ExprRef &scalar : tuple.operands) {
     DefinedTerm lowered = expressions.lower(*scalar);
@@ -105,21 +112,22 @@ namespace {
 
 struct InitialSolutions {
   std::shared_ptr<const InitialRows> rows;
-  bool isEmpty = false;
-  Work tried = 0; ///< The work limit under which enumerating the solutions failed, or UnlimitedWork if more work would not help.
+  bool isUnsatisfiable = false;
+  Work insufficientWorkLimit =
+      0; ///< The work limit under which enumerating the solutions failed, or UnlimitedWork if more work would not help.
 };
 
-constexpr Work AnyWork = UINT64_MAX;
+constexpr Work UnlimitedWork = UINT64_MAX;
 
 } // namespace
 
-static Term conditionOfStart(const ProgramSystem &programs) {
-  constexpr uint64_t MaxInstances = 1 << 16;
-  return withInstances(programs.initially, programs.variables, *programs.terms, MaxInstances);
+static Term unrolledInitialCondition(const ProgramSystem &programs) {
+  return withBindersUnrolled(programs.initially, programs.variables, *programs.terms,
+                             tuning::MaxInitiallyBinderInstances);
 }
 
 std::shared_ptr<const InitialRows> sampleInitialRows(const ProgramSystem &programs, size_t most, const Budget &budget) {
-  return randomInitialRows(programs, conditionOfStart(programs), most, budget);
+  return sampleInitialValuations(programs, unrolledInitialCondition(programs), most, budget);
 }
 
 static InitialSolutions solveInitially(const ProgramSystem &programs, const Budget &budget, Work most) {
@@ -127,13 +135,14 @@ static InitialSolutions solveInitially(const ProgramSystem &programs, const Budg
   share.inherit(budget);
   share.limitWork(most);
   budget.progress({.text = "listing the initial states"});
-  if (std::shared_ptr<const InitialRows> rows = allInitialRows(programs, conditionOfStart(programs), share))
-    return {rows, rows->rows.empty(), AnyWork};
+  if (std::shared_ptr<const InitialRows> rows =
+          enumerateInitialValuations(programs, unrolledInitialCondition(programs), share))
+    return {rows, rows->rows.empty(), UnlimitedWork};
 
-  Work tried = share.exceeded() == Budget::Limit::None ? AnyWork : most;
+  Work tried = share.exceeded() == Budget::Limit::None ? UnlimitedWork : most;
   TermContext &terms = *programs.terms;
   Term condition = programs.initially;
-  if (expandBinders(condition, programs.variables, terms, budget, {.arithmetic = true}))
+  if (expandBinders(condition, programs.variables, terms, budget, {.expandsArithmetic = true}))
     return {nullptr, false, tried};
   SmtContext context(terms);
   SmtSolver solver(context);
@@ -142,15 +151,17 @@ static InitialSolutions solveInitially(const ProgramSystem &programs, const Budg
   return {nullptr, solver.checkWith(condition, budget) == SmtAnswer::Unsatisfiable, tried};
 }
 
-/// Solves `initially`, with a cache. Only the systems declared in the model are cached, since a system built for a proof rule's premise has the same name but other restrictions. The key includes the variable IDs, which change if a check adds variables.
-static InitialSolutions solutionsOf(const ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
-                                    Work most) {
+/// Solves `initially`, with a cache. Only the systems declared in the model are cached, since a system built for a
+/// proof rule's premise has the same name but other restrictions. The key includes the variable IDs, which change if a
+/// check adds variables.
+static InitialSolutions solveInitiallyCached(const ProgramSystem &programs, const SystemModel &system,
+                                             Lowering &lowering, Work most) {
   const Budget &budget = lowering.theBudget();
   if (lowering.theModel().findSystem(system.name) != &system)
     return solveInitially(programs, budget, most);
   auto &known = lowering.memo<std::map<std::pair<std::string, std::vector<VariableId>>, InitialSolutions>>();
   std::pair key(system.name, variablesOf(programs.initially));
-  if (auto found = known.find(key); found != known.end() && found->second.tried >= most)
+  if (auto found = known.find(key); found != known.end() && found->second.insufficientWorkLimit >= most)
     return found->second;
   InitialSolutions solutions = solveInitially(programs, budget, most);
   if (budget.exceeded() == Budget::Limit::None)
@@ -161,28 +172,29 @@ static InitialSolutions solutionsOf(const ProgramSystem &programs, const SystemM
 bool listInitialRows(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, Work most) {
   if (!programs.initially || programs.initialRows)
     return true;
-  InitialSolutions solutions = solutionsOf(programs, system, lowering, most);
+  InitialSolutions solutions = solveInitiallyCached(programs, system, lowering, most);
   programs.initialRows = solutions.rows;
-  return solutions.tried == AnyWork;
+  return solutions.insufficientWorkLimit == UnlimitedWork;
 }
 
-Lowered<void> addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, bool isHasty) {
-  constexpr Work QuickListing = 200 * WorkPerMillisecond;
+Lowered<void> addInitiallyAndBound(ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
+                                   bool isHasty) {
   if (system.restrictions.empty())
     return {};
   TermContext &terms = *programs.terms;
-  DataTerms expressions(terms, programs.variables, variablesOfLeaves(system));
+  ExprToTermTranslator expressions(terms, programs.variables, systemVariableIdMapper(system));
   std::vector<Term> atFirst, bounds;
   std::vector<ProgramVariable> unranged = withoutRanges(programs.variables);
   SmallVector<SMRange> places;
   for (const Restriction &restriction : system.restrictions) {
-    if (!checkLoopsOf(*restriction.condition, lowering.theDiagnostics()))
+    if (!checkLoopsAreBounded(*restriction.condition, lowering.theDiagnostics()))
       return reportedErrors();
     DefinedTerm lowered = expressions.lower(*restriction.condition);
-    Term holds = withInstancesForSteps(restriction.isBound ? terms.implies(lowered.defined, lowered.value)
-                                                           : terms.andOf({lowered.defined, lowered.value}),
-                                       restriction.isBound ? unranged : programs.variables, terms);
-    if (restriction.isBound)
+    Term holds =
+        withSmallBindersUnrolled(restriction.isBoundRestriction ? terms.implies(lowered.defined, lowered.value)
+                                                                : terms.andOf({lowered.defined, lowered.value}),
+                                 restriction.isBoundRestriction ? unranged : programs.variables, terms);
+    if (restriction.isBoundRestriction)
       bounds.push_back(holds);
     holds = simplifiedByRanges(terms.substitute(holds, [&](VariableId id) { return programs.variables[id].initial; }),
                                programs.variables, terms);
@@ -194,11 +206,12 @@ Lowered<void> addRestrictions(ProgramSystem &programs, const SystemModel &system
   if (places.empty())
     return {};
   programs.initially = terms.andOf(atFirst);
-  InitialSolutions solutions = solutionsOf(programs, system, lowering, isHasty ? QuickListing : AnyWork);
+  InitialSolutions solutions =
+      solveInitiallyCached(programs, system, lowering, isHasty ? tuning::QuickInitialEnumerationWork : UnlimitedWork);
   if (lowering.theBudget().exceeded() != Budget::Limit::None)
     return std::unexpected(LoweringFailure::fromExhaustedBudget(lowering.theBudget()));
   programs.initialRows = solutions.rows;
-  if (!solutions.isEmpty)
+  if (!solutions.isUnsatisfiable)
     return {};
   Diagnostic &error =
       lowering.theDiagnostics().error(places.front(), "this holds in no initial state of '" + system.name + "'");

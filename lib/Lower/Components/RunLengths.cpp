@@ -2,6 +2,8 @@
 
 #include "RunLengths.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/Support/LEB128.h"
 
 using namespace llvm;
@@ -10,21 +12,20 @@ namespace tenon {
 
 /// Returns the number of equal values at the front of a nonempty row.
 static size_t lengthOfRun(ValueRow row) {
-  constexpr size_t Block = 32;
   size_t length = 1;
-  while (length + Block <= row.size() && row[length] == row.front() &&
-         row.slice(length - 1, Block) == row.slice(length, Block))
-    length += Block;
+  while (length + tuning::RunLengthScanBlockSize <= row.size() && row[length] == row.front() &&
+         row.slice(length - 1, tuning::RunLengthScanBlockSize) == row.slice(length, tuning::RunLengthScanBlockSize))
+    length += tuning::RunLengthScanBlockSize;
   while (length < row.size() && row[length] == row.front())
     ++length;
   return length;
 }
 
 void encodeRunLengths(ValueRow row, std::string &bytes) {
-  constexpr size_t BytesOfNumber = 10;
+  constexpr size_t MaxLeb128Bytes = 10;
   while (!row.empty()) {
     size_t length = lengthOfRun(row);
-    uint8_t run[2 * BytesOfNumber];
+    uint8_t run[2 * MaxLeb128Bytes];
     unsigned size = encodeSLEB128(row.front(), run);
     size += encodeULEB128(length, run + size);
     bytes.append(reinterpret_cast<const char *>(run), size);

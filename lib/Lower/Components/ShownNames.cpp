@@ -18,42 +18,43 @@ namespace tenon {
 
 bool isAuxiliary(const ProgramVariable &variable, const ProgramSystem &system) {
   return variable.isScratch || variable.linksThreads || programAt(system, variable.component).isBuffer ||
-         (variable.written && isHiddenMember(*variable.written));
+         (variable.sourcePath && isHiddenMember(*variable.sourcePath));
 }
 
 std::string declaredName(const ProgramVariable &column) {
   if (column.isScratch && column.range.isValid())
     return sourceText(column.range);
-  return column.written ? column.written->root : column.name;
+  return column.sourcePath ? column.sourcePath->variableName : column.name;
 }
 
 /// Returns the source expression for the selector field of an option, a union or a list, such as `#jobs` for a length.
-static std::string shownFirstField(DataType type, const std::string &whole) {
+static std::string selectorFieldExpression(DataType type, const std::string &whole) {
   if (type.isOption())
     return "(" + whole + " != none)";
   return type.isUnion() ? "(tag of " + whole + ")" : "#" + whole;
 }
 
-/// Returns a lowered variable as a source expression, prefixed by `owner`. Omits trailing array indices, which the caller adds per element.
-static std::string shownColumnBehind(StringRef owner, const ProgramVariable &column) {
-  if (!column.written)
+/// Returns a lowered variable as a source expression, prefixed by `owner`. Omits trailing array indices, which the
+/// caller adds per element.
+static std::string columnExpressionWithPrefix(StringRef owner, const ProgramVariable &column) {
+  if (!column.sourcePath)
     return column.name;
   std::string path = owner.str() + declaredName(column), indices;
   if (column.isScratch)
     return path;
-  DataType type = column.written->type;
-  for (const PartStep &step : column.written->steps) {
+  DataType type = column.sourcePath->variableType;
+  for (const PartStep &step : column.sourcePath->steps) {
     if (type.isArray()) {
       indices += "[..]";
       type = type.element();
       continue;
     }
-    std::optional<uint32_t> field = type.hasFields() ? type.find(step.member) : std::nullopt;
-    if (!field || isPrimitive(type))
+    std::optional<uint32_t> field = type.hasFields() ? type.findMember(step.member) : std::nullopt;
+    if (!field || isLibraryPrimitive(type))
       break;
     bool isRecord = type.is(DataType::Kind::Record);
     if (!isRecord && *field == 0)
-      return shownFirstField(type, path);
+      return selectorFieldExpression(type, path);
     if (isRecord || type.isUnion())
       path += std::exchange(indices, {}) + "." + step.member;
     else if (*field > 1)
@@ -63,29 +64,30 @@ static std::string shownColumnBehind(StringRef owner, const ProgramVariable &col
   return path;
 }
 
-std::string shownColumn(const ProgramVariable &column) {
-  return shownColumnBehind("", column);
+std::string displayNameOfColumn(const ProgramVariable &column) {
+  return columnExpressionWithPrefix("", column);
 }
 
-static const std::string &shownNameOfProgram(const Program &program) {
+static const std::string &displayNameOfProgram(const Program &program) {
   return program.shownName.empty() ? program.name : program.shownName;
 }
 
-std::string shownColumn(const ProgramSystem &system, VariableId id) {
+std::string displayNameOfColumn(const ProgramSystem &system, VariableId id) {
   const ProgramVariable &column = system.variables[id];
   const Program &owner = programAt(system, column.component);
-  return shownColumnBehind(owner.isShared || column.isScratch ? "" : shownNameOfProgram(owner) + ".", column);
+  return columnExpressionWithPrefix(owner.isShared || column.isScratch ? "" : displayNameOfProgram(owner) + ".",
+                                    column);
 }
 
 /// Weakens a condition by replacing each atom over auxiliary variables by true, or by false under a negation.
-static Term weakened(Term condition, bool isWanted, const ProgramSystem &system) {
+static Term abstractAuxiliaryAtoms(Term condition, bool isWanted, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
   if (condition->op() == TermOp::Not)
-    return terms.notOf(weakened(condition->operand(0), !isWanted, system));
+    return terms.notOf(abstractAuxiliaryAtoms(condition->operand(0), !isWanted, system));
   if (condition->op() == TermOp::And || condition->op() == TermOp::Or) {
     std::vector<Term> operands;
     for (Term operand : condition->operands())
-      operands.push_back(weakened(operand, isWanted, system));
+      operands.push_back(abstractAuxiliaryAtoms(operand, isWanted, system));
     return condition->op() == TermOp::And ? terms.andOf(operands) : terms.orOf(operands);
   }
   bool isHidden = any_of(variablesOf(condition), [&](VariableId id) {
@@ -94,15 +96,15 @@ static Term weakened(Term condition, bool isWanted, const ProgramSystem &system)
   return isHidden ? terms.boolean(isWanted) : condition;
 }
 
-Term withoutAuxiliaries(Term condition, const ProgramSystem &system) {
-  return weakened(condition, /*isWanted=*/true, system);
+Term withoutAuxiliaryVariables(Term condition, const ProgramSystem &system) {
+  return abstractAuxiliaryAtoms(condition, /*isWanted=*/true, system);
 }
 
 //===----------------------------------------------------------------------===//
 // Locations
 //===----------------------------------------------------------------------===//
 
-std::string shownLocation(const Program &program, Location location) {
+std::string describeLocationForUser(const Program &program, Location location) {
   if (location == ErrorLocation)
     return "ERROR";
   const ProgramLocation &own = program.locations[location];
@@ -117,22 +119,22 @@ std::string shownLocation(const Program &program, Location location) {
     return own.name;
   if (own.idle)
     return "idle";
-  ArrayRef<ProgramTransition> next = program.from(location);
+  ArrayRef<ProgramTransition> next = program.transitionsFrom(location);
   SMRange statement = own.range.isValid() || next.empty() ? own.range : next.front().range;
-  if (!statement.isValid() || !program.process.empty())
+  if (!statement.isValid() || !program.sourceLtsName.empty())
     return "state " + std::to_string(location);
   return "`" + shortSourceText(statement) + "`";
 }
 
-std::string shownPlace(const ProgramSystem &system, const Place &place) {
+std::string describeLocationsForUser(const ProgramSystem &system, const Place &place) {
   std::vector<std::string> named;
   std::string last;
   for (auto [number, location] : enumerate(place)) {
     const Program &program = programAt(system, number);
     if (program.locations.size() == 1 && location != ErrorLocation)
       continue;
-    last = shownLocation(program, location);
-    named.push_back(shownNameOfProgram(program) + ": " + last);
+    last = describeLocationForUser(program, location);
+    named.push_back(displayNameOfProgram(program) + ": " + last);
   }
   if (named.empty())
     return "all times";

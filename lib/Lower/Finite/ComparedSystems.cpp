@@ -19,11 +19,11 @@ bool isPlainProduct(StringRef name, const Model &model) {
          !composite.modifiers.deterministic && !composite.modifiers.minimal;
 }
 
-Lowered<LtsRef> lowerBehavior(StringRef name, Lowering &lowering) {
+Lowered<LtsRef> lowerToLtsForComparison(StringRef name, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(name);
   if (data && isPlainProduct(name, lowering.theModel()) &&
-      (staysWhole(name, lowering) ||
-       (whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, SmallSystemStates))))
+      (isBetterSearchedWhole(name, lowering) ||
+       (whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, MaxStatesOfSmallSystem))))
     if (Lowered<ProgramSystem> programs = lowerSystem(*data, lowering, {.keepsChoices = true})) {
       Budget limited;
       limited.inherit(lowering.theBudget());
@@ -35,21 +35,23 @@ Lowered<LtsRef> lowerBehavior(StringRef name, Lowering &lowering) {
 }
 
 Lowered<LtsRef> lowerRefiningSystem(StringRef name, Lowering &lowering, uint64_t maxStates) {
-  return staysWhole(name, lowering, maxStates) ? lowerBehavior(name, lowering) : lowering.ltsNamed(name);
+  return isBetterSearchedWhole(name, lowering, maxStates) ? lowerToLtsForComparison(name, lowering)
+                                                          : lowering.ltsNamed(name);
 }
 
-/// Returns true if a plain action of the specification may have the name of one of `channels`. Such an action matches all messages of the channel, which only the lowering of separate components implements.
+/// Returns true if a plain action of the specification may have the name of one of `channels`. Such an action matches
+/// all messages of the channel, which only the lowering of separate components implements.
 static bool mayNameChannel(StringRef specification, const ChannelNames &channels, Lowering &lowering) {
   const SystemModel &data = *lowering.theModel().findSystem(specification);
   Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true});
   return !programs || any_of(visibleEvents(*programs), [&](LabelId event) { return channels.find(event) != nullptr; });
 }
 
-Lowered<LtsRef> lowerSpecifiedBehavior(const DefinitionRef &specification, const ChannelNames &channels,
-                                  Lowering &lowering) {
+Lowered<LtsRef> lowerSpecificationToLts(const DefinitionRef &specification, const ChannelNames &channels,
+                                        Lowering &lowering) {
   StringRef name = lowering.theModel().definitionName(specification);
-  bool isWhole = staysWhole(name, lowering) && !mayNameChannel(name, channels, lowering);
-  return isWhole ? lowerBehavior(name, lowering) : lowering.lts(specification, channels);
+  bool isWhole = isBetterSearchedWhole(name, lowering) && !mayNameChannel(name, channels, lowering);
+  return isWhole ? lowerToLtsForComparison(name, lowering) : lowering.lts(specification, channels);
 }
 
 Lowered<Network> lowerSimulatedSystem(StringRef name, Lowering &lowering, bool isWeak) {
@@ -60,13 +62,13 @@ Lowered<Network> lowerSimulatedSystem(StringRef name, Lowering &lowering, bool i
   bool isComposed =
       definition && (definition->kind != DefinitionKind::Composite || !composite || composite->modifiers.property ||
                      composite->modifiers.deterministic || (composite->modifiers.minimal && !isWeak));
-  bool isWhole = staysWhole(name, lowering);
+  bool isWhole = isBetterSearchedWhole(name, lowering);
   if (!isComposed && !isWhole)
     return withInitialChoiceFirst(lowering.networkNamed(name), lowering.theBudget());
-  Lowered<LtsRef> whole = isWhole ? lowerBehavior(name, lowering) : lowering.lts(*definition);
+  Lowered<LtsRef> whole = isWhole ? lowerToLtsForComparison(name, lowering) : lowering.lts(*definition);
   if (!whole)
     return std::unexpected(whole.error());
-  return networkOfOne(*whole);
+  return singleComponentNetwork(*whole);
 }
 
 } // namespace tenon

@@ -9,6 +9,7 @@
 #include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/BitVector.h"
@@ -69,13 +70,14 @@ public:
     for (size_t next = 0; next < states.size() && limit == Budget::Limit::None; ++next) {
       state.location = states[next].location;
       decodeRunLengths(states[next].runs, state.row);
-      state.workOfRow = WorkOfNumber * std::min(state.row.size(), states[next].runs.size()) + state.row.size();
+      state.workOfRow = tuning::WorkPerComponentLtsStateValue * std::min(state.row.size(), states[next].runs.size()) +
+                        state.row.size();
       StateId from = numberOf[next];
       if (program.locations[state.location].end)
         builder.setEnd(from);
       if (program.locations[state.location].idle)
         builder.setIdle(from);
-      for (const ProgramTransition &transition : program.from(state.location))
+      for (const ProgramTransition &transition : program.transitionsFrom(state.location))
         addSteps(from, state, transition);
       checkBudget();
     }
@@ -91,8 +93,6 @@ public:
   }
 
 private:
-  static constexpr Work WorkOfGuard = 100, WorkOfStep = 800, WorkOfNumber = 40, WorkOfLabel = 3000;
-
   StateMeanings meaningsOf(llvm::ArrayRef<StateId> order) const {
     // Only the first state can be one that is no location.
     size_t extra = numberOf.empty() ? 1 : numberOf.front();
@@ -147,22 +147,21 @@ private:
     return limit == Budget::Limit::None;
   }
 
-  /// Returns the work of printing the scalars that a step sends into its label. Arrays that are sent whole cost nothing, and tuning::WorkPerComponentLtsStep covers the first scalar.
+  /// Returns the work of printing the scalars that a step sends into its label. Arrays that are sent whole cost
+  /// nothing, and tuning::WorkPerComponentLtsStep covers the first scalar.
   static Work workOfMessage(const ProgramAction &action) {
-    constexpr Work WorkOfScalar = 300;
-    if (action.sent.empty() || passesColumns(action))
+    if (action.sentValues.empty() || passesColumns(action))
       return 0;
     uint64_t scalars = 0;
-    for (Term value : action.sent)
+    for (Term value : action.sentValues)
       scalars += std::max<uint64_t>(value->sort().length, 1);
-    return WorkOfScalar * (scalars - 1);
+    return tuning::WorkPerMessageLabelScalar * (scalars - 1);
   }
 
   Work workOfTermsOf(const ProgramAction &action) {
-    constexpr Work WorkOfTerm = 5;
     auto [entry, isNew] = workOfActions.try_emplace(&action);
     if (isNew)
-      entry->second = WorkOfTerm * countSubterms(action.terms()) + workOfMessage(action);
+      entry->second = tuning::WorkPerComponentLtsTerm * countSubterms(action.terms()) + workOfMessage(action);
     return entry->second;
   }
 
@@ -269,11 +268,11 @@ private:
   };
 
   /// `base` is the label with the values. It is tau for an undefined message.
-  LabelId open(LabelId channel, LabelId base, ChannelMark mark) {
+  LabelId open(LabelId channel, LabelId base, ChannelEndRole mark) {
     auto sign = static_cast<char>(mark);
     auto [entry, isNew] = channelEndNumbers.try_emplace({channel, base, sign});
     if (isNew) {
-      pay(WorkOfLabel);
+      pay(tuning::WorkPerComponentLtsLabel);
       std::optional<LabelPath> values =
           base == LabelTable::Tau ? std::nullopt : std::optional(table->after(channel, base));
       entry->second = table->variant(values ? base : channel, values ? values->size() + 1 : 0, {&sign, 1});
@@ -282,7 +281,7 @@ private:
     return entry->second;
   }
 
-  LabelId undefined(LabelId channel, ChannelMark mark) { return open(channel, LabelTable::Tau, mark); }
+  LabelId undefined(LabelId channel, ChannelEndRole mark) { return open(channel, LabelTable::Tau, mark); }
 
   void collectChannels() {
     for (LabelId channel : program.channels)
@@ -295,7 +294,7 @@ private:
         continue;
       ChannelUse &use = channels[action.label];
       use.isRead = true;
-      if (!action.isOperation() && pay(WorkOfLabel * countValues(action.inputs)))
+      if (!action.isOperation() && pay(tuning::WorkPerComponentLtsLabel * countValues(action.inputs)))
         forEachValue(action.inputs,
                      [&](llvm::ArrayRef<DataValue> values) { use.read.insert(valueLabel(*table, action, values)); });
     }
@@ -303,11 +302,11 @@ private:
       // Also one that no action uses is in the alphabet: nobody else has it for himself.
       bool isIdle = !use.isRead && !use.isWritten;
       if (use.isRead || isIdle)
-        builder.addLabel(undefined(channel, ChannelMark::Fail));
+        builder.addLabel(undefined(channel, ChannelEndRole::ReadOutOfRange));
       if (use.isWritten || isIdle)
-        builder.addLabel(undefined(channel, ChannelMark::Write));
+        builder.addLabel(undefined(channel, ChannelEndRole::Write));
       for (LabelId base : use.read)
-        builder.addLabel(open(channel, base, ChannelMark::Read));
+        builder.addLabel(open(channel, base, ChannelEndRole::Read));
     }
   }
 
@@ -317,12 +316,12 @@ private:
 
   void addSteps(StateId from, const State &state, const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
-    if (!pay(WorkOfGuard))
+    if (!pay(tuning::WorkPerComponentLtsGuard))
       return;
     bool defined = evaluator.holds(action.defined, state.row);
     if (defined && !evaluator.holds(action.guard, state.row))
       return;
-    if (!pay((WorkOfStep + workOfTermsOf(action) + state.workOfRow) * countValues(action.inputs)))
+    if (!pay((tuning::WorkPerComponentLtsStep + workOfTermsOf(action) + state.workOfRow) * countValues(action.inputs)))
       return;
     if (action.kind == ActionKind::Read)
       addReads(from, state, transition, defined);
@@ -331,7 +330,7 @@ private:
     else if (defined)
       addWrites(from, state, transition);
     else
-      addEdge(from, undefined(action.label, ChannelMark::Write), ErrorState);
+      addEdge(from, undefined(action.label, ChannelEndRole::Write), ErrorState);
   }
 
   /// It is false if a value leaves its range.
@@ -340,10 +339,10 @@ private:
     llvm::MutableArrayRef<int64_t> numbers = after.slice(layout.offset(store.variable), layout.size(store.variable));
     if (!store.index)
       return evaluator.assign(store.variable, store.value, before, after) && isWithin(numbers, domain);
-    Rational number = evaluator.scalar(store.value, before);
+    Rational number = evaluator.evaluateScalar(store.value, before);
     if (!domain.contains(number))
       return false;
-    numbers[static_cast<int64_t>(evaluator.scalar(store.index, before).numerator)] =
+    numbers[static_cast<int64_t>(evaluator.evaluateScalar(store.index, before).numerator)] =
         static_cast<int64_t>(number.numerator);
     return true;
   }
@@ -369,41 +368,44 @@ private:
       evaluator.setInputs(values);
       std::optional<StateId> to = defined ? finish(state, transition) : ErrorState;
       // An operation that fails has no result. It says so as if it wrote, and every caller listens.
-      if (to == ErrorState && !action.sent.empty())
-        return addEdge(from,
-                       open(action.label, valueLabel(*table, action, values, Delivery::Failed), ChannelMark::Write),
-                       ErrorState);
+      if (to == ErrorState && !action.sentValues.empty())
+        return addEdge(
+            from, open(action.label, valueLabel(*table, action, values, Delivery::ResultFailed), ChannelEndRole::Write),
+            ErrorState);
       if (!to && action.isOperation())
         return;
       std::vector<DataValue> message = values;
-      for (Term result : action.sent)
+      for (Term result : action.sentValues)
         message.push_back(evaluator.evaluate(result, state.row));
       LabelId base = *own.insert(valueLabel(*table, action, message)).first;
       if (to)
-        addEdge(from, open(action.label, base, ChannelMark::Read), *to);
+        addEdge(from, open(action.label, base, ChannelEndRole::Read), *to);
     });
     for (LabelId base : channels[action.label].read)
       if (!own.contains(base) && (!action.blocksOutOfRange || !defined))
-        addEdge(from, open(action.label, base, ChannelMark::Fail), ErrorState);
+        addEdge(from, open(action.label, base, ChannelEndRole::ReadOutOfRange), ErrorState);
     if (!action.isOperation() && (!action.blocksOutOfRange || !defined))
-      addEdge(from, undefined(action.label, ChannelMark::Others), ErrorState);
+      addEdge(from, undefined(action.label, ChannelEndRole::ReadUnlistedValue), ErrorState);
     // What is undefined is the writer's error.
-    addEdge(from, undefined(action.label, ChannelMark::Fail), from);
+    addEdge(from, undefined(action.label, ChannelEndRole::ReadOutOfRange), from);
   }
 
   void addWrites(StateId from, const State &state, const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
     std::vector<DataValue> message;
-    for (Term value : action.sent)
+    for (Term value : action.sentValues)
       message.push_back(evaluator.evaluate(value, state.row));
     if (!action.inputs.empty())
-      addEdge(from, open(action.label, valueLabel(*table, action, message, Delivery::Failed), ChannelMark::Fail), from);
+      addEdge(from,
+              open(action.label, valueLabel(*table, action, message, Delivery::ResultFailed),
+                   ChannelEndRole::ReadOutOfRange),
+              from);
     forEachValue(action.inputs, [&](llvm::ArrayRef<DataValue> result) {
       evaluator.setInputs(result);
-      message.resize(action.sent.size());
+      message.resize(action.sentValues.size());
       llvm::append_range(message, result);
       if (std::optional<StateId> to = finish(state, transition))
-        addEdge(from, open(action.label, valueLabel(*table, action, message), ChannelMark::Write), *to);
+        addEdge(from, open(action.label, valueLabel(*table, action, message), ChannelEndRole::Write), *to);
     });
   }
 

@@ -13,18 +13,18 @@ using namespace llvm;
 
 namespace tenon {
 
-LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named) {
+LabelId ruleLabelWithMessage(const ProgramSystem &system, const NamedStep &named) {
   if (named.step->movers.empty() || named.step->isCut)
     return LabelTable::Tau;
   const ProgramAction &action = transitionAt(system, named.step->movers.front()).action;
   return action.communicates() ? valueLabel(*system.labels, action, named.message, named.step->delivery) : action.label;
 }
 
-VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named) {
-  return seenAs(system, named, ruleWithValues(system, named));
+VisibleStepLabel visibleLabelOfStep(const ProgramSystem &system, const NamedStep &named) {
+  return visibleLabelOfStep(system, named, ruleLabelWithMessage(system, named));
 }
 
-VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule) {
+VisibleStepLabel visibleLabelOfStep(const ProgramSystem &system, const NamedStep &named, LabelId rule) {
   LabelId name = named.step->movers.empty() || named.step->isCut
                      ? rule
                      : transitionAt(system, named.step->movers.front()).action.label;
@@ -42,20 +42,21 @@ BitVector passiveComponents(const ProgramSystem &system, ArrayRef<SystemLeaf> le
 }
 
 LivenessSteps::LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
-                             const GraphOptions &view, StateRoom room, const Budget *proofs)
-    : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
-      leaves(source.leaves), isFair(view.threads == GraphOptions::Threads::Fair) {
-  DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
-  for (const ir::ExprRef &condition : view.conditions) {
+                             const GraphOptions &view, ReservedCapacity room, const Budget *proofs)
+    : system(programs), conditionValuations{BitVector(view.observedConditions.size())},
+      hasStrongFairness(source.leaves.size()), leaves(source.leaves),
+      assumesThreadFairness(view.threadObservation == GraphOptions::ThreadObservation::ForFairness) {
+  ExprToTermTranslator expressions(*system.terms, system.variables, systemVariableIdMapper(source));
+  for (const ir::ExprRef &condition : view.observedConditions) {
     DefinedTerm term = expressions.lower(*condition);
     conditions.push_back(system.terms->andOf({term.defined, term.value}));
   }
-  isPassive = passiveComponents(system, leaves, model);
-  StepPlan steps = plan(view, proofs);
-  steps.room = room;
-  compiled = std::make_shared<const CompiledSteps>(system, std::move(steps), /*stopsAtViolation=*/true);
+  isPassiveComponent = passiveComponents(system, leaves, model);
+  StepPlan steps = planReductions(view, proofs);
+  steps.reservedCapacity = room;
+  compiledSteps = std::make_shared<const CompiledSteps>(system, std::move(steps), /*stopsAtViolation=*/true);
   for (Term condition : conditions) {
-    conditionTests.push_back(compiled->testOf(condition));
+    conditionTests.push_back(compiledSteps->compileCondition(condition));
     valuationTree.emplace_back(conditionTests.size() == conditions.size() ? 0 : valuationTree.size() + 2);
     valuationTree.emplace_back();
   }
@@ -69,8 +70,8 @@ uint32_t LivenessSteps::valuationOf(const uint64_t *state) {
       valuationTree[entry] = valuationTree.size();
       valuationTree.resize(valuationTree.size() + 2);
     } else if (!valuationTree[entry]) {
-      valuationTree[entry] = valuations.size();
-      BitVector &holding = valuations.emplace_back();
+      valuationTree[entry] = conditionValuations.size();
+      BitVector &holding = conditionValuations.emplace_back();
       for (const auto &each : conditionTests)
         holding.push_back(each(state));
     }
@@ -92,26 +93,26 @@ bool LivenessSteps::canBlockOthers(uint32_t component) const {
   });
 }
 
-static bool isStoredOnDuty(VariableId id, const ProgramSystem &system) {
+static bool isWrittenByFairStep(VariableId id, const ProgramSystem &system) {
   DenseSet<LabelId> labels;
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions)
-      if (!transition.action.duties.empty() && transition.action.label != LabelTable::Tau)
+      if (!transition.action.fairnessDuties.empty() && transition.action.label != LabelTable::Tau)
         labels.insert(transition.action.label);
   return any_of(system.components, [&](const Program &program) {
     return any_of(program.transitions, [&](const ProgramTransition &t) {
-      return (!t.action.duties.empty() || labels.contains(t.action.label)) &&
+      return (!t.action.fairnessDuties.empty() || labels.contains(t.action.label)) &&
              is_contained(t.action.variablesWritten(), id);
     });
   });
 }
 
-void observeWrites(ProgramSystem &system) {
+void observeWriteOnlyVariables(ProgramSystem &system) {
   BitVector decides(system.variables.size());
   for (const Program &program : system.components)
     for (const ProgramTransition &step : program.transitions)
-      if ((step.action.label == LabelTable::Tau || step.isQuiet) &&
-          step.action.overwrites != system.terms->boolean(true))
+      if ((step.action.label == LabelTable::Tau || step.mayBeBusyWaiting) &&
+          step.action.blindWriteCondition != system.terms->boolean(true))
         for (const ProgramAction::Store &store : step.action.stores)
           decides.set(store.variable);
   for (const Program &program : system.components)
@@ -126,27 +127,28 @@ void observeWrites(ProgramSystem &system) {
 
 /// Plans the reductions. They preserve all that a monitor observes, so this adds a monitor that observes the requested
 /// labels and conditions.
-StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
+StepPlan LivenessSteps::planReductions(const GraphOptions &view, const Budget *proofs) {
   ProgramSystem &watched = plannedSystem.emplace(system);
-  if (!conditions.empty() || !view.labels.empty()) {
+  if (!conditions.empty() || !view.observedLabels.empty()) {
     Program &monitor = watched.monitor.emplace().program;
     monitor.locations.emplace_back();
     for (Term condition : conditions)
       monitor.transitions.push_back({0, ProgramAction::constraint(condition), 0, {}, {}});
     for (const Program &component : system.components)
       for (LabelId rule : concat<const LabelId>(component.events, component.channels))
-        if (any_of(view.labels, [&](LabelId label) { return system.labels->covers(system.visible(rule), label); }))
+        if (any_of(view.observedLabels,
+                   [&](LabelId label) { return system.labels->covers(system.visible(rule), label); }))
           monitor.events.push_back(system.visible(rule));
     llvm::sort(monitor.events);
   }
-  // A `weak` or `strong` obligation counts only steps that change the state. So keep the variables that such steps
-  // write, even if nobody reads them.
+  // A `weak` or `hasStrongFairness` obligation counts only steps that change the state. So keep the variables that such
+  // steps write, even if nobody reads them.
   if (any_of(leaves, [](const SystemLeaf &leaf) { return leaf.component && leaf.component->fairness.isValid(); }) &&
-      isFair) {
+      assumesThreadFairness) {
     for (VariableId id = 0; const SystemLeaf &leaf : leaves)
       for (const VariableModel &variable :
            leaf.component ? ArrayRef(leaf.component->variables) : ArrayRef<VariableModel>()) {
-        if (!variable.isLocal && isStoredOnDuty(id, system))
+        if (!variable.isLocal && isWrittenByFairStep(id, system))
           watched.observed.push_back(id);
         ++id;
       }
@@ -154,117 +156,123 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
     steps.namesSteps = true;
     return steps;
   }
-  if (view.threads == GraphOptions::Threads::Stuck)
-    observeWrites(watched);
+  if (view.threadObservation == GraphOptions::ThreadObservation::ForStuckThreads)
+    observeWriteOnlyVariables(watched);
   // The search for stuck threads keeps unused variables, to see whether a call changed the called component's data.
-  StepPasses passes{.resetDead = view.passes.resetDead,
-                    .dropUnused = view.passes.dropUnused && view.threads != GraphOptions::Threads::Stuck,
-                    .mergeLocal = view.passes.mergeLocal,
-                    .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
-                    .mergePrivate = view.passes.mergePrivate,
+  StepPasses passes{.resetDeadVariables = view.reductions.resetDeadVariables,
+                    .dropUnused = view.reductions.dropUnused &&
+                                  view.threadObservation != GraphOptions::ThreadObservation::ForStuckThreads,
+                    .mergeLocal = view.reductions.mergeLocal,
+                    .orderBuffers =
+                        view.reductions.orderBuffers && (!assumesThreadFairness || hasOneReaderOneWriterQueue(system)),
+                    .mergePrivate = view.reductions.mergePrivate,
                     .symmetry = proofs != nullptr,
-                    .keepsRoles = proofs != nullptr,
-                    .longestList = proofs ? view.passes.longestList : 0};
+                    .preservesThreadRoles = proofs != nullptr,
+                    .maxListLengthInProofs = proofs ? view.reductions.maxListLengthInProofs : 0};
   StepPlan steps = proofs ? planSteps(watched, passes, *proofs) : planSteps(watched, passes);
-  isSymmetric = hasSymmetry(steps);
-  if (isFair)
+  usesSymmetryReduction = hasSymmetry(steps);
+  if (assumesThreadFairness)
     disableEagerAtSharedQueues(system, steps);
-  // Disable eager steps (taken without interleaving) where they would distort fairness. The reduction forces an eager component to move, but a crash or an `unfair` step must never be forced.
-  bool seesThreads = view.threads != GraphOptions::Threads::Ignored || view.crashesAreSpurious;
+  // Disable eager steps (taken without interleaving) where they would distort fairness. The reduction forces an eager
+  // component to move, but a crash or an `unfair` step must never be forced.
+  bool seesThreads = view.threadObservation != GraphOptions::ThreadObservation::Ignored || view.crashesAreSpurious;
   for (uint32_t component = 0; seesThreads && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;
-        (source && (source->crash || source->unfair.isValid())) || (isFair && canBlockOthers(component)))
-      for (StepPlan::AtLocation &at : steps.components[component])
-        at.safe.clear();
+        (source && (source->crash || source->unfair.isValid())) || (assumesThreadFairness && canBlockOthers(component)))
+      for (StepPlan::LocationPlan &at : steps.locationPlans[component])
+        at.safeTransitions.clear();
   steps.namesSteps = true;
   return steps;
 }
 
-/// Adds to `role` the `weak` and `strong` fairness obligations that a step fulfills. A component with such statements loses its default thread fairness, so its unmarked steps are never forced.
-void LivenessSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) const {
+/// Adds to `role` the `weak` and `hasStrongFairness` fairness obligations that a step fulfills. A component with such
+/// statements loses its default thread fairness, so its unmarked steps are never forced.
+void LivenessSteps::addFairnessObligations(const NamedStep &named, ThreadRoles::Role &role) const {
   BitVector served;
-  const std::string *values = named.dutyValues.data();
+  const std::string *values = named.fairnessDutyKeys.data();
   for (auto mover : named.step->movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     if (!transition.hasOwnFairness)
       continue;
-    role.moves.reset(mover.first);
-    role.due.reset(mover.first);
-    if (transition.action.duties.empty() || !named.changesState) {
-      role.due.reset();
+    role.movingThreads.reset(mover.first);
+    role.enabledThreads.reset(mover.first);
+    if (transition.action.fairnessDuties.empty() || !named.changesState) {
+      role.enabledThreads.reset();
       continue;
     }
-    for (const FairnessDuty &duty : transition.action.duties) {
-      auto [entry, isNew] = dutyNumbers.try_emplace({mover.first, duty.site.getPointer(), *values++}, strong.size());
+    for (const FairnessDuty &duty : transition.action.fairnessDuties) {
+      auto [entry, isNew] = bitOfFairnessObligation.try_emplace(
+          {mover.first, duty.statementLocation.getPointer(), *values++}, hasStrongFairness.size());
       if (isNew)
-        strong.push_back(duty.isStrong);
-      served.resize(strong.size());
+        hasStrongFairness.push_back(duty.isStrong);
+      served.resize(hasStrongFairness.size());
       served.set(entry->second);
     }
   }
-  role.moves |= served;
+  role.movingThreads |= served;
   if (!role.isUnfair)
-    role.due |= served;
-  role.isUnfair = role.due.none();
+    role.enabledThreads |= served;
+  role.isUnfair = role.enabledThreads.none();
 }
 
-ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, ArrayRef<SystemLeaf> leaves,
-                              const BitVector &isPassive) {
+ThreadRoles::Role threadRolesIgnoringFairness(const NamedStep &named, const ProgramSystem &system,
+                                              ArrayRef<SystemLeaf> leaves, const BitVector &isPassive) {
   const SystemStep &step = *named.step;
   BitVector nobody(leaves.size());
   ThreadRoles::Role role{nobody, nobody, nobody};
   ArrayRef<std::pair<uint32_t, uint32_t>> movers = step.movers;
-  role.isCut = step.isCut;
+  role.isPrunedByBound = step.isCut;
   role.isCrash = any_of(movers, [&](auto mover) {
     const ComponentModel *source = leaves[mover.first].component;
     return source && source->crash && transitionAt(system, mover).range.Start == source->crash->range.Start;
   });
   if (movers.empty() || role.isCrash)
     return role;
-  role.isSpurious = transitionAt(system, movers.front()).isSpurious;
+  role.isSpurious = transitionAt(system, movers.front()).isSpuriousWakeup;
   const ProgramAction &first = transitionAt(system, movers.front()).action;
-  bool writes = named.overwrites || (named.changesSharedOrReader && storesShared(first, system.variables));
+  bool writes = named.isBlindSharedWrite || (named.changesSharedOrReader && storesShared(first, system.variables));
   bool onlyReads = false, isQuiet = false;
   for (auto mover : movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
-    isQuiet |= transition.isQuiet;
+    isQuiet |= transition.mayBeBusyWaiting;
     // A step that the `bound` cuts leaves the state unchanged, so assume that its stores would have changed it.
-    writes |=
-        transition.isQuiet && (named.changesSharedOrReader || step.isCut) && storesShared(action, system.variables);
+    writes |= transition.mayBeBusyWaiting && (named.changesSharedOrReader || step.isCut) &&
+              storesShared(action, system.variables);
     if (action.kind == ActionKind::Read && action.isOperation())
-      onlyReads =
-          mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesSharedOrReader));
+      onlyReads = mover != movers.front() &&
+                  (action.stores.empty() || (!action.sentValues.empty() && !named.changesSharedOrReader));
     else if (!transition.onlyPassesValue && !isPassive[mover.first])
-      role.moves.set(mover.first);
+      role.movingThreads.set(mover.first);
   }
-  // If only passive components (buffers, shared memory, properties) take part, the environment drives the step. Treat the first of them as the moving thread.
-  if (role.moves.none())
-    role.moves.set(movers.front().first);
-  role.due = role.moves;
-  if ((first.label != LabelTable::Tau && !(isQuiet && role.moves.count() == 1)) || writes)
-    role.acts = role.moves;
+  // If only passive components (buffers, shared memory, properties) take part, the environment drives the step. Treat
+  // the first of them as the moving thread.
+  if (role.movingThreads.none())
+    role.movingThreads.set(movers.front().first);
+  role.enabledThreads = role.movingThreads;
+  if ((first.label != LabelTable::Tau && !(isQuiet && role.movingThreads.count() == 1)) || writes)
+    role.progressingThreads = role.movingThreads;
   if (onlyReads && !writes)
-    role.acts.reset(movers.front().first);
+    role.progressingThreads.reset(movers.front().first);
   return role;
 }
 
-ThreadRoles::Role LivenessSteps::roleOf(const NamedStep &named) const {
-  ThreadRoles::Role role = plainRoleOf(named, system, leaves, isPassive);
+ThreadRoles::Role LivenessSteps::threadRolesOf(const NamedStep &named) const {
+  ThreadRoles::Role role = threadRolesIgnoringFairness(named, system, leaves, isPassiveComponent);
   if (named.step->movers.empty() || role.isCrash)
     return role;
   if (named.isEager)
-    role.due.set();
-  if (!isFair)
+    role.enabledThreads.set();
+  if (!assumesThreadFairness)
     return role;
   for (auto mover : named.step->movers)
     if (transitionAt(system, mover).isUnfair) {
       role.isUnfair = true;
-      role.due.reset();
-      role.moves.reset(mover.first);
-      role.acts.reset(mover.first);
+      role.enabledThreads.reset();
+      role.movingThreads.reset(mover.first);
+      role.progressingThreads.reset(mover.first);
     }
-  addDuties(named, role);
+  addFairnessObligations(named, role);
   return role;
 }
 

@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Converts a name to a dotted label, such as `worker.1` for `Worker[1]`. FSP would need quotes for capitalized words.
-static std::string asActionPath(StringRef name) {
+static std::string toDottedActionName(StringRef name) {
   SmallVector<StringRef, 4> words;
   SplitString(name, words, "[].#(), ");
   auto lowered = [](StringRef word) { return word.take_front().lower() + word.drop_front().str(); };
@@ -19,15 +19,16 @@ static std::string asActionPath(StringRef name) {
 }
 
 std::string actionPrefixOf(const SystemLeaf &leaf) {
-  return asActionPath(leaf.name);
+  return toDottedActionName(leaf.name);
 }
 
-static std::string sharedNameOf(const ProgramVariable &variable) {
-  return asActionPath(variable.written ? variable.written->root : variable.name);
+static std::string dottedNameOfVariable(const ProgramVariable &variable) {
+  return toDottedActionName(variable.sourcePath ? variable.sourcePath->variableName : variable.name);
 }
 
-/// Names a step that uses the variables behind `spawn` and `join`: `starts`, `spawns` (sets a flag), `ends` (clears a flag or updates a counter), or `joins`.
-static std::string linkNameOf(const ProgramTransition &step, const Program &user) {
+/// Names a step that uses the variables behind `spawn` and `join`: `starts`, `spawns` (sets a flag), `ends` (clears a
+/// flag or updates a counter), or `joins`.
+static std::string nameOfSpawnOrJoinStep(const ProgramTransition &step, const Program &user) {
   if (user.isSpawned && step.from == user.initial)
     return "starts";
   bool setsFlag = any_of(step.action.stores, [&](const ProgramAction::Store &store) {
@@ -38,12 +39,12 @@ static std::string linkNameOf(const ProgramTransition &step, const Program &user
   return storesShared(step.action, user.variables) ? "ends" : "joins";
 }
 
-std::string accessNameOf(const ProgramTransition &step, const Program &user) {
+std::string nameOfSharedAccess(const ProgramTransition &step, const Program &user) {
   const ProgramAction &action = step.action;
   ArrayRef<ProgramVariable> variables = user.variables;
   std::vector<VariableId> used = sharedVariablesOf(action, variables);
   if (any_of(used, [&](VariableId id) { return variables[id].linksThreads; }))
-    return linkNameOf(step, user);
+    return nameOfSpawnOrJoinStep(step, user);
 
   const ProgramVariable *changed = nullptr;
   bool dependsOnShared = mentionsShared(action.guard, variables);
@@ -51,15 +52,15 @@ std::string accessNameOf(const ProgramTransition &step, const Program &user) {
   for (const ProgramAction::Store &store : action.stores) {
     const ProgramVariable &variable = variables[store.variable];
     Term value = store.value->op() == TermOp::Store ? store.value->operand(2) : store.value;
-    if (variable.written && variable.written->isMutex && isConstant(value))
-      return sharedNameOf(variable) + (value->constant() == Rational() ? ".unlock" : ".lock");
+    if (variable.sourcePath && variable.sourcePath->isMutex && isConstant(value))
+      return dottedNameOfVariable(variable) + (value->constant() == Rational() ? ".unlock" : ".lock");
     if (variable.isShared && !changed)
       changed = &variable;
     (variable.isShared ? dependsOnShared : keepsValue) |= mentionsShared(value, variables);
   }
   if (changed)
-    return sharedNameOf(*changed) + (dependsOnShared || keepsValue ? ".update" : ".write");
-  return sharedNameOf(variables[used.front()]) + (keepsValue ? ".read" : ".test");
+    return dottedNameOfVariable(*changed) + (dependsOnShared || keepsValue ? ".update" : ".write");
+  return dottedNameOfVariable(variables[used.front()]) + (keepsValue ? ".read" : ".test");
 }
 
 } // namespace tenon

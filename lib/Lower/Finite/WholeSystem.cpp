@@ -20,10 +20,10 @@ std::vector<LabelId> visibleEvents(const ProgramSystem &system) {
 }
 
 bool hasInitialChoice(const Component &component) {
-  return component.origin && component.origin->meaningOf(Lts::initial()).choosesInitialValues;
+  return component.origin && component.origin->meaningOfState(Lts::initial()).choosesInitialValues;
 }
 
-static Lts withFirstStepsNamed(const Lts &lts, LabelId name) {
+static Lts withInitialStepsRelabeled(const Lts &lts, LabelId name) {
   LtsBuilder builder(lts.alphabet().table());
   builder.copy(
       lts, [](StateId s, const Transition &t) { return s == Lts::initial() ? std::nullopt : std::optional(t.target); });
@@ -35,7 +35,7 @@ static Lts withFirstStepsNamed(const Lts &lts, LabelId name) {
 
 Lowered<Network> withInitialChoiceFirst(Lowered<Network> network, const Budget &budget) {
   // Limit the initial states up front, since a search creates all successors of a state before it polls the budget.
-  constexpr uint64_t DefaultMaxChoices = 20'000'000;
+  constexpr uint64_t DefaultMaxInitialStates = 20'000'000;
   if (!network || network->components.size() == 1 || none_of(network->components, hasInitialChoice))
     return network;
   assert(!network->priority && !network->hiding && "a system with data hides by its rules, and has no priority");
@@ -43,22 +43,23 @@ Lowered<Network> withInitialChoiceFirst(Lowered<Network> network, const Budget &
   uint64_t choices = 1;
   for (Component &component : make_filter_range(network->components, hasInitialChoice)) {
     choices = SaturatingMultiply<uint64_t>(choices, component.lts->successors(Lts::initial()).size());
-    component.lts = std::make_shared<const Lts>(withFirstStepsNamed(*component.lts, choice));
+    component.lts = std::make_shared<const Lts>(withInitialStepsRelabeled(*component.lts, choice));
   }
-  if (choices > (budget.stateLimit() == UINT64_MAX ? DefaultMaxChoices : budget.stateLimit()))
-    return std::unexpected(LoweringFailure{Budget::Limit::States, "'" + network->name + "' has too many initial states" +
-                                                      optionAdvice("; --max-states raises the limit")});
+  if (choices > (budget.stateLimit() == UINT64_MAX ? DefaultMaxInitialStates : budget.stateLimit()))
+    return std::unexpected(LoweringFailure{Budget::Limit::States, "'" + network->name +
+                                                                      "' has too many initial states" +
+                                                                      optionAdvice("; --max-states raises the limit")});
   network->priority = Priority{LabelMatcher(network->table, {choice}), /*listedAreLow=*/false};
   network->hiding = Hiding{LabelMatcher(network->table, {choice})};
   return network;
 }
 
-Lowered<LtsRef> orExploreWhole(Lowered<LtsRef> composed, StringRef name, Lowering &lowering) {
+Lowered<LtsRef> fallBackToWholeSystemLts(Lowered<LtsRef> composed, StringRef name, Lowering &lowering) {
   const SystemModel *system = lowering.theModel().findSystem(name);
   if (composed || !composed.error().hasTooManyStates() || !system || system->leaves.size() < 2)
     return composed;
   if (const CompositeModel *composite = lowering.theModel().findComposite(name);
-      composite && isComposedFirst(*composite))
+      composite && mustStayOneLeaf(*composite))
     return composed;
   Lowered<ProgramSystem> programs = lowerSystem(*system, lowering);
   if (!programs)
@@ -67,7 +68,7 @@ Lowered<LtsRef> orExploreWhole(Lowered<LtsRef> composed, StringRef name, Lowerin
   limits.inherit(lowering.theBudget());
   limits.onProgress = lowering.theBudget().onProgress;
   if (limits.stateLimit() == UINT64_MAX)
-    limits.setMaxStates(DefaultGraphStates);
+    limits.setMaxStates(DefaultMaxGraphStates);
   Expected<Lts> whole = lowerToLts(*programs, limits);
   if (!whole)
     return std::unexpected(LoweringFailure{limits.causeOfFailure(), toString(whole.takeError())});

@@ -11,8 +11,11 @@
 
 namespace tenon {
 
-/// Returns a JointStep for each communication, call and action on a path, if the component uses shared variables. `notes` come from atomicSteps() for that path. The body of an operation is never split into the parts before and after its synchronization, so it gets a JointStep::Obstacle only if `mayEndOutOfRange`. The time is the size of the code times the number of synchronizations.
-std::vector<JointStep> jointStepsOf(const StepPath &path, llvm::SMRange range, const StepNotes &notes,
+/// Returns a JointStep for each communication, call and action on a path, if the component uses shared variables.
+/// `notes` come from translateToAtomicSteps() for that path. The body of an operation is never split into the parts
+/// before and after its synchronization, so it gets a JointStep::Obstacle only if `mayEndOutOfRange`. The time is the
+/// size of the code times the number of synchronizations.
+std::vector<JointStep> jointStepsOf(const StepPath &path, llvm::SMRange range, const SharedAccessSummary &notes,
                                     bool mayEndOutOfRange, const ComponentModel &component, const Model &model);
 
 } // namespace tenon

@@ -18,8 +18,9 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Adds an unfiltered copy, marked ProgramTransition::isPartialStep, of each event that matches only some results of an operation. A call that is only partly executed has no result, so it could not synchronize with the original event.
-static void addAttemptsOfWatchers(ProgramSystem &system) {
+/// Adds an unfiltered copy, marked ProgramTransition::isPartialStep, of each event that matches only some results of an
+/// operation. A call that is only partly executed has no result, so it could not synchronize with the original event.
+static void addUnfilteredEventCopies(ProgramSystem &system) {
   DenseSet<LabelId> withResults;
   for (const Program &program : system.components)
     for (const ProgramTransition &step : program.transitions)
@@ -52,18 +53,18 @@ Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lo
   Lowered<ProgramSystem> programs =
       lowerSystem(marked, lowering, {.keepsChoices = true, .makesAttempts = true, .isClosed = true});
   if (programs)
-    addAttemptsOfWatchers(*programs);
+    addUnfilteredEventCopies(*programs);
   return programs;
 }
 
 /// Returns the condition that an access touches one of the `count` scalars from `first` on.
 static Term overlaps(const SharedAccess &access, Term first, int64_t count, TermContext &terms) {
-  return terms.andOf({terms.less(first, terms.add(access.offset, terms.integer(access.site->size))),
+  return terms.andOf({terms.less(first, terms.add(access.offset, terms.integer(access.site->scalarCount))),
                       terms.less(access.offset, terms.add(first, terms.integer(count)))});
 }
 
 /// Guards an action so that it is enabled only if the access in `origin` happens and satisfies `isSought`.
-static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origin,
+static void requireAccess(ProgramAction &action, const RaceSystem::TransitionOrigin &origin,
                           function_ref<Term(const SharedAccess &)> isSought, TermContext &terms) {
   for (auto [number, access] : enumerate(origin.accesses)) {
     Term happens = terms.andOf({isSought(access), access.condition});
@@ -73,7 +74,8 @@ static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origi
   }
 }
 
-void RaceSystem::restrictProbe(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const {
+void RaceSystem::restrictProbeToScalars(ProgramAction &probe, const TransitionOrigin &origin, int64_t first,
+                                        int64_t count) const {
   TermContext &terms = *programs.terms;
   requireAccess(
       probe, origin, [&](const SharedAccess &access) { return overlaps(access, terms.integer(first), count, terms); },
@@ -81,7 +83,7 @@ void RaceSystem::restrictProbe(ProgramAction &probe, const Origin &origin, int64
 }
 
 /// Returns true if an action is the provider's side of a call.
-static bool answersCall(const ProgramAction &action) {
+static bool isProviderSideOfCall(const ProgramAction &action) {
   return action.kind == ActionKind::Read && action.isOperation();
 }
 
@@ -94,55 +96,58 @@ public:
   RaceSystem build() && {
     bool hasRuns = !is_contained(initialPlace(system), ErrorLocation);
     system.cuts = CutSteps::Vanish;
-    keepFinalSteps();
-    blockFailures(system);
+    turnErrorStepsIntoLoops();
+    blockStepsToError(system);
     for (uint32_t component = 0; hasRuns && component < system.components.size(); ++component)
-      collectUses(component);
-    for (auto &[variable, list] : uses)
-      findRivals(list);
-    addMemory();
-    steps.resize(system.components.size());
-    stops.resize(system.components.size());
-    for (const auto &[variable, list] : uses)
-      for (const Use &use : list)
-        noteUse(use);
-    for (const auto &[variable, list] : uses)
-      for (const Use &use : list) {
-        if (use.claim != 0)
+      collectPendingAccesses(component);
+    for (auto &[variable, list] : accessesByVariable)
+      findConflictingAccesses(list);
+    addClaimVariables();
+    newStepsByComponent.resize(system.components.size());
+    locationAfterClaim.resize(system.components.size());
+    for (const auto &[variable, list] : accessesByVariable)
+      for (const PendingAccess &use : list)
+        prepareClaimAndProbe(use);
+    for (const auto &[variable, list] : accessesByVariable)
+      for (const PendingAccess &use : list) {
+        if (use.claimNumber != 0)
           addClaim(use);
-        if (!use.rivals.empty())
+        if (!use.conflictingClaims.empty())
           addProbe(use);
       }
     for (uint32_t component = 0; component < system.components.size(); ++component)
       mergeSteps(component);
-    result.hasClaims = !claims.empty();
+    result.hasConflictingAccesses = !claims.empty();
     return std::move(result);
   }
 
 private:
-  using Origin = RaceSystem::Origin;
+  using Origin = RaceSystem::TransitionOrigin;
 
   /// An access that a component can make next at some location.
-  struct Use {
+  struct PendingAccess {
     uint32_t component;
     Location from;
     const ProgramTransition *step;      ///< The step that must be enabled for the access, or null.
-    std::vector<SharedAccess> accesses; ///< The access. If its step is split at a synchronization, a second entry expresses it in terms of the second half.
+    std::vector<SharedAccess> accesses; ///< The access. If its step is split at a synchronization, a second entry
+                                        ///< expresses it in terms of the second half.
     int64_t begin = 0, end = 0;         ///< The half-open range of scalars that the access may touch.
-    int64_t claim = 0; ///< The 1-based index in `claims` of the claim that announces this access, or 0 if there is none.
-    std::set<int64_t> rivals = {}; ///< The 1-based indices of the claims that this access may conflict with.
+    int64_t claimNumber =
+        0; ///< The 1-based index in `claims` of the claim that announces this access, or 0 if there is none.
+    std::set<int64_t> conflictingClaims = {}; ///< The 1-based indices of the claims that this access may conflict with.
 
     const SharedAccess &access() const { return accesses.front(); }
-    bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }
-    bool isOfOperation() const { return step && answersCall(step->action); }
+    bool needsNoSyncPartner() const { return !step || step->action.label == LabelTable::Tau; }
+    bool isInsideOperation() const { return step && isProviderSideOfCall(step->action); }
     /// Returns true if the two accesses can be concurrent. An operation runs on its caller's behalf, so it is
     /// concurrent with its own provider's next step.
-    bool isBeside(const Use &other) const {
-      return component != other.component || (isOfOperation() && from == other.from);
+    bool mayBeConcurrentWith(const PendingAccess &other) const {
+      return component != other.component || (isInsideOperation() && from == other.from);
     }
   };
 
-  /// An announced access that other threads test for conflicts. Its offset within the variable is kept in the state instead.
+  /// An announced access that other threads test for conflicts. Its offset within the variable is kept in the state
+  /// instead.
   struct Claim {
     const ir::Variable *variable;
     int64_t size;
@@ -150,90 +155,94 @@ private:
     friend bool operator==(const Claim &, const Claim &) = default;
   };
 
-  /// Turns explicit steps to ERROR, such as `a -> ERROR`, into self-loops, and records them in `formerErrorSteps`. Such a step does execute, so its accesses and its partners' can race, but no run continues after it.
-  void keepFinalSteps() {
+  /// Turns explicit steps to ERROR, such as `a -> ERROR`, into self-loops, and records them in `formerErrorSteps`. Such
+  /// a step does execute, so its accesses and its partners' can race, but no run continues after it.
+  void turnErrorStepsIntoLoops() {
     for (auto [component, program] : enumerate(system.components))
       for (auto [position, step] : enumerate(program.transitions))
         if (step.to == ErrorLocation) {
           step.to = step.from;
-          finalSteps.emplace(component, position);
+          formerErrorSteps.emplace(component, position);
         }
   }
 
-  void addUse(Use use) {
+  void addPendingAccess(PendingAccess use) {
     const ir::AccessSite &site = *use.access().site;
-    auto last = static_cast<int64_t>(site.variable->type.scalarCount()) - site.size;
+    auto last = static_cast<int64_t>(site.variable->type.scalarCount()) - site.scalarCount;
     auto within = [&](const std::optional<Rational> &bound, int64_t otherwise) {
       return bound ? int64_t(std::clamp(bound->numerator, DynamicAPInt(0), DynamicAPInt(last))) : otherwise;
     };
     TermBounds bounds = boundsOf(use.accesses.back().offset, system.variables);
     use.begin = within(bounds.low, 0);
-    use.end = within(bounds.high, last) + site.size;
-    uses[site.variable.get()].push_back(std::move(use));
+    use.end = within(bounds.high, last) + site.scalarCount;
+    accessesByVariable[site.variable.get()].push_back(std::move(use));
   }
 
-  void collectUses(uint32_t component) {
+  void collectPendingAccesses(uint32_t component) {
     const Program &program = system.components[component];
     for (Location at = 0; at < program.locations.size(); ++at)
       for (const SharedAccess &read : program.locations[at].reads)
-        addUse({component, at, nullptr, {read}});
+        addPendingAccess({component, at, nullptr, {read}});
     for (const ProgramTransition &step : program.transitions)
       for (auto [number, access] : enumerate(step.action.accesses))
         if (!step.action.halves.empty())
-          addUse({component, step.from, &step, {access, step.action.general().accesses[number]}});
+          addPendingAccess({component, step.from, &step, {access, step.action.secondHalfOrWhole().accesses[number]}});
         else if (!is_contained(program.locations[step.from].reads, access))
-          addUse({component, step.from, &step, {access}});
+          addPendingAccess({component, step.from, &step, {access}});
   }
 
-  int64_t claimOf(const SharedAccess &access) {
-    Claim claim{access.site->variable.get(), access.site->size, access.isWrite};
+  int64_t claimNumberOf(const SharedAccess &access) {
+    Claim claim{access.site->variable.get(), access.site->scalarCount, access.isWrite};
     if (!is_contained(claims, claim))
       claims.push_back(claim);
     return 1 + (find(claims, claim) - claims.begin());
   }
 
-  /// Finds the conflicting pairs among the accesses to one variable. One access of each pair is announced by a claim, and the other one tests for that claim. If either could make the claim, the write does.
-  void findRivals(MutableArrayRef<Use> list) {
-    for (Use &use : list) {
-      if (use.access().site->isAtomic || !use.isAlone())
+  /// Finds the conflicting pairs among the accesses to one variable. One access of each pair is announced by a claim,
+  /// and the other one tests for that claim. If either could make the claim, the write does.
+  void findConflictingAccesses(MutableArrayRef<PendingAccess> list) {
+    for (PendingAccess &use : list) {
+      if (use.access().site->isAtomic || !use.needsNoSyncPartner())
         continue;
-      for (Use &other : list) {
-        if (!other.isBeside(use) || other.end <= use.begin || use.end <= other.begin ||
+      for (PendingAccess &other : list) {
+        if (!other.mayBeConcurrentWith(use) || other.end <= use.begin || use.end <= other.begin ||
             !(use.access().isWrite || (other.access().isWrite && other.access().site->isAtomic)))
           continue;
-        if (use.claim == 0)
-          use.claim = claimOf(use.access());
-        other.rivals.insert(use.claim);
-        lastOffset = std::max(lastOffset, use.end - use.access().site->size);
+        if (use.claimNumber == 0)
+          use.claimNumber = claimNumberOf(use.access());
+        other.conflictingClaims.insert(use.claimNumber);
+        maxClaimedOffset = std::max(maxClaimedOffset, use.end - use.access().site->scalarCount);
       }
     }
   }
 
-  void addMemory() {
+  void addClaimVariables() {
     auto addVariable = [&](StringRef name, uint64_t most) {
-      ProgramVariable &variable = system.variables.emplace_back(variableOf(name.str(), DataType::positions(most + 1)));
+      ProgramVariable &variable =
+          system.variables.emplace_back(programVariableOfType(name.str(), DataType::zeroBasedRange(most + 1)));
       variable.initial = terms.integer(0);
       variable.component = static_cast<uint32_t>(system.components.size());
       variable.isShared = variable.isScratch = true;
       return terms.variable(static_cast<VariableId>(system.variables.size() - 1), variable.sort);
     };
-    claimed = addVariable("_claim", claims.size());
-    claimedOffset = addVariable("_claimedOffset", lastOffset);
-    awaitsAttempt = terms.equal(forAttempts = addVariable("_forAttempts", 1), terms.integer(1));
-    isSpoiled = terms.equal(spoiled = addVariable("_spoiled", 1), terms.integer(1));
-    isUnclaimed = terms.equal(claimed, terms.integer(0));
-    result.claimedOffset = claimedOffset->variable();
+    activeClaimVariable = addVariable("_claim", claims.size());
+    claimedOffset = addVariable("_claimedOffset", maxClaimedOffset);
+    claimIsForPartialSteps = terms.equal(partialStepModeVariable = addVariable("_forAttempts", 1), terms.integer(1));
+    runIsSpurious = terms.equal(spuriousRunVariable = addVariable("_spoiled", 1), terms.integer(1));
+    noClaimIsActive = terms.equal(activeClaimVariable, terms.integer(0));
+    result.claimedOffsetVariable = claimedOffset->variable();
     Program &memory = system.components.emplace_back();
     memory.name = "_Claims";
     memory.isShared = true;
     memory.locations.push_back({"Idle", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
   }
 
-  /// Returns a transition that is enabled exactly where the step of the access is. It keeps the step's effects only if the step synchronizes with other components.
-  ProgramTransition testOf(const Use &use, Location to) const {
+  /// Returns a transition that is enabled exactly where the step of the access is. It keeps the step's effects only if
+  /// the step synchronizes with other components.
+  ProgramTransition transitionEnabledAtAccess(const PendingAccess &use, Location to) const {
     ProgramTransition test{
         use.from, ProgramAction::constraint(terms.boolean(true)), to, use.access().site->statement, {}};
-    if (!use.isAlone()) {
+    if (!use.needsNoSyncPartner()) {
       test.action = use.step->action;
     } else if (use.step) {
       test.action.choices = use.step->action.choices;
@@ -243,20 +252,23 @@ private:
     return test;
   }
 
-  void noteUse(const Use &use) {
-    if (use.claim != 0)
-      addStop(use.component, use.from);
-    if (!use.rivals.empty() && !use.isAlone())
-      (use.step->isPartialStep ? attempted : probed).insert(use.step->action.label);
+  void prepareClaimAndProbe(const PendingAccess &use) {
+    if (use.claimNumber != 0)
+      addClaimedLocation(use.component, use.from);
+    if (!use.conflictingClaims.empty() && !use.needsNoSyncPartner())
+      (use.step->isPartialStep ? partialStepProbeLabels : completeStepProbeLabels).insert(use.step->action.label);
   }
 
-  /// Adds the location at which a component stops after claiming an access. A component with operations still accepts calls there, so it gets one such location for each location that it claims from.
-  void addStop(uint32_t component, Location from) {
+  /// Adds the location at which a component stops after claiming an access. A component with operations still accepts
+  /// calls there, so it gets one such location for each location that it claims from.
+  void addClaimedLocation(uint32_t component, Location from) {
     Program &program = system.components[component];
-    std::map<Location, Location> &known = stops[component];
+    std::map<Location, Location> &known = locationAfterClaim[component];
     if (known.contains(from))
       return;
-    auto isAnswer = [](const ProgramTransition &step) { return answersCall(step.action) && !step.isPartialStep; };
+    auto isAnswer = [](const ProgramTransition &step) {
+      return isProviderSideOfCall(step.action) && !step.isPartialStep;
+    };
     if (!known.empty() && none_of(program.transitions, isAnswer)) {
       known.emplace(from, known.begin()->second);
       return;
@@ -264,62 +276,67 @@ private:
     auto stop = static_cast<Location>(program.locations.size());
     known.emplace(from, stop);
     program.locations.push_back({"Claimed", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
-    for (const ProgramTransition &step : make_filter_range(program.from(from), isAnswer)) {
+    for (const ProgramTransition &step : make_filter_range(program.transitionsFrom(from), isAnswer)) {
       auto position = static_cast<uint32_t>(&step - program.transitions.data());
-      ProgramTransition &answer = steps[component].emplace_back(step, Origin{Origin::Kind::Step, position}).first;
+      ProgramTransition &answer =
+          newStepsByComponent[component].emplace_back(step, Origin{Origin::Kind::Step, position}).first;
       answer.from = stop;
       withdrawClaim(answer.action);
     }
   }
 
-  /// Makes an operation reset the current claim, since it may change the variables that the claimed access depends on. Blocking the operation instead could block a caller that is testing for a conflict.
+  /// Makes an operation reset the current claim, since it may change the variables that the claimed access depends on.
+  /// Blocking the operation instead could block a caller that is testing for a conflict.
   void withdrawClaim(ProgramAction &operation) const {
-    for (Term variable : {claimed, claimedOffset})
+    for (Term variable : {activeClaimVariable, claimedOffset})
       operation.stores.push_back({variable->variable(), nullptr, terms.integer(0)});
   }
 
-  void addClaim(const Use &use) {
-    ProgramTransition claim = testOf(use, stops[use.component].at(use.from));
+  void addClaim(const PendingAccess &use) {
+    ProgramTransition claim = transitionEnabledAtAccess(use, locationAfterClaim[use.component].at(use.from));
     ProgramAction &action = claim.action;
     action.kind = ActionKind::Assign;
     append_range(action.choices, use.access().indices);
-    action.stores = {{claimed->variable(), nullptr, terms.integer(use.claim)},
+    action.stores = {{activeClaimVariable->variable(), nullptr, terms.integer(use.claimNumber)},
                      {claimedOffset->variable(), nullptr, use.access().offset}};
     addGuard(action, use.access().condition, terms);
     for (VariableId id : action.variablesRead())
       if (system.variables[id].isShared)
-        grounds.insert(id);
-    addGuard(action, isUnclaimed, terms);
-    // If some probes (conflict tests) are partial steps, the claim chooses between probing partial and complete steps. That keeps a complete step's probe from synchronizing with a partial step.
-    for (int64_t mode = 0; mode < (attempted.empty() ? 1 : 2); ++mode) {
+        variablesReadByClaims.insert(id);
+    addGuard(action, noClaimIsActive, terms);
+    // If some probes (conflict tests) are partial steps, the claim chooses between probing partial and complete steps.
+    // That keeps a complete step's probe from synchronizing with a partial step.
+    for (int64_t mode = 0; mode < (partialStepProbeLabels.empty() ? 1 : 2); ++mode) {
       ProgramTransition &added =
-          steps[use.component].emplace_back(claim, Origin{Origin::Kind::Claim, 0, use.accesses}).first;
-      if (!attempted.empty())
-        added.action.stores.push_back({forAttempts->variable(), nullptr, terms.integer(mode)});
+          newStepsByComponent[use.component].emplace_back(claim, Origin{Origin::Kind::Claim, 0, use.accesses}).first;
+      if (!partialStepProbeLabels.empty())
+        added.action.stores.push_back({partialStepModeVariable->variable(), nullptr, terms.integer(mode)});
     }
   }
 
-  void addProbe(const Use &use) {
+  void addProbe(const PendingAccess &use) {
     auto isClaimed = [&](const SharedAccess &access) {
       std::vector<Term> cases;
-      for (int64_t number : use.rivals) {
+      for (int64_t number : use.conflictingClaims) {
         int64_t size = claims[number - 1].size; // Two places of the same size are either equal or disjoint.
-        cases.push_back(terms.andOf({terms.equal(claimed, terms.integer(number)),
-                                     size == access.site->size ? terms.equal(claimedOffset, access.offset)
-                                                               : overlaps(access, claimedOffset, size, terms)}));
+        cases.push_back(terms.andOf({terms.equal(activeClaimVariable, terms.integer(number)),
+                                     size == access.site->scalarCount ? terms.equal(claimedOffset, access.offset)
+                                                                      : overlaps(access, claimedOffset, size, terms)}));
       }
       return terms.orOf(cases);
     };
-    ProgramTransition probe = testOf(use, ErrorLocation);
+    ProgramTransition probe = transitionEnabledAtAccess(use, ErrorLocation);
     Origin origin{Origin::Kind::Probe, 0, use.accesses};
     requireAccess(probe.action, origin, isClaimed, terms);
-    if (!attempted.empty())
-      addGuardToHalves(probe.action, use.step && use.step->isPartialStep ? awaitsAttempt : terms.notOf(awaitsAttempt));
-    if (!attempted.empty() || !finalSteps.empty())
-      addGuardToHalves(probe.action, terms.notOf(isSpoiled));
-    steps[use.component].emplace_back(probe, origin);
-    if (auto stop = stops[use.component].find(use.from); use.isOfOperation() && stop != stops[use.component].end())
-      steps[use.component].emplace_back(probe, origin).first.from = stop->second;
+    if (!partialStepProbeLabels.empty())
+      addGuardToHalves(probe.action, use.step && use.step->isPartialStep ? claimIsForPartialSteps
+                                                                         : terms.notOf(claimIsForPartialSteps));
+    if (!partialStepProbeLabels.empty() || !formerErrorSteps.empty())
+      addGuardToHalves(probe.action, terms.notOf(runIsSpurious));
+    newStepsByComponent[use.component].emplace_back(probe, origin);
+    if (auto stop = locationAfterClaim[use.component].find(use.from);
+        use.isInsideOperation() && stop != locationAfterClaim[use.component].end())
+      newStepsByComponent[use.component].emplace_back(probe, origin).first.from = stop->second;
   }
 
   void addGuardToHalves(ProgramAction &action, Term condition) const {
@@ -327,41 +344,47 @@ private:
       addGuard(part, condition, terms);
   }
 
-  /// Restricts an action so that it is useful only as the synchronization partner of a probe (a conflict test). If it synchronizes with an ordinary step instead, the run is spurious, so the action sets a flag that disables all later probes.
-  void reserveForProbes(ProgramAction &action) const {
-    addGuardToHalves(action, terms.notOf(terms.orOf({isUnclaimed, isSpoiled})));
-    ProgramAction::Store spoils{spoiled->variable(), nullptr, terms.integer(1)};
+  /// Restricts an action so that it is useful only as the synchronization partner of a probe (a conflict test). If it
+  /// synchronizes with an ordinary step instead, the run is spurious, so the action sets a flag that disables all later
+  /// probes.
+  void restrictToProbePartner(ProgramAction &action) const {
+    addGuardToHalves(action, terms.notOf(terms.orOf({noClaimIsActive, runIsSpurious})));
+    ProgramAction::Store spoils{spuriousRunVariable->variable(), nullptr, terms.integer(1)};
     action.stores.push_back(spoils);
     if (!action.halves.empty())
       action.halves.back().stores.push_back(spoils);
   }
 
-  /// Returns true if a step can synchronize with a probe (a conflict test). A partial step that ends at a shared read cannot, since it exists only to be a probe itself.
-  bool mayMeetProbe(const ProgramTransition &step) const {
+  /// Returns true if a step can synchronize with a probe (a conflict test). A partial step that ends at a shared read
+  /// cannot, since it exists only to be a probe itself.
+  bool maySynchronizeWithProbe(const ProgramTransition &step) const {
     LabelId label = step.action.label;
     if (step.isPartialStep)
-      return step.action.accesses.empty() && attempted.contains(label);
-    return label != LabelTable::Tau && (attempted.contains(label) || probed.contains(label));
+      return step.action.accesses.empty() && partialStepProbeLabels.contains(label);
+    return label != LabelTable::Tau &&
+           (partialStepProbeLabels.contains(label) || completeStepProbeLabels.contains(label));
   }
 
-  /// Merges a component's new claim and probe transitions with its original steps. A step that writes a variable which claims read is blocked while a claim is active, or resets the claim if it is an operation.
+  /// Merges a component's new claim and probe transitions with its original steps. A step that writes a variable which
+  /// claims read is blocked while a claim is active, or resets the claim if it is an operation.
   void mergeSteps(uint32_t component) {
     Program &program = system.components[component];
-    std::vector<std::pair<ProgramTransition, Origin>> &all = steps[component];
+    std::vector<std::pair<ProgramTransition, Origin>> &all = newStepsByComponent[component];
     for (uint32_t position = 0; ProgramTransition & step : std::exchange(program.transitions, {})) {
-      bool changesGrounds = any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); });
-      bool isFinal = finalSteps.contains({component, position});
+      bool changesGrounds =
+          any_of(step.action.variablesWritten(), [&](VariableId id) { return variablesReadByClaims.contains(id); });
+      bool isFinal = formerErrorSteps.contains({component, position});
       Origin origin{Origin::Kind::Step, position++};
-      if ((step.isPartialStep || isFinal) && !mayMeetProbe(step))
+      if ((step.isPartialStep || isFinal) && !maySynchronizeWithProbe(step))
         continue;
       if (step.isPartialStep)
-        addGuardToHalves(step.action, awaitsAttempt);
+        addGuardToHalves(step.action, claimIsForPartialSteps);
       if (step.isPartialStep || isFinal)
-        reserveForProbes(step.action);
-      else if (changesGrounds && answersCall(step.action))
+        restrictToProbePartner(step.action);
+      else if (changesGrounds && isProviderSideOfCall(step.action))
         withdrawClaim(step.action);
       else if (changesGrounds)
-        addGuardToHalves(step.action, isUnclaimed);
+        addGuardToHalves(step.action, noClaimIsActive);
       all.emplace_back(std::move(step), std::move(origin));
     }
     stable_sort(all, [](const auto &a, const auto &b) { return a.first.from < b.first.from; });
@@ -369,7 +392,7 @@ private:
     for (auto &[step, origin] : all) {
       for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(step.action), step.action.halves))
         part.accesses.clear();
-      recordUsedMemories(step, system);
+      recordSharedVariableOwners(step, system);
       program.transitions.push_back(std::move(step));
       origins.push_back(std::move(origin));
     }
@@ -378,23 +401,26 @@ private:
   RaceSystem result;
   ProgramSystem &system = result.programs;
   TermContext &terms = *system.terms;
-  MapVector<const ir::Variable *, std::vector<Use>> uses;
+  MapVector<const ir::Variable *, std::vector<PendingAccess>> accessesByVariable;
   std::vector<Claim> claims;
-  int64_t lastOffset = 0;
-  Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
-  Term forAttempts = nullptr, awaitsAttempt = nullptr, spoiled = nullptr, isSpoiled = nullptr;
+  int64_t maxClaimedOffset = 0;
+  Term activeClaimVariable = nullptr, claimedOffset = nullptr, noClaimIsActive = nullptr;
+  Term partialStepModeVariable = nullptr, claimIsForPartialSteps = nullptr, spuriousRunVariable = nullptr,
+       runIsSpurious = nullptr;
   /// The labels of the probes (conflict tests) that are partial steps, and of those that are complete steps.
-  DenseSet<LabelId> attempted, probed;
-  std::set<std::pair<size_t, size_t>> finalSteps; ///< The steps that led to ERROR, by component and position.
-  DenseSet<VariableId> grounds; ///< The shared variables that the guards and offsets of claim transitions read.
-  std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< The new steps of each component.
+  DenseSet<LabelId> partialStepProbeLabels, completeStepProbeLabels;
+  std::set<std::pair<size_t, size_t>> formerErrorSteps; ///< The steps that led to ERROR, by component and position.
+  DenseSet<VariableId>
+      variablesReadByClaims; ///< The shared variables that the guards and offsets of claim transitions read.
+  std::vector<std::vector<std::pair<ProgramTransition, Origin>>>
+      newStepsByComponent; ///< The new steps of each component.
   /// For each component, maps a location to the one where it stops after claiming an access there.
-  std::vector<std::map<Location, Location>> stops;
+  std::vector<std::map<Location, Location>> locationAfterClaim;
 };
 
 } // namespace
 
-RaceSystem raceSystemOf(ProgramSystem system) {
+RaceSystem instrumentForRaces(ProgramSystem system) {
   return RaceSystemBuilder(std::move(system)).build();
 }
 

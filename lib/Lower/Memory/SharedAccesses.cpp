@@ -11,6 +11,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -22,38 +23,40 @@ namespace tenon {
 
 namespace {
 
-/// The two actions into which a step with shared variables is split: the component's call and the provider's operation. They have no labels yet, and both still use the component's variable IDs.
-struct AccessSides {
+/// The two actions into which a step with shared variables is split: the component's call and the provider's operation.
+/// They have no labels yet, and both still use the component's variable IDs.
+struct SplitStepActions {
   ProgramAction caller, provider;
 };
 
 /// Interns signatures, so that equal steps of different components compare equal.
 using AccessSignatures = StringMap<std::shared_ptr<const MessageType>>;
 
-class AccessCutter {
+class SharedStepSplitter {
 public:
-  AccessCutter(ArrayRef<ProgramVariable> variables, TermContext &terms) : variables(variables), terms(terms) {}
+  SharedStepSplitter(ArrayRef<ProgramVariable> variables, TermContext &terms) : variables(variables), terms(terms) {}
 
-  AccessSides cut(const ProgramAction &action, AccessSignatures &signatures);
+  SplitStepActions splitAction(const ProgramAction &action, AccessSignatures &signatures);
 
 private:
-  enum Owners : unsigned { Own = 1, Shared = 2 };
-  /// The state of translating the caller's or the provider's action: the terms that it receives from the other one, and a cache of translated terms.
-  struct Side {
-    Owners lacks;
-    MapVector<Term, DataType> received = {};
-    DenseMap<Term, Term> done{};
+  enum VariableScopes : unsigned { ComponentLocal = 1, Shared = 2 };
+  /// The state of translating the caller's or the provider's action: the terms that it receives from the other one, and
+  /// a cache of translated terms.
+  struct SideTranslation {
+    VariableScopes inaccessibleScope;
+    MapVector<Term, DataType> typeOfReceivedTerm = {};
+    DenseMap<Term, Term> translatedTermCache{};
   };
 
-  unsigned ownersOf(Term term);
-  std::optional<DataType> typeOf(Term term) const;
-  SmallVector<Term, 4> operandsToPass(Term term, const Side &side);
-  Term translated(Term term, Side &side);
-  std::vector<StepInput> inputsOf(const Side &side) const;
+  unsigned scopesReadBy(Term term);
+  std::optional<DataType> typeForPassing(Term term) const;
+  SmallVector<Term, 4> operandsToPass(Term term, const SideTranslation &side);
+  Term translateForSide(Term term, SideTranslation &side);
+  std::vector<StepInput> inputsOf(const SideTranslation &side) const;
 
   ArrayRef<ProgramVariable> variables;
   TermContext &terms;
-  DenseMap<Term, unsigned> owners;
+  DenseMap<Term, unsigned> scopesOfTermCache;
 };
 
 } // namespace
@@ -62,27 +65,27 @@ private:
 // One step
 //===----------------------------------------------------------------------===//
 
-unsigned AccessCutter::ownersOf(Term term) {
+unsigned SharedStepSplitter::scopesReadBy(Term term) {
   if (term->op() == TermOp::Variable)
-    return term->variable() < FirstInput && variables[term->variable()].isShared ? Shared : Own;
-  if (auto known = owners.find(term); known != owners.end())
+    return term->variable() < FirstInput && variables[term->variable()].isShared ? Shared : ComponentLocal;
+  if (auto known = scopesOfTermCache.find(term); known != scopesOfTermCache.end())
     return known->second;
   unsigned all = 0;
   for (Term operand : term->operands())
-    all |= ownersOf(operand);
-  return owners[term] = all;
+    all |= scopesReadBy(operand);
+  return scopesOfTermCache[term] = all;
 }
 
 /// Returns true if a Select has a constant index within bounds. Unrolling a loop can produce one that is out of bounds.
-static bool isSurelyInside(Term element) {
+static bool hasConstantIndexInBounds(Term element) {
   Term index = element->operand(1);
   return isConstant(index) && index->constant().numerator >= 0 &&
          index->constant().numerator < static_cast<int64_t>(element->operand(0)->sort().length);
 }
 
-/// Returns the type with which a term is passed between caller and provider. Returns nothing if the term has so many values that its operands should be passed instead.
-std::optional<DataType> AccessCutter::typeOf(Term term) const {
-  constexpr int64_t FewValues = 256;
+/// Returns the type with which a term is passed between caller and provider. Returns nothing if the term has so many
+/// values that its operands should be passed instead.
+std::optional<DataType> SharedStepSplitter::typeForPassing(Term term) const {
   DataType type;
   const Sort &sort = term->sort();
   if (sort.kind == SortKind::Array)
@@ -95,7 +98,7 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   // Include 0 in the range of array elements. The term is computed even if unneeded, and an out-of-bounds element is 0.
   std::vector<ProgramVariable> widened;
   for (Term part : subtermsOf(term))
-    if (part->op() == TermOp::Select && part->operand(0)->op() == TermOp::Variable && !isSurelyInside(part))
+    if (part->op() == TermOp::Select && part->operand(0)->op() == TermOp::Variable && !hasConstantIndexInBounds(part))
       if (VariableId id = part->operand(0)->variable(); variables[id].low) {
         if (widened.empty())
           widened = variables;
@@ -106,16 +109,19 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   if (bounds.low && bounds.high)
     type = DataType::range(bounds.low->numerator, bounds.high->numerator);
   bool isStored = (term->op() == TermOp::Select ? term->operand(0) : term)->op() == TermOp::Variable;
-  return isStored || (type.isRangeOrEnum() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
+  return isStored || (type.isRangeOrEnum() && type.valueCount() <= tuning::MaxValuesOfPassedSharedTerm)
+             ? std::optional(type)
+             : std::nullopt;
 }
 
-/// Returns the operands of a term. In a conjunction or disjunction, the operands that `side` must receive are combined into one, because each passed Boolean doubles the number of possible messages.
-SmallVector<Term, 4> AccessCutter::operandsToPass(Term term, const Side &side) {
+/// Returns the operands of a term. In a conjunction or disjunction, the operands that `side` must receive are combined
+/// into one, because each passed Boolean doubles the number of possible messages.
+SmallVector<Term, 4> SharedStepSplitter::operandsToPass(Term term, const SideTranslation &side) {
   SmallVector<Term, 4> operands(term->operands());
   if (term->op() != TermOp::And && term->op() != TermOp::Or)
     return operands;
   auto *foreign = std::stable_partition(operands.begin(), operands.end(),
-                                        [&](Term operand) { return ownersOf(operand) != side.lacks; });
+                                        [&](Term operand) { return scopesReadBy(operand) != side.inaccessibleScope; });
   if (operands.end() - foreign < 2)
     return SmallVector<Term, 4>(term->operands());
   *foreign = terms.make(term->op(), ArrayRef(foreign, operands.end()), term->sort());
@@ -123,36 +129,37 @@ SmallVector<Term, 4> AccessCutter::operandsToPass(Term term, const Side &side) {
   return operands;
 }
 
-Term AccessCutter::translated(Term term, Side &side) {
-  if (!(ownersOf(term) & side.lacks))
+Term SharedStepSplitter::translateForSide(Term term, SideTranslation &side) {
+  if (!(scopesReadBy(term) & side.inaccessibleScope))
     return term;
-  if (Term known = side.done.lookup(term))
+  if (Term known = side.translatedTermCache.lookup(term))
     return known;
   // Let the provider select from a shared array, so that only the index and the element are passed.
-  bool isForeign = ownersOf(term) == side.lacks ||
-                   (side.lacks == Shared && term->op() == TermOp::Select && (ownersOf(term->operand(0)) & Shared));
+  bool isForeign =
+      scopesReadBy(term) == side.inaccessibleScope ||
+      (side.inaccessibleScope == Shared && term->op() == TermOp::Select && (scopesReadBy(term->operand(0)) & Shared));
   Term result = nullptr;
-  if (std::optional<DataType> type = isForeign ? typeOf(term) : std::nullopt) {
-    result = terms.variable(FirstInput + static_cast<VariableId>(side.received.size()), term->sort());
-    side.received[term] = *type;
+  if (std::optional<DataType> type = isForeign ? typeForPassing(term) : std::nullopt) {
+    result = terms.variable(FirstInput + static_cast<VariableId>(side.typeOfReceivedTerm.size()), term->sort());
+    side.typeOfReceivedTerm[term] = *type;
   } else if (term->op() == TermOp::Variable) {
     for (uint64_t i = 0; i < term->sort().length; ++i) {
-      Term index = terms.integer(static_cast<int64_t>(i)), element = translated(terms.select(term, index), side);
+      Term index = terms.integer(static_cast<int64_t>(i)), element = translateForSide(terms.select(term, index), side);
       result = result ? terms.store(result, index, element) : terms.fill(element, term->sort().length);
     }
   } else {
     SmallVector<Term, 4> operands;
     for (Term operand : operandsToPass(term, side))
-      operands.push_back(translated(operand, side));
+      operands.push_back(translateForSide(operand, side));
     result = terms.make(term->op(), operands, term->sort());
   }
-  return side.done[term] = result;
+  return side.translatedTermCache[term] = result;
 }
 
-std::vector<StepInput> AccessCutter::inputsOf(const Side &side) const {
+std::vector<StepInput> SharedStepSplitter::inputsOf(const SideTranslation &side) const {
   std::vector<StepInput> inputs;
-  for (const DataType &type : make_second_range(side.received)) {
-    ProgramVariable variable = variableOf({}, type);
+  for (const DataType &type : make_second_range(side.typeOfReceivedTerm)) {
+    ProgramVariable variable = programVariableOfType({}, type);
     inputs.push_back({terms.variable(FirstInput + static_cast<VariableId>(inputs.size()), variable.sort), variable.low,
                       variable.high});
   }
@@ -174,32 +181,32 @@ static std::shared_ptr<const MessageType> signatureOf(const std::vector<DataType
   return known = std::make_shared<MessageType>(true, parameters, result);
 }
 
-AccessSides AccessCutter::cut(const ProgramAction &action, AccessSignatures &signatures) {
+SplitStepActions SharedStepSplitter::splitAction(const ProgramAction &action, AccessSignatures &signatures) {
   auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
-  AccessSides sides;
+  SplitStepActions sides;
   auto &[caller, provider] = sides;
-  Side callers{Shared}, providers{Own};
+  SideTranslation callers{Shared}, providers{ComponentLocal};
   SplitCondition defined = splitBySharing(action.defined, variables, terms);
-  provider.definedAfter = unlessTrue(translated(defined.shared, providers));
+  provider.definedAfter = unlessTrue(translateForSide(defined.sharedPart, providers));
   // If the provider's side can fail, move the whole guard there, since a step fails even if its guard is false.
   SplitCondition guard = provider.definedAfter && action.guard ? SplitCondition{terms.boolean(true), action.guard}
                                                                : splitBySharing(action.guard, variables, terms);
-  provider.guardAfter = unlessTrue(translated(guard.shared, providers));
-  caller.defined = unlessTrue(defined.own);
-  caller.guard = unlessTrue(guard.own);
+  provider.guardAfter = unlessTrue(translateForSide(guard.sharedPart, providers));
+  caller.defined = unlessTrue(defined.localPart);
+  caller.guard = unlessTrue(guard.localPart);
   for (const ProgramAction::Store &store : action.stores)
     if (variables[store.variable].isShared)
-      provider.stores.push_back({store.variable, nullptr, translated(store.value, providers)});
+      provider.stores.push_back({store.variable, nullptr, translateForSide(store.value, providers)});
     else
-      caller.stores.push_back({store.variable, nullptr, translated(store.value, callers)});
-  for (Term result : make_first_range(callers.received))
-    provider.sent.push_back(translated(result, providers));
-  append_range(caller.sent, make_first_range(providers.received));
+      caller.stores.push_back({store.variable, nullptr, translateForSide(store.value, callers)});
+  for (Term result : make_first_range(callers.typeOfReceivedTerm))
+    provider.sentValues.push_back(translateForSide(result, providers));
+  append_range(caller.sentValues, make_first_range(providers.typeOfReceivedTerm));
   caller.inputs = inputsOf(callers);
   provider.inputs = inputsOf(providers);
-  auto typesOf = [](const Side &side) {
+  auto typesOf = [](const SideTranslation &side) {
     std::vector<DataType> types;
-    append_range(types, make_second_range(side.received));
+    append_range(types, make_second_range(side.typeOfReceivedTerm));
     return types;
   };
   caller.message = provider.message = signatureOf(typesOf(providers), typesOf(callers), signatures);
@@ -210,11 +217,11 @@ AccessSides AccessCutter::cut(const ProgramAction &action, AccessSignatures &sig
 }
 
 /// Specializes one side of a split step to fixed sent and received values, which turns it into a plain action.
-static ProgramAction asEvent(const ProgramAction &side, ArrayRef<Term> sent, ArrayRef<Term> received,
-                             TermContext &terms) {
+static ProgramAction specializeToEvent(const ProgramAction &side, ArrayRef<Term> sent, ArrayRef<Term> received,
+                                       TermContext &terms) {
   auto given = [&](Term term) { return withInputs(terms, term, received); };
   std::vector<Term> passes;
-  for (auto [term, value] : zip(side.sent, sent))
+  for (auto [term, value] : zip(side.sentValues, sent))
     passes.push_back(terms.equal(given(term), value));
   ProgramAction event;
   event.isCompound = true;
@@ -232,64 +239,67 @@ static ProgramAction asEvent(const ProgramAction &side, ArrayRef<Term> sent, Arr
 
 namespace {
 
-class SharedConnector {
+class SharedAccessRewriter {
 public:
-  SharedConnector(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
-                  const Budget &budget, RuleMeanings &meanings)
-      : programs(programs), system(system), isChannel(isChannel), budget(budget), meanings(meanings) {}
+  SharedAccessRewriter(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
+                       const Budget &budget, DescriptionsByRule &meanings)
+      : programs(programs), system(system), isChannel(isChannel), budget(budget), ruleDescriptions(meanings) {}
 
   Error run();
 
 private:
-  struct Home {
+  struct ProviderVariable {
     uint32_t provider = 0;
     VariableId variable = 0;
   };
   /// A plain action whose steps use shared variables.
-  struct Joint {
-    uint32_t user = 0;
+  struct SplitEvent {
+    uint32_t accessingComponent = 0;
     std::vector<LabelId> rules = {};
   };
 
-  Error connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used, AccessCutter &cutter);
-  Error addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step, const AccessSides &sides);
-  void addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule, AccessSides sides);
-  void followJoints(uint32_t number);
+  Error rewriteSharedStep(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used,
+                          SharedStepSplitter &cutter);
+  Error addEventPerValueCombination(uint32_t user, uint32_t provider, const ProgramTransition &step,
+                                    const SplitStepActions &sides);
+  void addCallerAndProviderSteps(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
+                                 SplitStepActions sides);
+  void synchronizeWithSplitEvents(uint32_t number);
   LabelId newRule(LabelId name);
-  Error payForCopies(const ProgramAction &action, uint64_t count) const;
+  Error chargeWorkForCopies(const ProgramAction &action, uint64_t count) const;
 
   ProgramSystem &programs;
   const SystemModel &system;
   function_ref<bool(LabelId)> isChannel;
   const Budget &budget;
-  RuleMeanings &meanings;
+  DescriptionsByRule &ruleDescriptions;
   TermContext &terms = *programs.terms;
   LabelTable &labels = *programs.labels;
-  StringMap<Home> homes;
-  DenseSet<LabelId> taken;
-  DenseMap<LabelId, unsigned> numbers; ///< The last number given to a rule with each name.
-  MapVector<LabelId, Joint> joints;
+  StringMap<ProviderVariable> providerVariableByName;
+  DenseSet<LabelId> usedLabels;
+  DenseMap<LabelId, unsigned> lastRuleNumberOfName; ///< The last number given to a rule with each name.
+  MapVector<LabelId, SplitEvent> splitEventOfLabel;
   AccessSignatures signatures;
 };
 
 } // namespace
 
-LabelId SharedConnector::newRule(LabelId name) {
-  for (unsigned &number = numbers[name];;)
-    if (LabelId label = labels.scoped(name, ++number); taken.insert(label).second)
+LabelId SharedAccessRewriter::newRule(LabelId name) {
+  for (unsigned &number = lastRuleNumberOfName[name];;)
+    if (LabelId label = labels.scoped(name, ++number); usedLabels.insert(label).second)
       return label;
 }
 
-Error SharedConnector::payForCopies(const ProgramAction &action, uint64_t count) const {
-  constexpr Work WorkOfTerm = 300;
-  Budget::Limit limit = budget.spend(WorkOfTerm * count * countSubterms(action.terms()));
+Error SharedAccessRewriter::chargeWorkForCopies(const ProgramAction &action, uint64_t count) const {
+  Budget::Limit limit = budget.spend(tuning::WorkPerSplitSharedStepTerm * count * countSubterms(action.terms()));
   return limit == Budget::Limit::None ? Error::success() : problem(budget.describe(limit));
 }
 
-void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
-                              AccessSides sides) {
+void SharedAccessRewriter::addCallerAndProviderSteps(uint32_t user, uint32_t provider, ProgramTransition step,
+                                                     LabelId rule, SplitStepActions sides) {
   sides.caller.label = sides.provider.label = rule;
-  // Block the provider in states where a variable has left its guessed range. Its step to ERROR is the only one needed there.
+  // Block the provider in states where a variable has left its guessed range. Its step to ERROR is the only one needed
+  // there.
   if (ArrayRef<ProgramTransition> own = programs.components[provider].transitions;
       !own.empty() && own.front().to == ErrorLocation)
     sides.provider.guard = terms.andOf(
@@ -302,29 +312,31 @@ void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransitio
   programs.components[user].transitions.push_back(std::move(step));
 }
 
-Error SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step,
-                                 const AccessSides &sides) {
-  constexpr uint64_t MaxCases = 256;
+Error SharedAccessRewriter::addEventPerValueCombination(uint32_t user, uint32_t provider, const ProgramTransition &step,
+                                                        const SplitStepActions &sides) {
+  constexpr uint64_t MaxValueCombinations = 256;
   LabelId action = step.action.label;
   std::string name = "'" + labels.plainText(action).str() + "'";
-  Joint &joint = joints.insert({action, {user}}).first->second;
+  SplitEvent &joint = splitEventOfLabel.insert({action, {user}}).first->second;
   std::vector<StepInput> fields = sides.provider.inputs;
   append_range(fields, sides.caller.inputs);
-  if (joint.user != user)
+  if (joint.accessingComponent != user)
     return problem("several components use shared variables in the action " + name);
-  if (countValues(fields) > MaxCases)
-    return problem("more than " + Twine(MaxCases) + " values pass to and from shared variables in the action " + name);
-  if (Error limit = payForCopies(step.action, countValues(fields)))
+  if (countValues(fields) > MaxValueCombinations)
+    return problem("more than " + Twine(MaxValueCombinations) +
+                   " values pass to and from shared variables in the action " + name);
+  if (Error limit = chargeWorkForCopies(step.action, countValues(fields)))
     return limit;
   forEachValue(fields, [&](ArrayRef<DataValue> values) {
     std::vector<Term> message;
     for (const DataValue &value : values)
       message.push_back(constantOf(terms, value));
-    ArrayRef<Term> arguments = ArrayRef(message).take_front(sides.caller.sent.size()),
+    ArrayRef<Term> arguments = ArrayRef(message).take_front(sides.caller.sentValues.size()),
                    results = ArrayRef(message).drop_front(arguments.size());
     LabelId rule = joint.rules.emplace_back(newRule(action));
-    addStep(user, provider, step, rule,
-            {asEvent(sides.caller, arguments, results, terms), asEvent(sides.provider, results, arguments, terms)});
+    addCallerAndProviderSteps(user, provider, step, rule,
+                              {specializeToEvent(sides.caller, arguments, results, terms),
+                               specializeToEvent(sides.provider, results, arguments, terms)});
   });
   // Add a separate transition for the component's own failure, which must not wait for the provider's guard.
   if (sides.caller.defined && sides.provider.guardAfter) {
@@ -338,35 +350,38 @@ Error SharedConnector::addEvents(uint32_t user, uint32_t provider, const Program
   return Error::success();
 }
 
-Error SharedConnector::connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used,
-                               AccessCutter &cutter) {
+Error SharedAccessRewriter::rewriteSharedStep(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used,
+                                              SharedStepSplitter &cutter) {
   ArrayRef<ProgramVariable> variables = programs.components[user].variables;
-  uint32_t provider = homes.lookup(variables[used.front()].name).provider;
+  uint32_t provider = providerVariableByName.lookup(variables[used.front()].name).provider;
   if (LabelId label = step.action.label; step.action.communicates() || (label != LabelTable::Tau && isChannel(label)))
     return problem("a step of '" + programs.components[user].name + "' uses both shared variables and '" +
                    labels.plainText(label) + "'");
-  if (any_of(used, [&](VariableId id) { return homes.lookup(variables[id].name).provider != provider; }))
+  if (any_of(used,
+             [&](VariableId id) { return providerVariableByName.lookup(variables[id].name).provider != provider; }))
     return problem("a step of '" + programs.components[user].name + "' uses shared variables that are kept apart");
-  if (Error limit = payForCopies(step.action, 1))
+  if (Error limit = chargeWorkForCopies(step.action, 1))
     return limit;
-  AccessSides sides = cutter.cut(step.action, signatures);
-  sides.provider.renumber(terms, [&](VariableId id) { return homes.lookup(variables[id].name).variable; });
+  SplitStepActions sides = cutter.splitAction(step.action, signatures);
+  sides.provider.renumber(terms,
+                          [&](VariableId id) { return providerVariableByName.lookup(variables[id].name).variable; });
   if (step.action.label != LabelTable::Tau)
-    return addEvents(user, provider, step, sides);
+    return addEventPerValueCombination(user, provider, step, sides);
   const SystemLeaf &leaf = system.leaves[user];
   LabelId rule = newRule(labels.intern(joinedPath(leaf.prefix, readPath(variables[used.front()].name))));
   programs.hidden.push_back(rule);
-  meanings[rule] = {actionPrefixOf(leaf) + "." + accessNameOf(step, programs.components[user]), step.shownText(),
-                    step.range};
-  addStep(user, provider, step, rule, std::move(sides));
+  ruleDescriptions[rule] = {actionPrefixOf(leaf) + "." + nameOfSharedAccess(step, programs.components[user]),
+                            step.shownText(), step.range};
+  addCallerAndProviderSteps(user, provider, step, rule, std::move(sides));
   return Error::success();
 }
 
-/// If another component's action was split into one rule per combination of values, makes the component `number` synchronize on all these rules wherever it has that action.
-void SharedConnector::followJoints(uint32_t number) {
+/// If another component's action was split into one rule per combination of values, makes the component `number`
+/// synchronize on all these rules wherever it has that action.
+void SharedAccessRewriter::synchronizeWithSplitEvents(uint32_t number) {
   Program &program = programs.components[number];
-  for (const auto &[action, joint] : joints) {
-    if (joint.user == number || !is_contained(program.events, action))
+  for (const auto &[action, joint] : splitEventOfLabel) {
+    if (joint.accessingComponent == number || !is_contained(program.events, action))
       continue;
     append_range(program.events, joint.rules);
     for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
@@ -377,35 +392,35 @@ void SharedConnector::followJoints(uint32_t number) {
   }
 }
 
-Error SharedConnector::run() {
+Error SharedAccessRewriter::run() {
   for (auto [number, program] : enumerate(programs.components)) {
-    taken.insert(program.events.begin(), program.events.end());
-    taken.insert(program.channels.begin(), program.channels.end());
+    usedLabels.insert(program.events.begin(), program.events.end());
+    usedLabels.insert(program.channels.begin(), program.channels.end());
     for (VariableId id = 0; program.isShared && id < program.variables.size(); ++id)
-      homes[program.variables[id].name] = {static_cast<uint32_t>(number), id};
+      providerVariableByName[program.variables[id].name] = {static_cast<uint32_t>(number), id};
   }
   for (auto [number, program] : enumerate(programs.components)) {
     if (program.isShared || none_of(program.variables, std::mem_fn(&ProgramVariable::isShared)))
       continue;
-    AccessCutter cutter(program.variables, terms);
+    SharedStepSplitter cutter(program.variables, terms);
     for (ProgramTransition &step : std::exchange(program.transitions, {})) {
       std::vector<VariableId> used = sharedVariablesOf(step.action, program.variables);
       if (used.empty())
         program.transitions.push_back(std::move(step));
-      else if (Error obstacle = connect(static_cast<uint32_t>(number), step, used, cutter))
+      else if (Error obstacle = rewriteSharedStep(static_cast<uint32_t>(number), step, used, cutter))
         return obstacle;
     }
     erase_if(program.variables, std::mem_fn(&ProgramVariable::isShared));
   }
   llvm::sort(programs.hidden);
-  for (const auto &[action, joint] : joints)
+  for (const auto &[action, joint] : splitEventOfLabel)
     for (LabelId rule : joint.rules)
       if (LabelId seen = programs.visible(action); seen != LabelTable::Tau)
         programs.seenAs[rule] = seen;
       else
         programs.hidden.insert(lower_bound(programs.hidden, rule), rule);
   for (auto [number, program] : enumerate(programs.components)) {
-    followJoints(static_cast<uint32_t>(number));
+    synchronizeWithSplitEvents(static_cast<uint32_t>(number));
     llvm::sort(program.events);
     llvm::sort(program.channels);
   }
@@ -413,20 +428,21 @@ Error SharedConnector::run() {
 }
 
 Error splitSharedAccesses(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
-                          const Budget &budget, RuleMeanings &meanings) {
+                          const Budget &budget, DescriptionsByRule &meanings) {
   if (none_of(programs.components, std::mem_fn(&Program::isShared)))
     return Error::success();
-  return SharedConnector(programs, system, isChannel, budget, meanings).run();
+  return SharedAccessRewriter(programs, system, isChannel, budget, meanings).run();
 }
 
 /// Turns a communication into a plain action that reads its inputs from fresh shared variables.
-static void receiveFromMemory(ProgramAction &action, std::vector<ProgramVariable> &variables, TermContext &terms) {
+static void readInputsFromSharedVariables(ProgramAction &action, std::vector<ProgramVariable> &variables,
+                                          TermContext &terms) {
   std::vector<Term> received;
   for (const StepInput &input : action.inputs) {
     received.push_back(terms.variable(static_cast<VariableId>(variables.size()), input.name->sort()));
-    variables.emplace_back(input.type()).isShared = true;
+    variables.emplace_back(input.asVariable()).isShared = true;
   }
-  action = asEvent(action, {}, received, terms);
+  action = specializeToEvent(action, {}, received, terms);
 }
 
 Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms) {
@@ -437,8 +453,8 @@ Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms
       continue;
     LabelId action = step.action.label;
     if (step.action.communicates())
-      receiveFromMemory(step.action, program.variables, terms);
-    step.action = AccessCutter(program.variables, terms).cut(step.action, signatures).caller;
+      readInputsFromSharedVariables(step.action, program.variables, terms);
+    step.action = SharedStepSplitter(program.variables, terms).splitAction(step.action, signatures).caller;
     step.action.label = labels.scoped(action, static_cast<uint32_t>(number) + 1);
     program.channels.push_back(step.action.label);
   }

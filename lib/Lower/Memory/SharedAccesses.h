@@ -20,14 +20,19 @@
 
 namespace tenon {
 
-/// Moves the shared variables out of the leaves' programs into *providers*, components that offer one operation for each step that used them. Call this after the parts are relabeled with their rules, and before gatherVariables(). The labels of the new operations are hidden, and `meanings` receives their user-visible names.
+/// Moves the shared variables out of the leaves' programs into *providers*, components that offer one operation for
+/// each step that used them. Call this after the parts are relabeled with their rules, and before gatherVariables().
+/// The labels of the new operations are hidden, and `meanings` receives their user-visible names.
 ///
-/// A step that already has a plain action cannot also be a call. So the provider synchronizes on that action, with one rule for each combination of the values exchanged. `isChannel` identifies the labels for which that is not possible.
+/// A step that already has a plain action cannot also be a call. So the provider synchronizes on that action, with one
+/// rule for each combination of the values exchanged. `isChannel` identifies the labels for which that is not possible.
 ///
-/// Fails if a step also communicates, two partners use shared variables, there are too many combinations, or the budget runs out. The result is only for building transition systems, and lacks the FailureCauses of actions. The time is linear in the programs and the combinations.
+/// Fails if a step also communicates, two partners use shared variables, there are too many combinations, or the budget
+/// runs out. The result is only for building transition systems, and lacks the FailureCauses of actions. The time is
+/// linear in the programs and the combinations.
 llvm::Error splitSharedAccesses(ProgramSystem &programs, const SystemModel &system,
                                 llvm::function_ref<bool(LabelId)> isChannel, const Budget &budget,
-                                RuleMeanings &meanings);
+                                DescriptionsByRule &meanings);
 
 } // namespace tenon
 

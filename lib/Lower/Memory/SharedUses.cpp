@@ -18,22 +18,22 @@ namespace {
 
 class SharedUseFinder {
 public:
-  bool finds(const ir::Stmt &whole) {
+  bool hasSharedAccess(const ir::Stmt &whole) {
     return contains(whole, [&](const ir::Stmt &s) {
-      return any_of(expressionsOf(s), [&](const ir::ExprRef &e) { return finds(*e); });
+      return any_of(expressionsOf(s), [&](const ir::ExprRef &e) { return hasSharedAccess(*e); });
     });
   }
 
-  bool finds(const ir::Expr &e) {
+  bool hasSharedAccess(const ir::Expr &e) {
     bool readsShared = e.effects.has(ir::Effects::ReadsShared);
-    if (e.op == ir::Op::Touch || (e.op == ir::Op::Variable && readsShared))
+    if (e.op == ir::Op::RecordAccess || (e.op == ir::Op::Variable && readsShared))
       return true;
     if (!(readsShared || e.mayFail) || !visited.insert(&e).second)
       return false;
     if ((e.op == ir::Op::And || e.op == ir::Op::Or) && e.operand(0).isConstantBool(e.op == ir::Op::Or))
       return false;
-    return (e.body && finds(*e.body)) ||
-           any_of(e.operands, [&](const ir::ExprRef &operand) { return finds(*operand); });
+    return (e.body && hasSharedAccess(*e.body)) ||
+           any_of(e.operands, [&](const ir::ExprRef &operand) { return hasSharedAccess(*operand); });
   }
 
 private:
@@ -54,7 +54,7 @@ ComponentModel withAccessSites(ComponentModel component, Lowering &lowering) {
   return component;
 }
 
-static bool namesSharedVariable(const ComponentModel &component) {
+static bool mentionsSharedInReachableCode(const ComponentModel &component) {
   ControlGraph graph = controlGraphOf(component);
   SharedUseFinder finder;
   SetVector<Point> reached;
@@ -65,7 +65,8 @@ static bool namesSharedVariable(const ComponentModel &component) {
   reach(graph.initial);
   for (size_t next = 0; next < reached.size();) {
     for (const ControlEdge &edge : graph.points[reached[next++]].edges) {
-      if ((edge.action && finder.finds(*edge.action)) || (edge.test && finder.finds(*edge.test->value())))
+      if ((edge.action && finder.hasSharedAccess(*edge.action)) ||
+          (edge.test && finder.hasSharedAccess(*edge.test->value())))
         return true;
       if (!edge.test || !edge.test->value()->isConstantBool(edge.isNegated))
         reach(edge.to);
@@ -79,8 +80,8 @@ static bool namesSharedVariable(const ComponentModel &component) {
 
 bool usesSharedVariables(const ComponentModel &component, Lowering &lowering) {
   // Check again with the accesses marked, because otherwise the passes drop a read whose value is unused.
-  return namesSharedVariable(component) ||
-         (component.ports && namesSharedVariable(withAccessSites(component, lowering)));
+  return mentionsSharedInReachableCode(component) ||
+         (component.ports && mentionsSharedInReachableCode(withAccessSites(component, lowering)));
 }
 
 } // namespace tenon

@@ -9,10 +9,12 @@ namespace tenon {
 
 class Lowering;
 
-/// Returns a copy of the component whose IR marks each access to shared data with an ir::Op::RecordAccess. ComponentModel::ports must be set.
+/// Returns a copy of the component whose IR marks each access to shared data with an ir::Op::RecordAccess.
+/// ComponentModel::ports must be set.
 ComponentModel withAccessSites(ComponentModel component, Lowering &lowering);
 
-/// Returns true if a component mentions a shared variable in code that is reachable after constant folding. The lowered program cannot tell, because simplifying by ranges may remove the variable from a step. Takes linear time.
+/// Returns true if a component mentions a shared variable in code that is reachable after constant folding. The lowered
+/// program cannot tell, because simplifying by ranges may remove the variable from a step. Takes linear time.
 bool usesSharedVariables(const ComponentModel &component, Lowering &lowering);
 
 } // namespace tenon

@@ -18,20 +18,22 @@ static bool hasSharedVariables(const Program &program) {
 }
 
 /// Maps the name of each used shared variable to whether it is written.
-using SharedNames = std::map<StringRef, bool>;
+using IsWrittenByVariableName = std::map<StringRef, bool>;
 
-static void addSharedNames(const ProgramAction &action, const Program &user, SharedNames &names) {
+static void collectSharedVariableUses(const ProgramAction &action, const Program &user,
+                                      IsWrittenByVariableName &names) {
   std::vector<VariableId> written = action.variablesWritten();
   for (VariableId id : sharedVariablesOf(action, user.variables))
     names[user.variables[id].name] |= is_contained(written, id);
 }
 
 /// The shared variables that the steps with one label use, grouped by component and kind of action.
-using UsersOfLabel = std::map<std::pair<const Program *, ActionKind>, SharedNames>;
+using SharedUsesByParticipant = std::map<std::pair<const Program *, ActionKind>, IsWrittenByVariableName>;
 
 /// Returns true if a step of this kind and one of its partners use the same variable, and at least one of them writes
 /// it.
-static bool isContested(const SharedNames &own, ActionKind kind, const Program &user, const UsersOfLabel &users) {
+static bool conflictsWithSyncPartner(const IsWrittenByVariableName &own, ActionKind kind, const Program &user,
+                                     const SharedUsesByParticipant &users) {
   for (const auto &[partner, theirs] : users) {
     if (partner.first == &user || (partner.second == kind && kind != ActionKind::Event))
       continue;
@@ -42,14 +44,14 @@ static bool isContested(const SharedNames &own, ActionKind kind, const Program &
   return false;
 }
 
-static void addSharedNames(const JointStep &step, const Program &user, SharedNames &names) {
-  for (VariableId id : step.named)
-    names[user.variables[id].name] |= is_contained(step.stored, id);
+static void collectSharedVariableUses(const JointStep &step, const Program &user, IsWrittenByVariableName &names) {
+  for (VariableId id : step.mentionedVariables)
+    names[user.variables[id].name] |= is_contained(step.storedVariables, id);
 }
 
 /// Returns true if a step temporarily takes a shared variable out of its range, and a partner's program has that
 /// variable.
-static bool returnsBesideUser(const JointStep &step, const Program &own, const ProgramSystem &system) {
+static bool mayExposeOutOfRangeValue(const JointStep &step, const Program &own, const ProgramSystem &system) {
   auto isUser = [&](const Program &other) {
     return any_of(other.variables, [&](const ProgramVariable &variable) {
       return variable.isShared &&
@@ -66,22 +68,24 @@ static bool returnsBesideUser(const JointStep &step, const Program &own, const P
   });
 }
 
-/// Reports an error and returns false if a step conflicts with a partner on shared variables, but cannot be split into the parts before and after its synchronization.
-static bool checkJointSteps(const ProgramSystem &system, DiagnosticEngine &diagnostics) {
-  std::map<LabelId, UsersOfLabel> users;
+/// Reports an error and returns false if a step conflicts with a partner on shared variables, but cannot be split into
+/// the parts before and after its synchronization.
+static bool checkConflictsAreSplittable(const ProgramSystem &system, DiagnosticEngine &diagnostics) {
+  std::map<LabelId, SharedUsesByParticipant> users;
   for (const Program &program : system.components)
     for (const JointStep &step : program.jointSteps)
-      addSharedNames(step, program, users[step.label][{&program, step.kind}]);
+      collectSharedVariableUses(step, program, users[step.label][{&program, step.kind}]);
   for (const Program &program : system.components)
     for (const JointStep &step : program.jointSteps) {
       if (step.obstacle == JointStep::Obstacle::None)
         continue;
-      SharedNames own;
-      addSharedNames(step, program, own);
-      if (!isContested(own, step.kind, program, users[step.label]) && !returnsBesideUser(step, program, system))
+      IsWrittenByVariableName own;
+      collectSharedVariableUses(step, program, own);
+      if (!conflictsWithSyncPartner(own, step.kind, program, users[step.label]) &&
+          !mayExposeOutOfRangeValue(step, program, system))
         continue;
       StringRef name = system.labels->plainText(step.label);
-      if (step.obstacle == JointStep::Obstacle::Range)
+      if (step.obstacle == JointStep::Obstacle::MayLeaveRange)
         diagnostics
             .error(step.range,
                    "under a `bound`, this step could show a partner in '" + name + "' a value outside of its range")
@@ -96,8 +100,8 @@ static bool checkJointSteps(const ProgramSystem &system, DiagnosticEngine &diagn
   return true;
 }
 
-bool dropUnneededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
-  if (!checkJointSteps(system, diagnostics))
+bool unsplitConflictFreeSteps(ProgramSystem &system, DiagnosticEngine &diagnostics) {
+  if (!checkConflictsAreSplittable(system, diagnostics))
     return false;
   auto sharing = make_filter_range(system.components, hasSharedVariables);
   DenseMap<LabelId, unsigned> counts;
@@ -106,27 +110,27 @@ bool dropUnneededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       ++counts[label];
   }
-  std::map<LabelId, UsersOfLabel> users;
+  std::map<LabelId, SharedUsesByParticipant> users;
   for (const Program &program : sharing)
     for (const ProgramTransition &step : program.transitions)
       if (counts.lookup(step.action.label) > 1)
-        addSharedNames(step.action, program, users[step.action.label][{&program, step.action.kind}]);
+        collectSharedVariableUses(step.action, program, users[step.action.label][{&program, step.action.kind}]);
   for (Program &program : sharing)
     for (ProgramTransition &step : program.transitions) {
       ProgramAction &action = step.action;
-      SharedNames own;
+      IsWrittenByVariableName own;
       if (!action.halves.empty() && !users[action.label].empty())
-        addSharedNames(action, program, own);
-      if (!isContested(own, action.kind, program, users[action.label]))
+        collectSharedVariableUses(action, program, own);
+      if (!conflictsWithSyncPartner(own, action.kind, program, users[action.label]))
         action.halves.clear();
     }
   return true;
 }
 
-void recordUsedMemories(ProgramTransition &step, const ProgramSystem &system) {
+void recordSharedVariableOwners(ProgramTransition &step, const ProgramSystem &system) {
   for (VariableId id : sharedVariablesOf(step.action, system.variables))
-    if (uint32_t memory = system.variables[id].component; !is_contained(step.memories, memory))
-      step.memories.insert(lower_bound(step.memories, memory), memory);
+    if (uint32_t memory = system.variables[id].component; !is_contained(step.sharedVariableOwners, memory))
+      step.sharedVariableOwners.insert(lower_bound(step.sharedVariableOwners, memory), memory);
 }
 
 void gatherVariables(ProgramSystem &system) {
@@ -163,7 +167,7 @@ void gatherVariables(ProgramSystem &system) {
       step.action.renumber(
           *system.terms, [&](VariableId id) { return ids[id]; }, renumbered);
       if (isUser)
-        recordUsedMemories(step, system);
+        recordSharedVariableOwners(step, system);
     }
   }
 }

@@ -20,7 +20,7 @@ void addAccesses(std::vector<SharedAccess> &list, ArrayRef<SharedAccess> more, T
   }
 }
 
-std::vector<SharedAccess> DataTerms::accessesOf(const ir::Expr &e) {
+std::vector<SharedAccess> ExprToTermTranslator::accessesOf(const ir::Expr &e) {
   if (accessCache.empty() || !e.mayFail || e.op == ir::Op::Tabulate)
     return {};
   if (auto known = accessCache.find(&e); known != accessCache.end())
@@ -44,18 +44,19 @@ std::vector<SharedAccess> DataTerms::accessesOf(const ir::Expr &e) {
   return accessCache[&e] = all;
 }
 
-/// Returns the shared accesses of a binder, which evaluates its instances in order until one fails or decides the result.
-std::vector<SharedAccess> DataTerms::accessesOfBinder(const ir::Expr &e) {
+/// Returns the shared accesses of a binder, which evaluates its instances in order until one fails or decides the
+/// result.
+std::vector<SharedAccess> ExprToTermTranslator::accessesOfBinder(const ir::Expr &e) {
   const ir::Expr &span = e.domain();
   DefinedTerm low = lower(span.low()), high = lower(span.high()), counts = lower(span.filter()),
-              body = lower(e.instance());
+              body = lower(e.binderBody());
   std::vector<SharedAccess> all = accessesOf(span.low()), inner;
   addAccesses(all, accessesOf(span.high()), low.defined, terms);
   if (e.op > ir::Op::Sum) // Only the filter of a Min or Max contains accesses that the user wrote.
     inner = accessesOf(span.filter());
   else
     counts.defined = terms.boolean(true);
-  addAccesses(inner, accessesOf(e.instance()), terms.andOf({counts.defined, counts.value}), terms);
+  addAccesses(inner, accessesOf(e.binderBody()), terms.andOf({counts.defined, counts.value}), terms);
   Term decides = e.op >= ir::Op::Sum      ? terms.boolean(false)
                  : e.op == ir::Op::Exists ? body.value
                                           : terms.notOf(body.value);

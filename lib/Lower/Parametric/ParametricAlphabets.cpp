@@ -11,16 +11,18 @@ using namespace llvm;
 
 namespace tenon {
 
-using PlacedLabels = std::map<LabelId, SMRange>;
+using SourceRangeByLabel = std::map<LabelId, SMRange>;
 
-static void checkMemberIndices(const PlacedLabels &all, const ParametricConstant &open, const LabelTable &labels) {
+static void checkMemberIndices(const SourceRangeByLabel &all, const ParametricConstant &open,
+                               const LabelTable &labels) {
   StringMap<DataType> ranges; // The range of the member index after each label prefix.
   for (const auto &[label, range] : all) {
     LabelPath path = labels.path(label);
     for (size_t i = 0; i < path.size(); ++i)
       if (std::optional<MemberIndex> member = open.memberIndexIn(path[i])) {
         if (member != open.memberIndexIn(path))
-          open.code.decline(range, "an action has several indices that depend on " + open.code.constant);
+          open.passContext.reportUnsupported(range, "an action has several indices that depend on " +
+                                                        open.passContext.sizeConstantName);
         ranges.try_emplace(dottedText(path.take_front(i)), member->range);
       }
   }
@@ -33,21 +35,22 @@ static void checkMemberIndices(const PlacedLabels &all, const ParametricConstant
         continue;
       if (member ? member->range != known->second
                  : path[i].isNumber() && path[i].number().value_or(INT64_MAX) >= known->second.low())
-        open.code.decline(range, "a label singles out some of the copies of '" + lastWordOf(path.take_front(i)) + "'");
+        open.passContext.reportUnsupported(range, "a label singles out some of the copies of '" +
+                                                      lastWordOf(path.take_front(i)) + "'");
     }
   }
 }
 
 void checkParametricAlphabets(const ParametricConstant &open, ArrayRef<Program> parts, const Model &model) {
-  if (open.code.hasPrivateActions)
+  if (open.passContext.hasPrivateActions)
     return checkMemberIndices(open.expandedLabels, open, *model.labels);
   LabelTable &labels = *model.labels;
-  PlacedLabels all = open.expandedLabels, ofProcesses = open.expandedLabels, carriers;
+  SourceRangeByLabel all = open.expandedLabels, ofProcesses = open.expandedLabels, carriers;
   for (size_t number = 0; number < parts.size(); ++number) {
     const SystemLeaf &leaf = open.system.leaves[number];
-    auto addNames = [&](LabelId own, PlacedLabels &names) {
-      traceLabelRenaming(own, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
-        for (LabelId label : way)
+    auto addNames = [&](LabelId own, SourceRangeByLabel &names) {
+      traceLabelRenaming(own, leaf, labels, [&](ArrayRef<LabelId> namesByLevel, size_t) {
+        for (LabelId label : namesByLevel)
           names.try_emplace(labels.plain(label), leaf.range);
       });
     };
@@ -67,7 +70,8 @@ void checkParametricAlphabets(const ParametricConstant &open, ArrayRef<Program> 
     for (LabelId name : labels.prefixes(label))
       if (carriers.contains(name) && !carriers.contains(label) &&
           (ofProcesses.contains(label) || lastWordOf(labels.path(label)).ltrim('_') != "clear"))
-        open.code.decline(range, "a label names a value or a part of '" + lastWordOf(labels.path(name)) + "'");
+        open.passContext.reportUnsupported(range, "a label names a value or a part of '" +
+                                                      lastWordOf(labels.path(name)) + "'");
 }
 
 } // namespace tenon

@@ -21,7 +21,8 @@ static Term constantRequiredBy(Term guard, Term variable) {
   return nullptr;
 }
 
-static void rewriteAsIncrements(Program &process, Term counter, const ScopedVariables &scopes, TermContext &terms) {
+static void rewriteAsIncrements(Program &process, Term counter, const VariablesInScopeByLocation &scopes,
+                                TermContext &terms) {
   VariableId id = counter->variable();
   for (ProgramTransition &transition : process.transitions) {
     if (transition.to == ErrorLocation)
@@ -37,7 +38,7 @@ static void rewriteAsIncrements(Program &process, Term counter, const ScopedVari
   }
 }
 
-void rewriteAsIncrements(Program &process, const ScopedVariables &scopes, TermContext &terms) {
+void rewriteAsIncrements(Program &process, const VariablesInScopeByLocation &scopes, TermContext &terms) {
   for (VariableId id = 0; id < process.variables.size(); ++id) {
     Term variable = terms.variable(id, Sort::integer());
     auto counts = [&](const ProgramAction::Store &store) {

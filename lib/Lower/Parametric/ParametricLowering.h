@@ -14,10 +14,12 @@
 
 namespace tenon {
 
-/// The names of two generated variables: a member's position in its family, and whether it holds the lock of an atomic step that runs as several steps.
-constexpr llvm::StringLiteral PositionName = "_position", HoldsStepName = "_holdsStep";
+/// The names of two generated variables: a member's position in its family, and whether it holds the lock of an atomic
+/// step that runs as several steps.
+constexpr llvm::StringLiteral PositionVariableName = "_position", HoldsStepLockVariableName = "_holdsStep";
 
-/// Returns a program for each leaf, in which N and the leaf's position in its family stay symbolic. Each process is replaced by a component in the SystemModel (ParametricParts.cpp).
+/// Returns a program for each leaf, in which N and the leaf's position in its family stay symbolic. Each process is
+/// replaced by a component in the SystemModel (ParametricParts.cpp).
 SystemParts lowerParametricParts(ParametricConstant &open, Lowering &lowering, const LanguageOptions &language);
 
 /// Lowers a process, turning its indices over parametric ranges into variables (ParametricProcesses.cpp).
@@ -25,15 +27,17 @@ Program lowerParametricProcess(const ProcessModel &process, const ParametricLeaf
                                const LanguageOptions &language, TermContext &terms);
 
 /// The variables of a process that are in scope at each location.
-using ScopedVariables = llvm::DenseMap<Location, std::vector<VariableId>>;
+using VariablesInScopeByLocation = llvm::DenseMap<Location, std::vector<VariableId>>;
 
 /// Rewrites the assignments of constants to a process's counters as increments and decrements (ParametricCounters.cpp).
-void rewriteAsIncrements(Program &process, const ScopedVariables &scopes, TermContext &terms);
+void rewriteAsIncrements(Program &process, const VariablesInScopeByLocation &scopes, TermContext &terms);
 
-/// Reports as unsupported any distinct labels that may be equal for some N, and labels that name message values (ParametricAlphabets.cpp).
+/// Reports as unsupported any distinct labels that may be equal for some N, and labels that name message values
+/// (ParametricAlphabets.cpp).
 void checkParametricAlphabets(const ParametricConstant &open, llvm::ArrayRef<Program> parts, const Model &model);
 
-/// Groups the system's components into families of N members. A process outside the families that synchronizes with a member gets access to that member's position (ParametricFamilies.cpp).
+/// Groups the system's components into families of N members. A process outside the families that synchronizes with a
+/// member gets access to that member's position (ParametricFamilies.cpp).
 void findFamilies(ParametricSystem &system, const ParametricConstant &open);
 
 /// Blocks other components during an atomic step that is split into pieces. Returns the condition that such a step is
@@ -45,10 +49,11 @@ inline void sortBySourceLocation(Program &program) {
                     [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }
 
-/// Returns a component's generated variable called PositionName or HoldsStepName, or null.
-inline Term addedVariableOf(const ProgramSystem &programs, uint32_t component, llvm::StringRef name) {
+/// Returns a component's generated variable called PositionVariableName or HoldsStepLockVariableName, or null.
+inline Term findGeneratedVariable(const ProgramSystem &programs, uint32_t component, llvm::StringRef name) {
   for (auto [id, variable] : llvm::enumerate(programs.variables))
-    if (variable.component == component && variable.isScratch && variable.written && variable.written->root == name)
+    if (variable.component == component && variable.isScratch && variable.sourcePath &&
+        variable.sourcePath->variableName == name)
       return programs.terms->variable(id, variable.sort);
   return nullptr;
 }

@@ -14,26 +14,26 @@ namespace {
 class ParametricPartLowering {
 public:
   ParametricPartLowering(ParametricConstant &open, Lowering &lowering, const LanguageOptions &language)
-      : open(open), lowering(lowering), language(language) {}
+      : parametricConstant(open), lowering(lowering), language(language) {}
 
   SystemParts run() {
-    for (auto [leaf, own] : zip(open.system.leaves, open.leaves)) {
-      parts.programs.push_back(leaf.component ? ofComponent(leaf, own) : ofProcess(leaf, own));
+    for (auto [leaf, own] : zip(parametricConstant.system.leaves, parametricConstant.leaves)) {
+      parts.programs.push_back(leaf.component ? lowerComponentLeaf(leaf, own) : lowerProcessLeaf(leaf, own));
       if (diagnostics.hasErrors())
         return {};
     }
-    for (auto [program, own] : zip(parts.programs, open.leaves))
-      initialize(own.initializer, program, program);
+    for (auto [program, own] : zip(parts.programs, parametricConstant.leaves))
+      applyInitializer(own.initializer, program, program);
     size_t memories = count_if(parts.programs, std::mem_fn(&Program::isShared));
-    initialize(open.sharedInitializer, MutableArrayRef(parts.programs).take_back(memories),
-               MutableArrayRef(parts.programs).drop_back(memories));
-    for (auto [program, own] : zip(parts.programs, open.leaves))
+    applyInitializer(parametricConstant.sharedInitializer, MutableArrayRef(parts.programs).take_back(memories),
+                     MutableArrayRef(parts.programs).drop_back(memories));
+    for (auto [program, own] : zip(parts.programs, parametricConstant.leaves))
       simplify(program, own);
     return std::move(parts);
   }
 
 private:
-  static VariableModel addedColumn(StringRef name, DataType type, const ir::ConstantRef &initial) {
+  static VariableModel makeGeneratedVariable(StringRef name, DataType type, const ir::ConstantRef &initial) {
     return ir::columnsOf({.name = name.str(),
                           .type = type,
                           .storage = ir::Storage::Own,
@@ -44,19 +44,19 @@ private:
   }
 
   static void replaceComponent(SystemLeaf &leaf, ComponentModel component) {
-    auto kept =
-        std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(std::move(component), leaf.store);
+    auto kept = std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(std::move(component),
+                                                                                         leaf.operationStorage);
     leaf.component = &kept->first;
-    leaf.store = kept;
+    leaf.operationStorage = kept;
   }
 
-  Program ofComponent(SystemLeaf &leaf, const ParametricLeaf &own) {
+  Program lowerComponentLeaf(SystemLeaf &leaf, const ParametricLeaf &own) {
     ComponentModel component = *leaf.component;
-    if (own.member)
-      component.variables.push_back(addedColumn(PositionName, DataType(), nullptr));
-    if (const ir::VariableRef &lock = open.code.splitStepLock;
+    if (own.representative)
+      component.variables.push_back(makeGeneratedVariable(PositionVariableName, DataType(), nullptr));
+    if (const ir::VariableRef &lock = parametricConstant.passContext.splitStepLock;
         lock && is_contained(map_range(component.shared, std::mem_fn(&VariableModel::name)), lock->name))
-      component.variables.push_back(addedColumn(HoldsStepName, lock->type, lock->initial));
+      component.variables.push_back(makeGeneratedVariable(HoldsStepLockVariableName, lock->type, lock->initial));
     replaceComponent(leaf, std::move(component));
     return programFor(*leaf.component, {});
   }
@@ -64,82 +64,94 @@ private:
   Program programFor(const ComponentModel &component, const ProgramOptions &options) {
     std::optional<Program> program = lowering.program(component, terms, options);
     if (!program)
-      open.code.decline(component.range, "the translation has reached a limit");
+      parametricConstant.passContext.reportUnsupported(component.range, "the translation has reached a limit");
     return std::move(program).value_or(Program());
   }
 
-  /// Returns true if this process, or one that it runs in sequence, may have a parameter that depends on N. The ordinary lowering rejects a symbolic constant, but would silently mistake such a parameter for a label.
+  /// Returns true if this process, or one that it runs in sequence, may have a parameter that depends on N. The
+  /// ordinary lowering rejects a symbolic constant, but would silently mistake such a parameter for a label.
   bool mayHaveSymbolicParameter(const ProcessModel &process, const ParametricLeaf &own) const {
-    auto isSymbolic = [&](const ParameterModel &one) { return open.unpacked(one.defaultValue).symbolic != nullptr; };
+    auto isSymbolic = [&](const ParameterModel &one) {
+      return parametricConstant.decodeFspValue(one.defaultValue).symbolic != nullptr;
+    };
     return any_of(own.arguments, [](const ParametricValue &value) { return value.symbolic != nullptr; }) ||
-           (runsOthers(process) && any_of(lowering.theModel().processes, [&](const ProcessModel &other) {
+           (usesSequentialComposition(process) && any_of(lowering.theModel().processes, [&](const ProcessModel &other) {
               return any_of(other.parameters, isSymbolic);
             }));
   }
 
-  static bool runsOthers(const BodyModel *body) {
-    return body && (!body->calls.empty() || runsOthers(body->otherwise) ||
-                    any_of(body->branches, [](const BodyModel::Branch &branch) { return runsOthers(branch.body); }) ||
-                    any_of(body->alternatives,
-                           [](const AlternativeModel *alternative) { return runsOthers(alternative->body); }));
+  static bool usesSequentialComposition(const BodyModel *body) {
+    return body && (!body->calls.empty() || usesSequentialComposition(body->otherwise) ||
+                    any_of(body->branches,
+                           [](const BodyModel::Branch &branch) { return usesSequentialComposition(branch.body); }) ||
+                    any_of(body->alternatives, [](const AlternativeModel *alternative) {
+                      return usesSequentialComposition(alternative->body);
+                    }));
   }
 
-  static bool runsOthers(const ProcessModel &process) {
-    return any_of(process.locals, [](const LocalModel &local) { return runsOthers(local.body); });
+  static bool usesSequentialComposition(const ProcessModel &process) {
+    return any_of(process.locals, [](const LocalModel &local) { return usesSequentialComposition(local.body); });
   }
 
-  Program ofProcess(SystemLeaf &leaf, const ParametricLeaf &own) {
+  Program lowerProcessLeaf(SystemLeaf &leaf, const ParametricLeaf &own) {
     const ProcessModel *process = lowering.theModel().findProcess(leaf.definition);
     Program program;
-    if (process && !runsOthers(*process)) {
+    if (process && !usesSequentialComposition(*process)) {
       program = lowerParametricProcess(*process, own, lowering, language, terms);
-    } else if (LtsRef lts = process && mayHaveSymbolicParameter(*process, own) ? nullptr : lowering.process(leaf).value_or(nullptr)) {
+    } else if (LtsRef lts = process && mayHaveSymbolicParameter(*process, own)
+                                ? nullptr
+                                : lowering.process(leaf).value_or(nullptr)) {
       program = programOf(*lts, leaf.name);
     } else {
-      open.code.decline(leaf.range, "'" + leaf.definition + "' runs other processes in sequence, and may depend on " +
-                                        open.code.constant);
+      parametricConstant.passContext.reportUnsupported(
+          leaf.range, "'" + leaf.definition + "' runs other processes in sequence, and may depend on " +
+                          parametricConstant.passContext.sizeConstantName);
     }
-    if (own.member) {
-      ProgramVariable &position = program.variables.emplace_back(variableOf(PositionName.str(), DataType()));
+    if (own.representative) {
+      ProgramVariable &position =
+          program.variables.emplace_back(programVariableOfType(PositionVariableName.str(), DataType()));
       position.isScratch = true;
-      position.written = std::make_shared<const ColumnPath>(ColumnPath{position.name});
+      position.sourcePath = std::make_shared<const ColumnPath>(ColumnPath{position.name});
     }
     ComponentModel component;
     component.name = component.declaredName = leaf.definition;
     component.checked = component.code = std::make_shared<const ir::Unit>();
     component.alphabet = program.events;
     for (const ProgramVariable &variable : program.variables)
-      component.variables.push_back(addedColumn(variable.name, DataType(), nullptr));
+      component.variables.push_back(makeGeneratedVariable(variable.name, DataType(), nullptr));
     replaceComponent(leaf, std::move(component));
     return program;
   }
 
   /// Returns an initial value, replaced by the least value where computing it fails. An out-of-range value would leave
   /// no initial state from which to report the failure.
-  Term keptInRange(const ProgramVariable &variable, Term value, Term defined) {
-    return variable.low && defined ? terms.ifThenElse(defined, value, constantOf(terms, leastValue(variable))) : value;
+  Term valueOrLeastOnFailure(const ProgramVariable &variable, Term value, Term defined) {
+    return variable.low && defined ? terms.ifThenElse(defined, value, constantOf(terms, valueNearestZero(variable)))
+                                   : value;
   }
 
-  /// Sets the initial values of the variables of `owners`. If computing one fails, each of the `reporters` gets a step to ERROR from its initial location. They differ from `owners` for shared variables, whose owner has no steps.
-  void initialize(const ComponentModel *initializer, MutableArrayRef<Program> owners,
-                  MutableArrayRef<Program> reporters) {
+  /// Sets the initial values of the variables of `owners`. If computing one fails, each of the `reporters` gets a step
+  /// to ERROR from its initial location. They differ from `owners` for shared variables, whose owner has no steps.
+  void applyInitializer(const ComponentModel *initializer, MutableArrayRef<Program> owners,
+                        MutableArrayRef<Program> reporters) {
     if (!initializer)
       return;
     Program code = programFor(*initializer, {.clean = false});
     if (code.transitions.size() != 1 || !code.transitions.front().action.variablesRead().empty())
-      return open.code.decline({}, "an initial value depends on " + open.code.constant + ", and is no formula");
+      return parametricConstant.passContext.reportUnsupported(
+          {}, "an initial value depends on " + parametricConstant.passContext.sizeConstantName + ", and is no formula");
     const ProgramAction &action = code.transitions.front().action;
     for (const ProgramAction::Store &store : action.stores)
       for (Program &owner : owners)
         for (ProgramVariable &variable : owner.variables)
           if (variable.isShared == owner.isShared && variable.name == code.variables[store.variable].name)
-            variable.initial = keptInRange(variable, store.value, action.defined);
+            variable.initial = valueOrLeastOnFailure(variable, store.value, action.defined);
     if (!action.defined)
       return;
     ProgramAction failure = ProgramAction::constraint(terms.boolean(false));
     failure.defined = action.defined;
-    failure.causes = action.causes;
-    SMRange range = action.causes.all.empty() ? SMRange() : action.causes.all.front().range;
+    failure.failureCauses = action.failureCauses;
+    SMRange range = action.failureCauses.causes.empty() ? SMRange() : action.failureCauses.causes.front().range;
     for (Program &reporter : reporters) {
       reporter.transitions.push_back({reporter.initial, failure, reporter.initial, range, {}});
       sortBySourceLocation(reporter);
@@ -147,10 +159,10 @@ private:
   }
 
   void simplify(Program &program, const ParametricLeaf &own) {
-    ParametricSimplifier simplified(terms, open.code, own.member);
+    ParametricSimplifier simplified(terms, parametricConstant.passContext, own.representative);
     Term symbol = termOfSymbol(ir::positionSymbol(), terms), position = symbol;
     for (auto [id, variable] : enumerate(program.variables))
-      if (variable.isScratch && variable.name == PositionName)
+      if (variable.isScratch && variable.name == PositionVariableName)
         position = terms.variable(id, variable.sort);
     for (ProgramTransition &transition : program.transitions)
       transition.action.rewrite([&](Term term) { return terms.instantiate(simplified(term), symbol, position); });
@@ -161,7 +173,7 @@ private:
     program = cleaned(std::move(program), variables, terms);
   }
 
-  ParametricConstant &open;
+  ParametricConstant &parametricConstant;
   Lowering &lowering;
   const LanguageOptions &language;
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();

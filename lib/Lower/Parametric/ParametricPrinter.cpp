@@ -17,17 +17,18 @@ public:
   ParametricPrinter(const ParametricSystem &system, raw_ostream &out) : system(system), out(out) {}
 
   void run() {
-    out << "from " << textOf(system.size) << " = " << system.leastSize << '\n';
+    out << "from " << textOf(system.size) << " = " << system.minimumSize << '\n';
     for (const ParametricSystem::Family &family : system.families) {
-      out << "family " << family.name << " has " << sizePlus(family.sizeOffset) << " members from "
-          << family.firstNumber << ':';
-      for (uint32_t component : family.components[0])
+      out << "family " << family.name << " has " << textOfSizePlusOffset(family.sizeOffset) << " members from "
+          << family.firstMemberIndex << ':';
+      for (uint32_t component : family.componentsByRepresentative[0])
         out << ' ' << programs.components[component].name;
       out << '\n';
     }
     for (uint32_t component = 0; component < programs.components.size(); ++component)
-      if (none_of(system.families,
-                  [&](const ParametricSystem::Family &one) { return is_contained(one.components[1], component); }))
+      if (none_of(system.families, [&](const ParametricSystem::Family &one) {
+            return is_contained(one.componentsByRepresentative[1], component);
+          }))
         printComponent(component);
     if (programs.initially)
       out << "initially " << textOf(programs.initially) << '\n';
@@ -42,7 +43,7 @@ private:
     });
   }
 
-  std::string sizePlus(int64_t sizeOffset) const {
+  std::string textOfSizePlusOffset(int64_t sizeOffset) const {
     return textOf(programs.terms->add(system.size, programs.terms->integer(sizeOffset)));
   }
 
@@ -68,12 +69,13 @@ private:
   void printVariable(VariableId id) {
     const ProgramVariable &variable = programs.variables[id];
     if (id == system.size->variable() ||
-        is_contained(map_range(system.selectors, std::mem_fn(&ParametricSystem::Selector::array)), id))
+        is_contained(map_range(system.memberVariableArrays, std::mem_fn(&ParametricSystem::MemberVariableArray::array)),
+                     id))
       return;
     out << (variable.isShared ? "shared " : "  ") << printType(variable) << ' ' << variable.name;
     auto array = find_if(system.arrays, [&](const ParametricSystem::Array &one) { return one.variable == id; });
     if (array != system.arrays.end())
-      out << '[' << sizePlus(array->sizeOffset) << ']';
+      out << '[' << textOfSizePlusOffset(array->sizeOffset) << ']';
     if (uint64_t width = array == system.arrays.end() ? variable.sort.length : array->width; width > 1)
       out << '[' << width << ']';
     printIfSet(" = ", variable.initial);
@@ -90,7 +92,7 @@ private:
     printIfSet(" when ", action.guard);
     if (action.label != LabelTable::Tau)
       out << ' ' << programs.labels->text(action.label) << (action.kind == ActionKind::Read ? "?" : "");
-    for (Term value : action.sent)
+    for (Term value : action.sentValues)
       printIfSet("!", value);
     printIfSet(" assert ", action.definedAfter);
     printIfSet(" when ", action.guardAfter);

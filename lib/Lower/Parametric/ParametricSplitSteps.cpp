@@ -13,32 +13,34 @@ static Term valueStoredIn(const ProgramAction &action, Term variable) {
   return found == action.stores.end() ? nullptr : found->value;
 }
 
-static bool interruptsCode(const ProgramTransition &transition, const ComponentModel &source) {
+static bool isCrashRestartOrOperation(const ProgramTransition &transition, const ComponentModel &source) {
   return transition.isRestart || (transition.action.kind == ActionKind::Read && transition.action.isOperation()) ||
          (source.crash && transition.range.Start == source.crash->range.Start);
 }
 
 /// Returns the locations at which a component is inside an atomic step that runs as several steps, and so holds `lock`.
-static DenseSet<Location> locationsWithinSteps(const Program &program, const ComponentModel &source, Term lock,
-                                               Term taken) {
+static DenseSet<Location> locationsHoldingStepLock(const Program &program, const ComponentModel &source, Term lock,
+                                                   Term taken) {
   DenseSet<Location> inside;
   for (bool grows = true; std::exchange(grows, false);)
     for (const ProgramTransition &transition : program.transitions) {
       Term stored = valueStoredIn(transition.action, lock);
-      bool holds = stored ? stored == taken : inside.contains(transition.from) && !interruptsCode(transition, source);
+      bool holds =
+          stored ? stored == taken : inside.contains(transition.from) && !isCrashRestartOrOperation(transition, source);
       if (holds && transition.to != ErrorLocation && transition.to != transition.from)
         grows |= inside.insert(transition.to).second;
     }
   return inside;
 }
 
-static void followLock(ParametricSystem &system, uint32_t number, Term lock, Term holds,
-                       const ParametricConstant &open) {
+static void trackStepLockOwnership(ParametricSystem &system, uint32_t number, Term lock, Term holds,
+                                   const ParametricConstant &open) {
   Program &program = system.programs.components[number];
   const ComponentModel &source = *open.system.leaves[number].component;
-  DenseSet<Location> inside = locationsWithinSteps(program, source, lock, system.programs.terms->boolean(true));
-  erase_if(program.transitions,
-           [&](const ProgramTransition &one) { return inside.contains(one.from) && interruptsCode(one, source); });
+  DenseSet<Location> inside = locationsHoldingStepLock(program, source, lock, system.programs.terms->boolean(true));
+  erase_if(program.transitions, [&](const ProgramTransition &one) {
+    return inside.contains(one.from) && isCrashRestartOrOperation(one, source);
+  });
   for (ProgramTransition &transition : program.transitions) {
     ProgramAction &action = transition.action;
     Term stored = valueStoredIn(action, lock);
@@ -49,8 +51,9 @@ static void followLock(ParametricSystem &system, uint32_t number, Term lock, Ter
     for (auto [other, partner] : enumerate(system.programs.components))
       if (other != number && system.extraGuards[other] &&
           (is_contained(partner.events, action.label) || is_contained(partner.channels, action.label)))
-        open.code.decline(transition.range,
-                          "this step has a partner, and loops over the threads in rounds that depend on each other");
+        open.passContext.reportUnsupported(
+            transition.range,
+            "this step has a partner, and loops over the threads in rounds that depend on each other");
   }
 }
 
@@ -58,7 +61,7 @@ Term guardSplitSteps(ParametricSystem &system, const ParametricConstant &open) {
   ProgramSystem &programs = system.programs;
   TermContext &terms = *programs.terms;
   auto found = find_if(programs.variables, [&](const ProgramVariable &variable) {
-    return open.code.splitStepLock && variable.name == open.code.splitStepLock->name;
+    return open.passContext.splitStepLock && variable.name == open.passContext.splitStepLock->name;
   });
   if (found == programs.variables.end())
     return terms.boolean(false);
@@ -67,9 +70,9 @@ Term guardSplitSteps(ParametricSystem &system, const ParametricConstant &open) {
   for (const SystemLeaf &leaf : open.system.leaves)
     system.extraGuards.push_back(leaf.component->shared.empty() ? nullptr : terms.notOf(lock));
   for (uint32_t number = 0; number < programs.components.size(); ++number)
-    if (Term holds = addedVariableOf(programs, number, HoldsStepName)) {
+    if (Term holds = findGeneratedVariable(programs, number, HoldsStepLockVariableName)) {
       system.extraGuards[number] = terms.implies(lock, holds);
-      followLock(system, number, lock, holds, open);
+      trackStepLockOwnership(system, number, lock, holds, open);
     }
   return lock;
 }

@@ -34,37 +34,39 @@ namespace tenon {
 
 namespace {
 
-/// Completes a ParametricSystem whose programs are set, by recording its arrays, initial condition and invariant violation.
-class ParametricVariables {
+/// Completes a ParametricSystem whose programs are set, by recording its arrays, initial condition and invariant
+/// violation.
+class ParametricSystemFinisher {
 public:
-  ParametricVariables(ParametricSystem &system, const ParametricConstant &parametric)
+  ParametricSystemFinisher(ParametricSystem &system, const ParametricConstant &parametric)
       : system(system), parametric(parametric) {}
 
   void run() {
     VariableId id = 0;
     for (const SystemLeaf &leaf : parametric.system.leaves)
       for (const VariableModel &column : leaf.component->variables)
-        describe(id++, column);
+        recordVariable(id++, column);
     system.size = terms.variable(id - parametric.system.leaves.back().component->variables.size(), Sort::integer());
-    if (Term all = withSize(simplified(terms.andOf(initially))); all != terms.boolean(true))
+    if (Term all = substituteSizeSymbol(simplifier(terms.andOf(initialConditions))); all != terms.boolean(true))
       programs.initially = all;
     Term isWithinStep = guardSplitSteps(system, parametric);
     if (parametric.invariant) {
-      addSelectors(*parametric.invariant);
-      system.violation = withSize(terms.andOf({terms.notOf(isWithinStep), terms.notOf(termOf(*parametric.invariant))}));
+      addMemberVariableArrays(*parametric.invariant);
+      system.violation =
+          substituteSizeSymbol(terms.andOf({terms.notOf(isWithinStep), terms.notOf(termOf(*parametric.invariant))}));
       system.violationRange = parametric.invariant->range;
     }
     for (ProgramVariable &variable : programs.variables)
-      variable.initial = withSize(variable.initial);
+      variable.initial = substituteSizeSymbol(variable.initial);
     for (Program &program : programs.components)
       for (ProgramTransition &transition : program.transitions)
-        transition.action.rewrite([&](Term term) { return withSize(term); });
+        transition.action.rewrite([&](Term term) { return substituteSizeSymbol(term); });
   }
 
 private:
-  Term withSize(Term term) { return term ? terms.instantiate(term, sizeSymbol, system.size) : nullptr; }
+  Term substituteSizeSymbol(Term term) { return term ? terms.instantiate(term, sizeSymbol, system.size) : nullptr; }
 
-  void describe(VariableId id, const VariableModel &column) {
+  void recordVariable(VariableId id, const VariableModel &column) {
     ProgramVariable &variable = programs.variables[id];
     Term length = terms.integer(column.type.size());
     if (ir::isParametricContainer(column.type)) {
@@ -73,30 +75,32 @@ private:
       length =
           terms.multiply(terms.integer(width), terms.add(sizeSymbol, terms.integer(ir::sizeOffsetOf(column.type))));
     }
-    if (Term position = variable.initial ? addedVariableOf(programs, variable.component, PositionName) : nullptr)
+    if (Term position =
+            variable.initial ? findGeneratedVariable(programs, variable.component, PositionVariableName) : nullptr)
       variable.initial = terms.instantiate(variable.initial, termOfSymbol(ir::positionSymbol(), terms), position);
-    // Do not constrain a local's initial value to its range. A local is usually assigned before it is read, and extra initial values only overapproximate.
-    if (variable.initial || column.isLocal || !column.item.parametricOffset())
+    // Do not constrain a local's initial value to its range. A local is usually assigned before it is read, and extra
+    // initial values only overapproximate.
+    if (variable.initial || column.isLocal || !column.sourceType.parametricOffset())
       return;
-    DataTerms ranges(terms, {}, {});
+    ExprToTermTranslator ranges(terms, {}, {});
     Term whole = terms.variable(id, variable.sort), at = terms.index(0, std::nullopt, std::nullopt);
-    Term isOutside =
-        terms.notOf(ranges.isWithinParametric(column.type.isArray() ? terms.select(whole, at) : whole, column.item));
+    Term isOutside = terms.notOf(
+        ranges.inParametricRangeCondition(column.type.isArray() ? terms.select(whole, at) : whole, column.sourceType));
     if (column.type.isArray())
       isOutside = terms.bind(TermOp::Exists, at, terms.integer(0), terms.add(length, terms.integer(-1)),
                              terms.boolean(true), isOutside);
-    initially.push_back(terms.notOf(isOutside));
+    initialConditions.push_back(terms.notOf(isOutside));
   }
 
-  void addSelectors(const ir::Expr &condition) {
+  void addMemberVariableArrays(const ir::Expr &condition) {
     auto count = static_cast<VariableId>(programs.variables.size());
     auto note = [&](const ir::Expr &e) {
       if (e.op != ir::Op::Variable || e.variable->storage != ir::Storage::Observed)
         return;
-      VariableId id = idsInRows(*e.variable);
-      if (id < count || !selectors.try_emplace(id, programs.variables.size()).second)
+      VariableId id = idOfIrVariable(*e.variable);
+      if (id < count || !arrayOfMemberVariable.try_emplace(id, programs.variables.size()).second)
         return;
-      system.selectors.push_back({selectors[id], id - count});
+      system.memberVariableArrays.push_back({arrayOfMemberVariable[id], id - count});
       ProgramVariable all = programs.variables[id - count];
       all.name = "each " + all.name;
       all.sort = sortOf(e.type);
@@ -110,15 +114,16 @@ private:
 
   /// Returns a term that holds where the condition is defined and true.
   Term termOf(const ir::Expr &condition) {
-    DataTerms expressions(terms, programs.variables, [&](const ir::Variable &variable) {
-      VariableId id = idsInRows(variable);
-      return selectors.contains(id) ? selectors.lookup(id) : id;
+    ExprToTermTranslator expressions(terms, programs.variables, [&](const ir::Variable &variable) {
+      VariableId id = idOfIrVariable(variable);
+      return arrayOfMemberVariable.contains(id) ? arrayOfMemberVariable.lookup(id) : id;
     });
     DefinedTerm lowered = expressions.lower(condition);
-    if (expressions.problem)
-      parametric.code.decline(expressions.problem->range,
-                              "a condition loops over the threads in rounds that depend on each other");
-    return simplified(terms.andOf({lowered.defined, lowered.value}));
+    if (expressions.unboundedLoopError)
+      parametric.passContext.reportUnsupported(
+          expressions.unboundedLoopError->range,
+          "a condition loops over the threads in rounds that depend on each other");
+    return simplifier(terms.andOf({lowered.defined, lowered.value}));
   }
 
   ParametricSystem &system;
@@ -126,10 +131,11 @@ private:
   ProgramSystem &programs = system.programs;
   TermContext &terms = *programs.terms;
   Term sizeSymbol = termOfSymbol(ir::sizeSymbol(), terms);
-  ParametricSimplifier simplified{terms, parametric.code, std::nullopt};
-  VariableIds idsInRows = variablesOfLeaves(parametric.system);
-  DenseMap<VariableId, VariableId> selectors; ///< Maps the ID under which the invariant reads a variable of an arbitrary member to its MemberVariableArray.
-  std::vector<Term> initially;
+  ParametricSimplifier simplifier{terms, parametric.passContext, std::nullopt};
+  VariableIdMapper idOfIrVariable = systemVariableIdMapper(parametric.system);
+  DenseMap<VariableId, VariableId> arrayOfMemberVariable; ///< Maps the ID under which the invariant reads a variable of
+                                                          ///< an arbitrary member to its MemberVariableArray.
+  std::vector<Term> initialConditions;
 };
 
 } // namespace
@@ -137,8 +143,8 @@ private:
 static std::string whyNotParametric(const Model &model, StringRef system, StringRef property) {
   // Feature::Initially is unsupported, since an `initially` applies only at the sizes where the system uses its
   // variables.
-  constexpr FeatureSet Handled{Feature::Invariant, Feature::Acceptance, Feature::Fairness, Feature::StepArguments,
-                               Feature::StepValues};
+  constexpr FeatureSet SupportedFeatures{Feature::Invariant, Feature::Acceptance, Feature::Fairness,
+                                         Feature::StepArguments, Feature::StepValues};
   if (!model.analyzeAgain)
     return "the model has no source";
   if (!model.findDefinition(system) && system != defaultSystemName(model))
@@ -147,7 +153,7 @@ static std::string whyNotParametric(const Model &model, StringRef system, String
   if (!property.empty() && !isInvariant(property, model) &&
       !(process && process->modifiers.property && !isTarget(property)))
     return "'" + property.str() + "' is neither an invariant nor a `property` over actions";
-  return whyDeclined(featuresOf(system, property, model), Handled);
+  return whyDeclined(featuresOf(system, property, model), SupportedFeatures);
 }
 
 /// Gives the representatives the user-visible names `w[i]` and `w[j]`.
@@ -157,15 +163,15 @@ static void nameRepresentatives(ParametricConstant &parametric) {
     for (PathPart part : leaf.prefix)
       if (std::optional<MemberIndex> member = parametric.memberIndexIn(part))
         if (size_t at = leaf.name.find("." + part.text().str()); at != std::string::npos)
-          leaf.name.replace(at, part.text().size() + 1, member->side == 0 ? "[i]" : "[j]");
+          leaf.name.replace(at, part.text().size() + 1, member->representativeNumber == 0 ? "[i]" : "[j]");
   }
 }
 
-static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, DiagnosticEngine &diagnostics,
-                                                     const Budget &budget, const LanguageOptions &language) {
+static std::optional<ParametricSystem> lowerReanalyzedModel(const Model &model, DiagnosticEngine &diagnostics,
+                                                            const Budget &budget, const LanguageOptions &language) {
   ParametricConstant &parametric = *model.parametric;
   if (std::string why = whyPeeksUndefined(parametric.system, model); !why.empty())
-    parametric.code.decline({}, why);
+    parametric.passContext.reportUnsupported({}, why);
   nameRepresentatives(parametric);
   Lowering lowering(model, diagnostics, budget, language);
   SystemParts parts = lowerParametricParts(parametric, lowering, language);
@@ -175,45 +181,47 @@ static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, Diagnos
   Lowered<ProgramSystem> programs = joinParts(parametric.system, std::move(parts), lowering, {.keepsChoices = true});
   if (!programs)
     return std::nullopt;
-  ParametricSystem system{.programs = std::move(*programs), .leastSize = parametric.code.leastSize};
+  ParametricSystem system{.programs = std::move(*programs), .minimumSize = parametric.passContext.minSize};
   findFamilies(system, parametric);
   // Ignore 32-bit overflow only if N counts threads or copies, since it then stays far below that limit.
-  if (system.families.empty() && parametric.code.overflowProneRange.isValid())
-    parametric.code.decline(parametric.code.overflowProneRange, "FSP computes this with 32 bits, which a large " +
-                                                                    parametric.code.constant + " may exceed");
-  ParametricVariables(system, parametric).run();
+  if (system.families.empty() && parametric.passContext.overflowProneRange.isValid())
+    parametric.passContext.reportUnsupported(parametric.passContext.overflowProneRange,
+                                             "FSP computes this with 32 bits, which a large " +
+                                                 parametric.passContext.sizeConstantName + " may exceed");
+  ParametricSystemFinisher(system, parametric).run();
   return diagnostics.hasErrors() ? std::nullopt : std::optional(std::move(system));
 }
 
-/// Converts the first error to an obstacle. `clauses` holds the messages of the constructs that were reported as unsupported. The model has no errors for a concrete N, so any other error is also due to the symbolic N.
-static SizeObstacle firstObstacleIn(const DiagnosticEngine &diagnostics, const StringSet<> &clauses,
-                                    StringRef constant) {
+/// Converts the first error to an obstacle. `clauses` holds the messages of the constructs that were reported as
+/// unsupported. The model has no errors for a concrete N, so any other error is also due to the symbolic N.
+static ParametricObstacle firstObstacleIn(const DiagnosticEngine &diagnostics, const StringSet<> &clauses,
+                                          StringRef constant) {
   for (const Diagnostic &error : diagnostics.all()) {
     if (error.severity != Severity::Error)
       continue;
     if (clauses.contains(error.message))
       return {error.range, error.message};
-    constexpr size_t ShortText = 40;
+    constexpr size_t MaxQuotedLength = 40;
     std::string text = sourceText(error.range);
-    return {error.range, (text.empty() || text.size() > ShortText ? "this" : "`" + text + "`") +
+    return {error.range, (text.empty() || text.size() > MaxQuotedLength ? "this" : "`" + text + "`") +
                              " can only be translated for a fixed " + constant.str()};
   }
   return {{}, "the translation has reached a limit"};
 }
 
-std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &model, const SourceMgr &sources,
-                                                                   StringRef constant, StringRef system,
-                                                                   StringRef property, const Budget &budget) {
+std::variant<ParametricSystem, ParametricObstacle> lowerParametricSystem(const Model &model, const SourceMgr &sources,
+                                                                         StringRef constant, StringRef system,
+                                                                         StringRef property, const Budget &budget) {
   if (std::string why = whyNotParametric(model, system, property); !why.empty())
-    return SizeObstacle{{}, why};
+    return ParametricObstacle{{}, why};
   DiagnosticEngine diagnostics(sources);
   StringSet<> clauses;
   auto parametric = std::make_shared<ParametricConstant>();
-  parametric->original = &model;
+  parametric->concreteModel = &model;
   parametric->systemName = system;
   parametric->propertyName = property;
-  parametric->code.constant = constant;
-  parametric->code.decline = [&](SMRange range, const Twine &clause) {
+  parametric->passContext.sizeConstantName = constant;
+  parametric->passContext.reportUnsupported = [&](SMRange range, const Twine &clause) {
     clauses.insert(clause.str());
     diagnostics.error(range, clause);
   };
@@ -223,11 +231,12 @@ std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &
     language = options.language;
   };
   std::shared_ptr<const Model> again = model.analyzeAgain(change, diagnostics);
-  std::optional<ParametricSystem> result = again ? lowerAnalyzed(*again, diagnostics, budget, language) : std::nullopt;
-  parametric->code.decline = nullptr;
+  std::optional<ParametricSystem> result =
+      again ? lowerReanalyzedModel(*again, diagnostics, budget, language) : std::nullopt;
+  parametric->passContext.reportUnsupported = nullptr;
   if (!result)
     return firstObstacleIn(diagnostics, clauses, constant);
-  result->store = again;
+  result->keptAliveModel = again;
   return std::move(*result);
 }
 

@@ -12,12 +12,12 @@ ParametricSimplifier::ParametricSimplifier(TermContext &terms, const ir::Paramet
                                            std::optional<MemberIndex> member)
     : terms(terms) {
   Term size = termOfSymbol(ir::sizeSymbol(), terms);
-  limits.push_back({size, terms.integer(open.leastSize), nullptr});
+  indexBounds.push_back({size, terms.integer(open.minSize), nullptr});
   for (unsigned side : {0, 1})
-    limits.push_back({termOfSymbol(ir::partnerSymbol(side), terms), terms.integer(0), nullptr});
+    indexBounds.push_back({termOfSymbol(ir::partnerPositionSymbol(side), terms), terms.integer(0), nullptr});
   if (member)
-    limits.push_back({termOfSymbol(ir::positionSymbol(), terms), terms.integer(0),
-                      terms.add(size, terms.integer(ir::sizeOffsetOf(member->range) - 1))});
+    indexBounds.push_back({termOfSymbol(ir::positionSymbol(), terms), terms.integer(0),
+                           terms.add(size, terms.integer(ir::sizeOffsetOf(member->range) - 1))});
 }
 
 /// A linear sum, as a map from each term to its coefficient. The constant part has the key null.
@@ -38,11 +38,11 @@ static void addParametricSummands(Term term, const DynamicAPInt &factor, Paramet
 }
 
 /// Returns true if `a + gap <= b` certainly holds. Replaces each index by its worst-case bound, innermost first.
-bool ParametricSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
+bool ParametricSimplifier::isProvablyAtMost(Term a, Term b, int64_t gap) const {
   ParametricSummands excess;
   addParametricSummands(a, DynamicAPInt(1), excess);
   addParametricSummands(b, DynamicAPInt(-1), excess);
-  for (const Limits &one : reverse(limits)) {
+  for (const IndexBounds &one : reverse(indexBounds)) {
     DynamicAPInt factor = std::exchange(excess[one.index], DynamicAPInt(0));
     if (factor > 0 && !one.high)
       return false;
@@ -56,7 +56,8 @@ bool ParametricSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
 /// Forgets all bounds that involve an index, because a binder or a loop shadows it.
 void ParametricSimplifier::forgetBoundsOf(Term index) {
   auto mentions = [&](Term term) { return term && term->mentionsIndex(index); };
-  erase_if(limits, [&](const Limits &one) { return one.index == index || mentions(one.low) || mentions(one.high); });
+  erase_if(indexBounds,
+           [&](const IndexBounds &one) { return one.index == index || mentions(one.low) || mentions(one.high); });
 }
 
 Term ParametricSimplifier::simplifyBinder(Term binder) {
@@ -65,17 +66,17 @@ Term ParametricSimplifier::simplifyBinder(Term binder) {
   for (size_t i = 1; i < operands.size(); ++i)
     if (!bindsIndex(binder, i, index))
       operands[i] = (*this)(operands[i]);
-  SaveAndRestore outer(limits);
-  DenseMap<Term, Term> outside = std::exchange(done, DenseMap<Term, Term>());
+  SaveAndRestore outer(indexBounds);
+  DenseMap<Term, Term> outside = std::exchange(simplifiedTermCache, DenseMap<Term, Term>());
   forgetBoundsOf(index);
   if (binder->op() == TermOp::Tabulate)
-    limits.push_back({index, terms.integer(0), nullptr});
+    indexBounds.push_back({index, terms.integer(0), nullptr});
   else if (!operands[1]->mentionsIndex(index) && !operands[2]->mentionsIndex(index))
-    limits.push_back({index, operands[1], operands[2]});
+    indexBounds.push_back({index, operands[1], operands[2]});
   for (size_t i = 1; i < operands.size(); ++i)
     if (bindsIndex(binder, i, index))
       operands[i] = (*this)(operands[i]);
-  done = std::move(outside);
+  simplifiedTermCache = std::move(outside);
   return terms.make(binder->op(), operands, binder->sort());
 }
 
@@ -83,18 +84,18 @@ Term ParametricSimplifier::simplifyLoopResult(Term result) {
   LoopParts loop(result->operand(0));
   for (CarriedValue &value : loop.values)
     value.first = (*this)(value.first);
-  SaveAndRestore outer(limits);
-  DenseMap<Term, Term> outside = std::exchange(done, DenseMap<Term, Term>());
+  SaveAndRestore outer(indexBounds);
+  DenseMap<Term, Term> outside = std::exchange(simplifiedTermCache, DenseMap<Term, Term>());
   for (const CarriedValue &value : loop.values)
     forgetBoundsOf(value.index);
   for (CarriedValue &value : loop.values)
     value.next = (*this)(value.next);
   Term test = (*this)(loop.test);
-  done = std::move(outside);
+  simplifiedTermCache = std::move(outside);
   return terms.loop(loop.rounds, test, loop.values)[positionOfResult(result)];
 }
 
-Term ParametricSimplifier::compute(Term term) {
+Term ParametricSimplifier::simplifyUncached(Term term) {
   if (term->op() == TermOp::Result)
     return simplifyLoopResult(term);
   if (isBinder(term->op()))
@@ -103,11 +104,12 @@ Term ParametricSimplifier::compute(Term term) {
   for (Term operand : term->operands())
     operands.push_back((*this)(operand));
   Term a = operands.front(), b = operands.back();
-  if (a->sort() == Sort::integer() && term->op() == TermOp::Equal && (isAtMost(a, b, 1) || isAtMost(b, a, 1)))
+  if (a->sort() == Sort::integer() && term->op() == TermOp::Equal &&
+      (isProvablyAtMost(a, b, 1) || isProvablyAtMost(b, a, 1)))
     return terms.boolean(false);
   if (a->sort() == Sort::integer() && (term->op() == TermOp::Less || term->op() == TermOp::LessEqual)) {
     int64_t gap = term->op() == TermOp::Less ? 1 : 0;
-    if (bool holds = isAtMost(a, b, gap); holds || isAtMost(b, a, 1 - gap))
+    if (bool holds = isProvablyAtMost(a, b, gap); holds || isProvablyAtMost(b, a, 1 - gap))
       return terms.boolean(holds);
   }
   return terms.make(term->op(), operands, term->sort());
@@ -116,10 +118,10 @@ Term ParametricSimplifier::compute(Term term) {
 Term ParametricSimplifier::operator()(Term term) {
   if (!term || term->operands().empty())
     return term;
-  if (Term known = done.lookup(term))
+  if (Term known = simplifiedTermCache.lookup(term))
     return known;
-  Term result = compute(term);
-  return done[term] = result;
+  Term result = simplifyUncached(term);
+  return simplifiedTermCache[term] = result;
 }
 
 } // namespace tenon

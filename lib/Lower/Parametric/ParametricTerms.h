@@ -11,7 +11,7 @@ namespace tenon {
 
 /// Returns the free Index term that represents a symbol.
 inline Term termOfSymbol(const ir::VariableRef &symbol, TermContext &terms) {
-  return terms.index(symbol->number, std::nullopt, std::nullopt);
+  return terms.index(symbol->firstColumnId, std::nullopt, std::nullopt);
 }
 
 /// Folds the comparisons that follow from the minimum of N and from the bounds of positions and binders. That removes
@@ -24,19 +24,19 @@ public:
   Term operator()(Term term);
 
 private:
-  struct Limits {
+  struct IndexBounds {
     Term index, low, high; ///< An index and its bounds, which mention only earlier indices. `high` may be null.
   };
 
-  Term compute(Term term);
+  Term simplifyUncached(Term term);
   Term simplifyBinder(Term binder);
   Term simplifyLoopResult(Term result);
   void forgetBoundsOf(Term index);
-  bool isAtMost(Term a, Term b, int64_t gap) const;
+  bool isProvablyAtMost(Term a, Term b, int64_t gap) const;
 
   TermContext &terms;
-  std::vector<Limits> limits;
-  llvm::DenseMap<Term, Term> done;
+  std::vector<IndexBounds> indexBounds;
+  llvm::DenseMap<Term, Term> simplifiedTermCache;
 };
 
 } // namespace tenon

@@ -12,20 +12,20 @@ namespace tenon {
 
 /// In a process that has both `c` and `c[1]`, the plain name stands only for the other values. In a formula it is true
 /// of all of them, so the values that are named are written out beside it.
-static std::optional<Lts> processOf(const Model &model, const AssertionModel &constraint, const ChannelValues &values,
-                                    const Budget &budget) {
+static std::optional<Lts> processOf(const Model &model, const AssertionModel &constraint,
+                                    const MessagesByChannel &values, const Budget &budget) {
   if (values.empty())
     return constraintProcess(model, *constraint.formula, constraint.extension, constraint.name.text.str(), budget);
   auto addValues = [&](std::vector<LabelId> &labels) { labels = withValues(labels, values); };
   Model expanded(model.labels);
   for (const Fluent &fluent : model.fluents)
-    expanded.fluents.push_back(withLabels(fluent, *model.labels, addValues));
-  return constraintProcess(expanded, *withLabels(constraint.formula.get(), addValues), constraint.extension,
+    expanded.fluents.push_back(withLabelsReplaced(fluent, *model.labels, addValues));
+  return constraintProcess(expanded, *withLabelsReplaced(constraint.formula.get(), addValues), constraint.extension,
                            constraint.name.text.str(), budget);
 }
 
 Lowered<LtsRef> Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> arguments,
-                                const ChannelValues &values) {
+                                     const MessagesByChannel &values) {
   std::string name = instanceName(constraint.name.text, arguments, *model.labels);
   // An assertion comes here from the `safety` of a spec.
   bool isProperty = constraint.property || !constraint.constraint;

@@ -29,24 +29,25 @@ public:
 private:
   using Op = TemporalFormula::Op;
 
-  static TemporalFormulaRef apply(Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
+  static TemporalFormulaRef makeFormula(Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
     return std::make_shared<TemporalFormula>(TemporalFormula{op, {}, 0, std::move(lhs), std::move(rhs)});
   }
   /// Applies a binary operator. If one operand is null, returns the other.
-  static TemporalFormulaRef combine(Op op, const TemporalFormulaRef &lhs, const TemporalFormulaRef &rhs) {
-    return !lhs ? rhs : !rhs ? lhs : apply(op, lhs, rhs);
+  static TemporalFormulaRef combineUnlessNull(Op op, const TemporalFormulaRef &lhs, const TemporalFormulaRef &rhs) {
+    return !lhs ? rhs : !rhs ? lhs : makeFormula(op, lhs, rhs);
   }
-  static bool holds(const TemporalFormula &formula, function_ref<bool(uint32_t)> fluent);
-  static StateCondition condition(StringRef name, const TemporalFormulaRef &formula) {
-    return {name.str(), [formula](function_ref<bool(uint32_t)> fluent) { return holds(*formula, fluent); }};
+  static bool evaluateStateFormula(const TemporalFormula &formula, function_ref<bool(uint32_t)> fluent);
+  static StateCondition makeStateCondition(StringRef name, const TemporalFormulaRef &formula) {
+    return {name.str(),
+            [formula](function_ref<bool(uint32_t)> fluent) { return evaluateStateFormula(*formula, fluent); }};
   }
 
   Lowered<void> addSafety(const Name &name);
-  void addRecurrence();
-  TemporalFormulaRef track(PlantFluent fluent);
-  TemporalFormulaRef translate(const TemporalFormula &formula, SMRange use);
+  void addLivenessAndAssumptions();
+  TemporalFormulaRef internFluent(PlantFluent fluent);
+  TemporalFormulaRef translateToPlantFluents(const TemporalFormula &formula, SMRange use);
   TemporalFormulaRef formulaOf(const Name &name);
-  void warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence);
+  void warnAboutActionsNotInPlant(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence);
 
   Lowering &lowering;
   const Model &model;
@@ -54,36 +55,37 @@ private:
   ControlTask &task;
   const SpecModel &spec;
   ControlProblem &problem;
-  DenseSet<LabelId> known; ///< The plant's actions, plus the missing actions that already got a warning.
-  std::map<std::tuple<std::vector<LabelId>, std::vector<LabelId>, bool, bool>, uint32_t> tracked;
+  DenseSet<LabelId>
+      plantOrReportedActions; ///< The plant's actions, plus the missing actions that already got a warning.
+  std::map<std::tuple<std::vector<LabelId>, std::vector<LabelId>, bool, bool>, uint32_t> indexOfFluent;
   bool hasErrors = false;
 };
 
 } // namespace
 
-bool SpecLowering::holds(const TemporalFormula &formula, function_ref<bool(uint32_t)> fluent) {
+bool SpecLowering::evaluateStateFormula(const TemporalFormula &formula, function_ref<bool(uint32_t)> fluent) {
   switch (formula.op) {
   case Op::Fluent:
     return fluent(formula.fluent);
   case Op::Not:
-    return !holds(*formula.lhs, fluent);
+    return !evaluateStateFormula(*formula.lhs, fluent);
   case Op::And:
-    return holds(*formula.lhs, fluent) && holds(*formula.rhs, fluent);
+    return evaluateStateFormula(*formula.lhs, fluent) && evaluateStateFormula(*formula.rhs, fluent);
   case Op::Or:
-    return holds(*formula.lhs, fluent) || holds(*formula.rhs, fluent);
+    return evaluateStateFormula(*formula.lhs, fluent) || evaluateStateFormula(*formula.rhs, fluent);
   case Op::Implies:
-    return !holds(*formula.lhs, fluent) || holds(*formula.rhs, fluent);
+    return !evaluateStateFormula(*formula.lhs, fluent) || evaluateStateFormula(*formula.rhs, fluent);
   case Op::Iff:
-    return holds(*formula.lhs, fluent) == holds(*formula.rhs, fluent);
+    return evaluateStateFormula(*formula.lhs, fluent) == evaluateStateFormula(*formula.rhs, fluent);
   default:
     return formula.op == Op::True;
   }
 }
 
-void SpecLowering::warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence) {
+void SpecLowering::warnAboutActionsNotInPlant(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence) {
   std::vector<LabelId> absent;
   for (LabelId label : labels)
-    if (known.insert(label).second)
+    if (plantOrReportedActions.insert(label).second)
       absent.push_back(label);
   if (absent.empty())
     return;
@@ -95,49 +97,51 @@ void SpecLowering::warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const T
                          ? "; a label is meant exactly here, so write its indices"
                          : spelling.suggestion(model.labels->path(spelling.bestLabelToReport(absent, *model.labels)));
   diagnostics.warning(Warning::AbsentAction, place,
-                      "the plant does not have " + compactSet(paths) + consequence + hint);
+                      "the plant does not have " + formatLabelSet(paths) + consequence + hint);
 }
 
-TemporalFormulaRef SpecLowering::track(PlantFluent fluent) {
-  auto [entry, isNew] =
-      tracked.try_emplace({fluent.starting, fluent.ending, fluent.initially, fluent.isInstant}, tracked.size());
+TemporalFormulaRef SpecLowering::internFluent(PlantFluent fluent) {
+  auto [entry, isNew] = indexOfFluent.try_emplace(
+      {fluent.initiatingActions, fluent.terminatingActions, fluent.initially, fluent.endsAtAnyOtherAction},
+      indexOfFluent.size());
   if (isNew)
     problem.fluents.push_back(std::move(fluent));
   return std::make_shared<TemporalFormula>(TemporalFormula{Op::Fluent, {}, entry->second, nullptr, nullptr});
 }
 
-TemporalFormulaRef SpecLowering::translate(const TemporalFormula &formula, SMRange use) {
+TemporalFormulaRef SpecLowering::translateToPlantFluents(const TemporalFormula &formula, SMRange use) {
   if (formula.op == Op::Action) {
-    warnOfAbsent(formula.labels, use, "");
-    return track({formula.labels, {}, false, /*isInstant=*/true});
+    warnAboutActionsNotInPlant(formula.labels, use, "");
+    return internFluent({formula.labels, {}, false, /*isInstant=*/true});
   }
   if (formula.op == Op::Fluent) {
     const Fluent &fluent = model.fluents[formula.fluent];
-    warnOfAbsent(to_vector_of<LabelId>(concat<const LabelId>(fluent.starting, fluent.ending)), use,
-                 ", which can happen at any time because of the fluent '" + fluent.name + "'");
-    return track({fluent.starting, fluent.ending, fluent.initially});
+    warnAboutActionsNotInPlant(
+        to_vector_of<LabelId>(concat<const LabelId>(fluent.initiatingLabels, fluent.terminatingLabels)), use,
+        ", which can happen at any time because of the fluent '" + fluent.name + "'");
+    return internFluent({fluent.initiatingLabels, fluent.terminatingLabels, fluent.initially});
   }
-  TemporalFormulaRef lhs = formula.lhs ? translate(*formula.lhs, use) : nullptr;
-  return apply(formula.op, lhs, formula.rhs ? translate(*formula.rhs, use) : nullptr);
+  TemporalFormulaRef lhs = formula.lhs ? translateToPlantFluents(*formula.lhs, use) : nullptr;
+  return makeFormula(formula.op, lhs, formula.rhs ? translateToPlantFluents(*formula.rhs, use) : nullptr);
 }
 
 TemporalFormulaRef SpecLowering::formulaOf(const Name &name) {
   const AssertionModel *assertion = model.findAssertion(name.text);
   if (!assertion)
-    return translate({Op::Fluent, {}, *model.findFluent(name.text), nullptr, nullptr}, name.range);
+    return translateToPlantFluents({Op::Fluent, {}, *model.findFluent(name.text), nullptr, nullptr}, name.range);
   hasErrors |= lowering.reportDeferred(assertion->deferredErrors);
-  return translate(*assertion->formula, name.range);
+  return translateToPlantFluents(*assertion->formula, name.range);
 }
 
 Lowered<void> SpecLowering::addSafety(const Name &name) {
   std::optional<DefinitionRef> definition = model.findDefinition(name.text);
   std::optional<std::vector<Component>> parts;
   if (definition && definition->kind == DefinitionKind::Composite &&
-      !isComposedFirst(model.composites[definition->index]) && !model.composites[definition->index].hiding) {
+      !mustStayOneLeaf(model.composites[definition->index]) && !model.composites[definition->index].hiding) {
     Lowered<Network> network = lowering.network(*definition);
     if (!network)
       return std::unexpected(network.error());
-    if (network->seenAs.empty())
+    if (network->labelOfRenamedRule.empty())
       parts = std::move(network->components);
   }
   if (!parts) {
@@ -148,23 +152,24 @@ Lowered<void> SpecLowering::addSafety(const Name &name) {
     parts.emplace().push_back({"", *whole});
   }
   for (const Component &part : *parts) {
-    warnOfAbsent(part.lts->alphabet().labels(), name.range, ", which can happen because of '" + name.text + "' alone");
+    warnAboutActionsNotInPlant(part.lts->alphabet().labels(), name.range,
+                               ", which can happen because of '" + name.text + "' alone");
     problem.safety.push_back({name.text.str(), part.lts});
   }
   return {};
 }
 
-void SpecLowering::addRecurrence() {
+void SpecLowering::addLivenessAndAssumptions() {
   TemporalFormulaRef failure, assumed, promised;
   for (const Name &name : spec.failures)
-    failure = combine(Op::Or, failure, formulaOf(name));
+    failure = combineUnlessNull(Op::Or, failure, formulaOf(name));
   if (task.composite.control == ControlKind::Compatibility)
     for (const PlantFluent &fluent : problem.fluents)
-      problem.controllable.insert(fluent.starting.begin(), fluent.starting.end());
+      problem.controllable.insert(fluent.initiatingActions.begin(), fluent.initiatingActions.end());
   auto recurring = [&](const Name &name, const TemporalFormulaRef &excuse, TemporalFormulaRef &all) {
-    TemporalFormulaRef formula = combine(Op::Or, formulaOf(name), excuse);
-    all = combine(Op::And, all, apply(Op::Always, apply(Op::Eventually, formula)));
-    return condition(name.text, formula);
+    TemporalFormulaRef formula = combineUnlessNull(Op::Or, formulaOf(name), excuse);
+    all = combineUnlessNull(Op::And, all, makeFormula(Op::Always, makeFormula(Op::Eventually, formula)));
+    return makeStateCondition(name.text, formula);
   };
   for (const Name &name : spec.assumptions)
     problem.assumptions.push_back(recurring(name, nullptr, assumed));
@@ -172,9 +177,9 @@ void SpecLowering::addRecurrence() {
     return;
   for (const Name &name : spec.liveness)
     problem.liveness.push_back(recurring(name, failure, promised));
-  task.goal = promised ? combine(Op::Implies, assumed, promised) : nullptr;
+  task.goal = promised ? combineUnlessNull(Op::Implies, assumed, promised) : nullptr;
   for (const Name &name : spec.buchi)
-    problem.buchi = recurring(name, nullptr, task.goal);
+    problem.buchiCondition = recurring(name, nullptr, task.goal);
 }
 
 Lowered<void> SpecLowering::run() {
@@ -184,7 +189,7 @@ Lowered<void> SpecLowering::run() {
     return {};
   for (const Component &component : problem.plant.components)
     for (LabelId label : component.lts->alphabet().labels())
-      known.insert(label);
+      plantOrReportedActions.insert(label);
   for (const Name &name : spec.safety)
     if (Lowered<void> added = addSafety(name); !added)
       return added;
@@ -203,13 +208,13 @@ Lowered<void> SpecLowering::run() {
                         isDirector ? "`monolithicDirector` ignores `liveness`"
                                    : "`controller` ignores `marking` beside `liveness` or `buchi`");
   if (isDirector || (hasMarking && !hasLiveness && kind != ControlKind::Compatibility))
-    problem.marking =
-        condition("marking", translate({Op::Action, spec.marking.labels, 0, nullptr, nullptr}, spec.marking.range));
+    problem.marking = makeStateCondition(
+        "marking", translateToPlantFluents({Op::Action, spec.marking.labels, 0, nullptr, nullptr}, spec.marking.range));
   else
-    addRecurrence();
-  warnOfAbsent(spec.controllable.labels, spec.controllable.range, "");
+    addLivenessAndAssumptions();
+  warnAboutActionsNotInPlant(spec.controllable.labels, spec.controllable.range, "");
   problem.wantsSingleAction = isDirector || kind == ControlKind::Heuristic;
-  problem.mayEndMarked = isDirector;
+  problem.mayStopInMarkedState = isDirector;
   if (isDirector)
     problem.disturbances.insert(spec.disturbances.labels.begin(), spec.disturbances.labels.end());
   else if (spec.disturbances.range.isValid() && task.composite.isController())
@@ -228,7 +233,7 @@ const Synthesis &ControlTask::solve(Lowering &lowering) {
   for (size_t i : solution->neverTrueGoals)
     diagnostics.warning(Warning::ImpossibleGoal, spec.liveness[i].range,
                         "'" + spec.liveness[i].text + "' is never true in the plant");
-  for (size_t i : solution->abandoned)
+  for (size_t i : solution->abandonedGoals)
     diagnostics
         .warning(Warning::AbandonedGoal, composite.name.range,
                  "after some runs '" + problem.plant.name + "' cannot reach '" + spec.liveness[i].text +
@@ -242,7 +247,7 @@ static Network networkOfOne(Lts lts, const Network &like) {
 }
 
 Lowered<std::shared_ptr<ControlTask>> Lowering::controlTask(const CompositeModel &composite,
-                                                              ArrayRef<Value> arguments) {
+                                                            ArrayRef<Value> arguments) {
   std::string name = instanceName(composite.name.text, arguments, *model.labels);
   for (const std::shared_ptr<ControlTask> &task : tasks)
     if (task->problem.plant.name == name)
@@ -259,10 +264,11 @@ Lowered<std::shared_ptr<ControlTask>> Lowering::controlTask(const CompositeModel
   if (!body)
     return std::unexpected(body.error());
   Network &plant = body->network;
-  if (plant.hiding || plant.priority || !plant.seenAs.empty() || composite.control == ControlKind::Determinized) {
+  if (plant.hiding || plant.priority || !plant.labelOfRenamedRule.empty() ||
+      composite.control == ControlKind::Determinized) {
     Expected<Lts> whole = compose(plant, budget);
     if (!whole)
-      return std::unexpected(LoweringFailure::of(whole.takeError(), budget));
+      return std::unexpected(LoweringFailure::fromError(whole.takeError(), budget));
     plant = networkOfOne(std::move(*whole), plant);
   }
   auto task = std::make_shared<ControlTask>(ControlTask{composite, *spec});
@@ -289,8 +295,8 @@ Lowered<Network> Lowering::controlledNetwork(const CompositeModel &composite, Ar
   if (solution.controller)
     return networkOfOne(*solution.controller, plant);
   std::string missing = "there is no controller '" + plant.name + "'";
-  if (!solution.play)
-    return std::unexpected(LoweringFailure::at(solution.limit, budget));
+  if (!solution.counterStrategy)
+    return std::unexpected(LoweringFailure::fromLimit(solution.exceededLimit, budget));
   if (toleratesMissing)
     return std::unexpected(LoweringFailure{Budget::Limit::States, missing});
   diagnostics.error(composite.name.range, missing).note("`tenon synthesize` shows how the environment wins");

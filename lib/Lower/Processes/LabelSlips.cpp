@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Lts/LabelSpelling.h"
 #include "tenon/Lower/Lower.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -69,7 +70,7 @@ static void reportSlips(DiagnosticEngine &diagnostics, DenseSet<const char *> &w
     if (!warned.insert(place.Start.getPointer()).second)
       continue;
     std::string text = ("'" + alphabet.table()->text(written.labels[slip.index]) + "' is no action of " + owner +
-                        "; did you mean '" + slip.meant + "'?")
+                        "; did you mean '" + slip.intendedLabel + "'?")
                            .str();
     if (model.components.empty())
       diagnostics.warning(Warning::UnmatchedLabel, place, text);
@@ -94,8 +95,8 @@ static void noteReversal(Diagnostic &warning, const RelabelPattern &clause, Stri
 /// The labels of one clause stand together: it is of use if one of them is there.
 static void warnOfNothing(DiagnosticEngine &diagnostics, DenseSet<const char *> &warned, const WrittenLabels &written,
                           const Alphabet &alphabet, const Twine &owner) {
-  constexpr size_t MaxLabels = 20000;
-  if (written.labels.size() > MaxLabels || alphabet.size() > MaxLabels)
+  if (written.labels.size() > tuning::MaxLabelsForUnusedClauseCheck ||
+      alphabet.size() > tuning::MaxLabelsForUnusedClauseCheck)
     return;
   LabelSpelling spelling(alphabet);
   const LabelTable &table = *alphabet.table();
@@ -143,9 +144,9 @@ void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actio
   DenseSet<const LabelOperation *> borders;
   for (const SystemLeaf &leaf : system.leaves)
     for (auto [level, operation] : enumerate(leaf.operations)) {
-      if (operation->kind == LabelOperation::Kind::Enclose && !borders.insert(operation).second)
+      if (operation->kind == LabelOperation::Kind::CompositeBoundary && !borders.insert(operation).second)
         break; // From here on the owners are those of an earlier leaf.
-      if (!operation->body && operation->scope == 0)
+      if (!operation->body && operation->hidingScope == 0)
         continue;
       std::string owner =
           operation->body ? leaf.operandName(*model.labels, level) : operation->composite->name.text.str();
@@ -155,13 +156,14 @@ void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actio
   for (const LeafAction &action : subjects.empty() ? ArrayRef<LeafAction>() : actions) {
     // If the label has come here from another leaf, its way from here on is known.
     ArrayRef<const LabelOperation *> own = system.leaves[action.leaf].operations;
-    own = own.drop_while([](const LabelOperation *first) { return first->kind == LabelOperation::Kind::Enclose; });
+    own = own.drop_while(
+        [](const LabelOperation *first) { return first->kind == LabelOperation::Kind::CompositeBoundary; });
     if (own.empty() || (subjects.contains(own.front()) && subjects[own.front()].labels.contains(action.label)))
       continue;
     traceLabelRenaming(
         action.label, system.leaves[action.leaf], *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
           for (auto [operation, label] : zip(system.leaves[action.leaf].operations, way.take_front(hiddenAt + 1)))
-            if (operation->body || operation->scope != 0)
+            if (operation->body || operation->hidingScope != 0)
               subjects[operation].labels.insert(label);
         });
   }
@@ -170,7 +172,7 @@ void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actio
     Alphabet alphabet(model.labels, std::vector(subject.labels.begin(), subject.labels.end()));
     if (operation->body) // What one copy does not have, another may.
       warnOfSlips(operation->body->relabels, env, alphabet, subject.owner,
-                  !operation->isRepeated && operation->composite->parameters.empty());
+                  !operation->isInsideForall && operation->composite->parameters.empty());
     else
       warnOfSlips(*operation->composite->hiding, env, alphabet, subject.owner);
   }

@@ -23,7 +23,7 @@ DenseSet<LabelId> transitionLabelsOf(const Lts &lts, bool isProperty) {
   return labels;
 }
 
-LabelId withoutValue(LabelId label, const DenseSet<LabelId> &channels, const LabelTable &table) {
+LabelId channelOfMessageLabel(LabelId label, const DenseSet<LabelId> &channels, const LabelTable &table) {
   if (channels.empty() || channels.contains(label))
     return label;
   for (LabelId name : table.prefixes(label))
@@ -33,8 +33,9 @@ LabelId withoutValue(LabelId label, const DenseSet<LabelId> &channels, const Lab
 }
 
 /// Returns a participant's actions under the names in its definition, or nothing if lowering it fails.
-static std::optional<std::vector<Participant::Part>> writtenParts(const Participant &participant, Lowering &lowering) {
-  std::vector<Participant::Part> parts;
+static std::optional<std::vector<Participant::ParticipantAction>> actionsAsDefined(const Participant &participant,
+                                                                                   Lowering &lowering) {
+  std::vector<Participant::ParticipantAction> parts;
   DenseSet<LabelId> done;
   auto add = [&](ArrayRef<LabelId> labels, bool isChannel) {
     for (LabelId label : labels)
@@ -44,23 +45,24 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
     std::optional<ComponentLabels> labels = labelsOfComponent(participant.leaf, lowering);
     if (!labels)
       return std::nullopt;
-    done = labels->done;
+    done = labels->labelsOnTransitions;
     add(labels->events, false);
     add(labels->channels, true);
     const ComponentModel &component = *participant.leaf.component;
     const Model &model = lowering.theModel();
-    for (Participant::Part &part : parts)
-      if (std::optional<uint32_t> channel = part.isChannel ? model.findChannel(part.written) : std::nullopt;
+    for (Participant::ParticipantAction &part : parts)
+      if (std::optional<uint32_t> channel = part.isChannel ? model.findChannel(part.labelInDefinition) : std::nullopt;
           channel ? model.channels[*channel].isOperation() : component.isBuffer)
-        part.role = channel && binary_search(component.writes, *channel) ? Participant::Part::Role::Call
-                                                                         : Participant::Part::Role::Offer;
+        part.role = channel && binary_search(component.writes, *channel)
+                        ? Participant::ParticipantAction::Role::Call
+                        : Participant::ParticipantAction::Role::ProvidedOperation;
     for (const ChannelModel &step : component.steps)
-      for (Participant::Part &part : parts)
-        part.isChannel |= step.message && part.written == step.label;
+      for (Participant::ParticipantAction &part : parts)
+        part.isChannel |= step.message && part.labelInDefinition == step.label;
     for (LabelId channel : labels->channels)
       for (const ExtendedLabel &longer : extendedLabelsOf(channel, participant.leaf, *model.labels))
-        if (model.channels[*model.findChannel(channel)].valuesNamed(longer.parts)) {
-          LabelId value = model.labels->extended(channel, longer.parts);
+        if (model.channels[*model.findChannel(channel)].valuesNamed(longer.suffix)) {
+          LabelId value = model.labels->extended(channel, longer.suffix);
           parts.push_back({value, value, done.contains(channel), /*isChannel=*/true});
         }
   } else if (LtsRef lts = lowering.process(participant.leaf).value_or(nullptr)) {
@@ -87,21 +89,21 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
     if (leaf.component && leaf.component->isShared) // A shared memory has no actions.
       continue;
     Participant &participant = participants.emplace_back(Participant{leaf, leaf.isProperty, {}});
-    std::optional<std::vector<Participant::Part>> written = writtenParts(participant, lowering);
+    std::optional<std::vector<Participant::ParticipantAction>> written = actionsAsDefined(participant, lowering);
     if (!written)
       return {};
-    for (const Participant::Part &part : *written)
-      actions.push_back({static_cast<uint32_t>(number), part.written});
-    for (Participant::Part part : *written)
-      for (LabelId image : labelsInSystem(part.written, participant.leaf, *model.labels)) {
+    for (const Participant::ParticipantAction &part : *written)
+      actions.push_back({static_cast<uint32_t>(number), part.labelInDefinition});
+    for (Participant::ParticipantAction part : *written)
+      for (LabelId image : labelsInSystem(part.labelInDefinition, participant.leaf, *model.labels)) {
         if (lowering.pollBudget(0) != Budget::Limit::None)
           return {};
         if (part.isChannel)
           image = known.channelOf(image);
-        part.label = image;
+        part.labelInSystem = image;
         if (image != LabelTable::Tau)
-          participant.parts.push_back(part);
-        if (part.isChannel || part.role == Participant::Part::Role::Offer)
+          participant.actions.push_back(part);
+        if (part.isChannel || part.role == Participant::ParticipantAction::Role::ProvidedOperation)
           channels.insert(image);
       }
   }
@@ -109,8 +111,8 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
     lowering.warnOfSlips(*system, actions);
   for (Participant &participant : participants)
     if (!participant.leaf.component)
-      for (Participant::Part &part : participant.parts)
-        part.label = withoutValue(part.label, channels, *model.labels);
+      for (Participant::ParticipantAction &part : participant.actions)
+        part.labelInSystem = channelOfMessageLabel(part.labelInSystem, channels, *model.labels);
   return participants;
 }
 
@@ -127,24 +129,24 @@ static void collectPatterns(const BodyModel *body, std::vector<const LabelPatter
 }
 
 /// Returns true if a pattern can match the label, assuming that its indices can have any value.
-static bool canSpell(ArrayRef<LabelPattern::Part> pattern, LabelPath label, const LabelTable &table) {
+static bool patternCanMatch(ArrayRef<LabelPattern::Part> pattern, LabelPath label, const LabelTable &table) {
   if (pattern.empty() || label.empty())
     return pattern.empty() && label.empty();
-  auto goesOn = [&](LabelPath head) {
-    return startsWith(label, head) && canSpell(pattern.drop_front(), label.drop_front(head.size()), table);
+  auto matchesWithHead = [&](LabelPath head) {
+    return startsWith(label, head) && patternCanMatch(pattern.drop_front(), label.drop_front(head.size()), table);
   };
   const LabelPattern::Part &first = pattern.front();
   if (first.kind != LabelPattern::Part::Kind::Set)
-    return goesOn(first.kind == LabelPattern::Part::Kind::Text ? PathPart(first.text) : label.front());
-  return any_of(first.set->constant, [&](LabelId member) { return goesOn(table.path(member)); }) ||
+    return matchesWithHead(first.kind == LabelPattern::Part::Kind::Text ? PathPart(first.text) : label.front());
+  return any_of(first.set->constant, [&](LabelId member) { return matchesWithHead(table.path(member)); }) ||
          any_of(first.set->elements, [&](const LabelPattern *member) {
            SmallVector<LabelPattern::Part, 4> joined(member->parts);
            append_range(joined, pattern.drop_front());
-           return canSpell(joined, label, table);
+           return patternCanMatch(joined, label, table);
          });
 }
 
-SMRange placeOfAction(const Participant &participant, LabelId written, const Model &model) {
+SMRange sourceRangeOfAction(const Participant &participant, LabelId written, const Model &model) {
   const SystemLeaf &leaf = participant.leaf;
   if (leaf.component) {
     TermContext terms;
@@ -162,7 +164,7 @@ SMRange placeOfAction(const Participant &participant, LabelId written, const Mod
   if (process.extension)
     append_range(patterns, process.extension->elements);
   for (const LabelPattern *pattern : patterns)
-    if (canSpell(pattern->parts, model.labels->path(written), *model.labels))
+    if (patternCanMatch(pattern->parts, model.labels->path(written), *model.labels))
       return pattern->range;
   return process.name.range;
 }

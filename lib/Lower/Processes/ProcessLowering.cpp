@@ -26,8 +26,8 @@ ProcessLowering::ProcessLowering(Lowering &lowering, const ProcessModel &process
 Lowered<LtsRef> ProcessLowering::run() {
   if (LtsRef lts = expand() ? build() : nullptr)
     return lts;
-  if (failure.progress.empty() && is_contained({Budget::Limit::Time, Budget::Limit::Memory}, failure.limit))
-    failure.progress = "not finished with " + describeLargestPart();
+  if (failure.progressText.empty() && is_contained({Budget::Limit::Time, Budget::Limit::Memory}, failure.limit))
+    failure.progressText = "not finished with " + describeLargestPart();
   return std::unexpected(failure);
 }
 
@@ -35,7 +35,7 @@ Lowered<LtsRef> ProcessLowering::run() {
 std::string ProcessLowering::describeLargestPart() const {
   const SourceMgr &sources = diagnostics.sourceManager();
   auto withPlace = [&](const Name &written) {
-    PlacedDiagnostic place = placed(sources, {Severity::Error, written.range, {}, {}});
+    PlacedDiagnostic place = toPlacedDiagnostic(sources, {Severity::Error, written.range, {}, {}});
     bool isIncluded = sources.FindBufferContainingLoc(written.range.Start) != sources.getMainFileID();
     return "'" + written.text.str() + "' at " + (isIncluded ? place.file + ":" : "line ") +
            std::to_string(place.begin.line);
@@ -65,14 +65,14 @@ bool ProcessLowering::withinBudget() {
   // The explicit states get their numbers at once, but each counts only when its transitions are made.
   Budget::Limit limit = lowering.pollBudget(states - explicitStates + emittedStates);
   if (limit != Budget::Limit::None)
-    failure = LoweringFailure::at(limit, lowering.theBudget());
+    failure = LoweringFailure::fromLimit(limit, lowering.theBudget());
   return limit == Budget::Limit::None;
 }
 
 bool ProcessLowering::mayAllocate(size_t bytes) {
   if (lowering.theBudget().allows(bytes))
     return true;
-  failure = LoweringFailure::at(Budget::Limit::Memory, lowering.theBudget());
+  failure = LoweringFailure::fromLimit(Budget::Limit::Memory, lowering.theBudget());
   return false;
 }
 
@@ -104,7 +104,7 @@ bool ProcessLowering::layOut() {
     bytes += leastBytesOf(block);
   if (constexpr uint64_t Trifle = 1 << 20; bytes > Trifle && !mayAllocate(std::min<uint64_t>(bytes, SIZE_MAX / 2))) {
     failure.reason = describeLargestPart() + ", cannot be expanded: " + failure.reason;
-    failure.progress = "not begun";
+    failure.progressText = "not begun";
     return false;
   }
   for (const Block &block : blocks)
@@ -616,7 +616,7 @@ LtsRef ProcessLowering::finish(Lts lts) {
   if (process.modifiers.minimal) {
     Expected<Lts> minimal = minimized(lts, Equivalence::Weak, lowering.theBudget());
     if (!minimal) {
-      failure = LoweringFailure::of(minimal.takeError(), lowering.theBudget());
+      failure = LoweringFailure::fromError(minimal.takeError(), lowering.theBudget());
       return nullptr;
     }
     lts = std::move(*minimal);
@@ -624,7 +624,7 @@ LtsRef ProcessLowering::finish(Lts lts) {
   if (process.modifiers.deterministic) {
     Expected<Lts> deterministic = determinized(lts, lowering.theBudget());
     if (!deterministic) {
-      failure = LoweringFailure::of(deterministic.takeError(), lowering.theBudget());
+      failure = LoweringFailure::fromError(deterministic.takeError(), lowering.theBudget());
       return nullptr;
     }
     lts = std::move(*deterministic);

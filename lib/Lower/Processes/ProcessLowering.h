@@ -108,8 +108,9 @@ private:
   std::vector<Pending> pending;
   bool keepsPlaces = false;
   std::vector<StateId> firstWithin; ///< If places are kept: for each explicit state, the first that was made for it.
-  llvm::DenseMap<StateId, llvm::SMRange> firstAction;              ///< Likewise, for each state with transitions.
-  llvm::DenseMap<StateId, std::vector<SourceState::Offer>> offers; ///< Likewise, with the labels as they are written.
+  llvm::DenseMap<StateId, llvm::SMRange> firstAction; ///< Likewise, for each state with transitions.
+  llvm::DenseMap<StateId, std::vector<SourceState::OutgoingAction>>
+      offers; ///< Likewise, with the labels as they are written.
 
   /// A reference to a state that does not exist.
   struct Undefined {

@@ -17,8 +17,8 @@ void ProcessLowering::finishOffers() {
   evaluator.expandRelabels(process.relabels, env, oldToNew);
   Relabelling relabelling(lowering.theModel().labels, oldToNew);
   std::optional<Hiding> hiding = process.hiding ? lowering.hiding(*process.hiding, env) : std::nullopt;
-  for (std::vector<SourceState::Offer> &own : make_second_range(offers))
-    for (const SourceState::Offer &offer : std::exchange(own, {})) {
+  for (std::vector<SourceState::OutgoingAction> &own : make_second_range(offers))
+    for (const SourceState::OutgoingAction &offer : std::exchange(own, {})) {
       SmallVector<LabelId, 1> images;
       relabelling.apply(offer.label, images);
       for (LabelId image : images)
@@ -61,7 +61,7 @@ std::vector<SourceState> ProcessLowering::written() {
   std::vector<SourceState> result;
   for (StateId state : order) {
     SourceState &own = result.emplace_back(SourceState{names[state], names[state], firstAction.lookup(state)});
-    own.offers = offers.lookup(state);
+    own.outgoingActions = offers.lookup(state);
     if (own.name.empty())
       own.name = std::to_string(result.size() - 1);
     if (state == stopState || state == endState)
@@ -69,7 +69,7 @@ std::vector<SourceState> ProcessLowering::written() {
     auto around = state < explicitStates
                       ? state
                       : static_cast<StateId>(upper_bound(firstWithin, state) - firstWithin.begin() - 1);
-    own.local = locals[around];
+    own.localProcessName = locals[around];
     if (!own.range.isValid())
       own.range = blockOf(around).local->name.range;
   }
@@ -77,15 +77,15 @@ std::vector<SourceState> ProcessLowering::written() {
 }
 
 std::string shortSourceText(SMRange range) {
-  constexpr size_t MaxText = 60;
+  constexpr size_t MaxQuotedLength = 60;
   std::string text = StringRef(sourceText(range)).rtrim(';').str();
-  if (size_t cut = text.rfind(' ', MaxText); text.size() > MaxText && cut != std::string::npos)
+  if (size_t cut = text.rfind(' ', MaxQuotedLength); text.size() > MaxQuotedLength && cut != std::string::npos)
     text = text.substr(0, cut) + (text.back() == '}' ? " ... }" : " ...");
   return text;
 }
 
 /// Returns true if the text is an `assert` or `assume` statement.
-static bool isClaimText(StringRef text) {
+static bool isAssertOrAssumeText(StringRef text) {
   return (text.consume_front("assert") || text.consume_front("assume")) && text.ltrim().starts_with("(");
 }
 
@@ -97,7 +97,7 @@ std::string transitionText(const ProgramTransition &transition, const std::strin
   // The text of a compound step is normally its source statement. A different text lists the step's tests.
   bool isTest = transition.action.isCompound ? !transition.text.empty() && transition.text != statement
                                              : transition.action.kind == ActionKind::Constraint;
-  return isAssignment || (isTest && isClaimText(statement)) ? statement : described;
+  return isAssignment || (isTest && isAssertOrAssumeText(statement)) ? statement : described;
 }
 
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {

@@ -12,20 +12,20 @@ using namespace llvm;
 
 namespace tenon {
 
-Lowered<Term> clauseTerm(const ir::Expr &condition, const SystemModel &system, const ProgramSystem &programs,
-                         Lowering &lowering) {
-  if (!checkLoopsOf(condition, lowering.theDiagnostics()))
+Lowered<Term> lowerContractCondition(const ir::Expr &condition, const SystemModel &system,
+                                     const ProgramSystem &programs, Lowering &lowering) {
+  if (!checkLoopsAreBounded(condition, lowering.theDiagnostics()))
     return reportedErrors();
   TermContext &terms = *programs.terms;
   std::vector<ProgramVariable> rows = doubledVariables(doubledVariables(programs.variables));
-  DefinedTerm lowered = DataTerms(terms, rows, variablesOfLeaves(system)).lower(condition);
+  DefinedTerm lowered = ExprToTermTranslator(terms, rows, systemVariableIdMapper(system)).lower(condition);
   return terms.andOf({lowered.defined, lowered.value});
 }
 
-Lowered<Term> expandClauseTerm(Term clause, ArrayRef<ProgramVariable> variables, TermContext &terms,
-                               const Budget &budget) {
+Lowered<Term> expandContractCondition(Term clause, ArrayRef<ProgramVariable> variables, TermContext &terms,
+                                      const Budget &budget) {
   std::vector<ProgramVariable> rows = doubledVariables(doubledVariables(variables));
-  if (std::optional<ExpansionFailure> failure = expandBinders(clause, rows, terms, budget, {.arithmetic = true}))
+  if (std::optional<ExpansionFailure> failure = expandBinders(clause, rows, terms, budget, {.expandsArithmetic = true}))
     return std::unexpected(LoweringFailure{failure->limit, failure->describe(nullptr, budget)});
   return clause;
 }

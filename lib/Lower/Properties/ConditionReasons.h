@@ -8,10 +8,11 @@
 
 namespace tenon {
 
-/// Finds the subexpression and the variables that decide an observer's condition in a state, for Monitor::explain. `variables` are those that lowerSystem() gives the system.
-std::optional<ConditionReason> reasonOfCondition(const ObserverModel *observer, const SystemModel *system,
-                                                 llvm::SMLoc where, llvm::ArrayRef<ProgramVariable> variables,
-                                                 llvm::ArrayRef<DataValue> values);
+/// Finds the subexpression and the variables that decide an observer's condition in a state, for Monitor::explain.
+/// `variables` are those that lowerSystem() gives the system.
+std::optional<ConditionReason> explainConditionValue(const ObserverModel *observer, const SystemModel *system,
+                                                     llvm::SMLoc where, llvm::ArrayRef<ProgramVariable> variables,
+                                                     llvm::ArrayRef<DataValue> values);
 
 } // namespace tenon
 

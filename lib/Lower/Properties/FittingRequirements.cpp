@@ -37,34 +37,35 @@ std::vector<LabelId> actionsOfRequirement(StringRef requirement, StringRef syste
 namespace {
 struct ActionsOfSystem {
   DenseSet<LabelId> labels, channels;
-  StringSet<> verbs;    ///< The last words of the labels.
-  bool isKnown = false; ///< False if the system is too large to analyze. It then counts as having all actions.
+  StringSet<> lastWordsOfLabels; ///< The last words of the labels.
+  bool wasAnalyzed = false;      ///< False if the system is too large to analyze. It then counts as having all actions.
 };
-struct ActionsOfSystems : StringMap<ActionsOfSystem> {};
+struct SystemActionCache : StringMap<ActionsOfSystem> {};
 } // namespace
 
 /// Returns how many of these actions a system has. Unless `isExact`, only the last word of a label has to match.
 static size_t countActionsIn(StringRef system, ArrayRef<LabelId> labels, bool isExact, Lowering &lowering) {
   const LabelTable &table = *lowering.theModel().labels;
-  auto [entry, isNew] = lowering.memo<ActionsOfSystems>().try_emplace(system);
+  auto [entry, isNew] = lowering.memo<SystemActionCache>().try_emplace(system);
   ActionsOfSystem &own = entry->second;
   for (const Participant &who : isNew ? participantsOf(system, lowering) : std::vector<Participant>()) {
-    own.isKnown = true;
-    for (const Participant::Part &part : who.isProperty ? ArrayRef<Participant::Part>() : ArrayRef(who.parts)) {
-      own.labels.insert(part.label);
-      own.verbs.insert(lastWordOf(table.path(part.label)));
+    own.wasAnalyzed = true;
+    for (const Participant::ParticipantAction &part :
+         who.isProperty ? ArrayRef<Participant::ParticipantAction>() : ArrayRef(who.actions)) {
+      own.labels.insert(part.labelInSystem);
+      own.lastWordsOfLabels.insert(lastWordOf(table.path(part.labelInSystem)));
       if (part.isChannel)
-        own.channels.insert(part.label);
+        own.channels.insert(part.labelInSystem);
     }
   }
   return count_if(labels, [&](LabelId label) {
-    return !own.isKnown || own.labels.contains(withoutValue(label, own.channels, table)) ||
-           (!isExact && own.verbs.contains(lastWordOf(table.path(label))));
+    return !own.wasAnalyzed || own.labels.contains(channelOfMessageLabel(label, own.channels, table)) ||
+           (!isExact && own.lastWordsOfLabels.contains(lastWordOf(table.path(label))));
   });
 }
 
 /// Returns the systems on which the file's own goals or default checks may check a requirement.
-static SetVector<StringRef> candidatesFor(StringRef requirement, const Model &model, const SourceMgr &sources) {
+static SetVector<StringRef> candidateSystemsFor(StringRef requirement, const Model &model, const SourceMgr &sources) {
   SetVector<StringRef> systems;
   for (const Goal &goal : model.goals)
     if (goal.property.text == requirement && (goal.kind == Goal::Kind::Satisfies || goal.kind == Goal::Kind::Repair))
@@ -86,11 +87,12 @@ bool requirementAppliesTo(StringRef requirement, StringRef system, Lowering &low
   size_t exact = countActionsIn(system, labels, /*isExact=*/true, lowering);
   if (exact == labels.size())
     return true;
-  SetVector<StringRef> candidates = candidatesFor(requirement, model, lowering.theDiagnostics().sourceManager());
+  SetVector<StringRef> candidates = candidateSystemsFor(requirement, model, lowering.theDiagnostics().sourceManager());
   auto isNamedBy = [&](const Goal &goal) { return !goal.isPart && goal.property.text == requirement; };
   if (candidates.empty() || (exact == 0 && (!candidates.contains(system) || any_of(model.goals, isNamedBy))))
     return false;
-  // Compare only the last words of labels, so that a requirement still applies to a system that has fewer threads or names them differently.
+  // Compare only the last words of labels, so that a requirement still applies to a system that has fewer threads or
+  // names them differently.
   auto fitOf = [&](StringRef one) { return countActionsIn(one, labels, /*isExact=*/false, lowering); };
   size_t own = fitOf(system);
   return all_of(candidates, [&](StringRef other) { return fitOf(other) <= own; });

@@ -12,27 +12,27 @@ namespace tenon {
 
 using FormulaOp = TemporalFormula::Op;
 
-static bool isAboutOneState(const TemporalFormula &formula, const Model &model) {
+static bool isStateFormula(const TemporalFormula &formula, const Model &model) {
   using enum TemporalFormula::Op;
   if (formula.op == Fluent)
     return model.fluents[formula.fluent].condition != nullptr;
   return is_contained({True, False, Not, And, Or, Implies, Iff}, formula.op) &&
-         (!formula.lhs || isAboutOneState(*formula.lhs, model)) &&
-         (!formula.rhs || isAboutOneState(*formula.rhs, model));
+         (!formula.lhs || isStateFormula(*formula.lhs, model)) && (!formula.rhs || isStateFormula(*formula.rhs, model));
 }
 
-static bool isAboutAllStates(const TemporalFormula &formula, bool isNegated, const Model &model) {
+static bool isAlwaysOfStateFormula(const TemporalFormula &formula, bool isNegated, const Model &model) {
   using enum TemporalFormula::Op;
   if (formula.op == Not)
-    return isAboutAllStates(*formula.lhs, !isNegated, model);
+    return isAlwaysOfStateFormula(*formula.lhs, !isNegated, model);
   if (formula.op == (isNegated ? Or : And))
-    return isAboutAllStates(*formula.lhs, isNegated, model) && isAboutAllStates(*formula.rhs, isNegated, model);
+    return isAlwaysOfStateFormula(*formula.lhs, isNegated, model) &&
+           isAlwaysOfStateFormula(*formula.rhs, isNegated, model);
   return formula.op == (isNegated ? Eventually : Always) &&
-         (isAboutOneState(*formula.lhs, model) || isAboutAllStates(*formula.lhs, isNegated, model));
+         (isStateFormula(*formula.lhs, model) || isAlwaysOfStateFormula(*formula.lhs, isNegated, model));
 }
 
 bool isInvariantFormula(const TemporalFormula &formula, const Model &model) {
-  return isAboutAllStates(formula, /*isNegated=*/false, model);
+  return isAlwaysOfStateFormula(formula, /*isNegated=*/false, model);
 }
 
 TemporalFormulaRef invariantPartOf(const TemporalFormulaRef &formula, const Model &model) {
@@ -47,9 +47,10 @@ TemporalFormulaRef invariantPartOf(const TemporalFormulaRef &formula, const Mode
 }
 
 /// Returns the state condition of an invariant formula, by dropping its temporal operators.
-static Term conditionIn(const TemporalFormula &formula, function_ref<Term(uint32_t)> ofFluent, TermContext &terms) {
-  Term left = formula.lhs ? conditionIn(*formula.lhs, ofFluent, terms) : nullptr;
-  Term right = formula.rhs ? conditionIn(*formula.rhs, ofFluent, terms) : nullptr;
+static Term stateConditionOf(const TemporalFormula &formula, function_ref<Term(uint32_t)> ofFluent,
+                             TermContext &terms) {
+  Term left = formula.lhs ? stateConditionOf(*formula.lhs, ofFluent, terms) : nullptr;
+  Term right = formula.rhs ? stateConditionOf(*formula.rhs, ofFluent, terms) : nullptr;
   switch (formula.op) {
   case FormulaOp::Fluent:
     return ofFluent(formula.fluent);
@@ -75,18 +76,18 @@ void addInvariantMonitor(ProgramSystem &lowered, const SystemModel &system, cons
   auto ofFluent = [&](uint32_t number) {
     ir::ExprRef bound =
         bindCondition(*lowering.theModel().fluents[number].condition, system, lowering.theDiagnostics());
-    DefinedTerm term = DataTerms(terms, lowered.variables, variablesOfLeaves(system)).lower(*bound);
+    DefinedTerm term = ExprToTermTranslator(terms, lowered.variables, systemVariableIdMapper(system)).lower(*bound);
     return terms.andOf({term.defined, term.value});
   };
   Monitor &monitor = lowered.monitor.emplace();
-  monitor.partial = true;
+  monitor.isObserver = true;
   monitor.role = role;
   monitor.program.name = assertion.name.text;
   monitor.program.locations.emplace_back().name = "Start";
-  Term fails = terms.notOf(conditionIn(*assertion.formula, ofFluent, terms));
+  Term fails = terms.notOf(stateConditionOf(*assertion.formula, ofFluent, terms));
   monitor.program.transitions.push_back(
       {0, ProgramAction::constraint(fails), ErrorLocation, assertion.name.range, monitor.program.name});
-  adaptToMonitor(lowered);
+  adaptComponentsToMonitor(lowered);
 }
 
 } // namespace tenon

@@ -24,71 +24,74 @@ class ProbeBuilder {
 public:
   /// `programs` must not have been through gatherVariables().
   ProbeBuilder(ProgramSystem &programs, const BoundObserver &observer, const SystemModel &system,
-               const GuessedRanges &imposed, RuleMeanings &meanings)
-      : programs(programs), system(system), imposed(imposed), meanings(meanings), terms(*programs.terms),
-        joined(programs), property(programs.labels) {
-    gatherVariables(joined);
-    std::vector<Term> ways;
-    for (const ProgramTransition &transition : lowerMonitor(observer, system, joined).program.transitions) {
+               const GuessedRanges &imposed, DescriptionsByRule &meanings)
+      : programs(programs), system(system), guessedRanges(imposed), ruleDescriptions(meanings), terms(*programs.terms),
+        systemWithGlobalVariables(programs), property(programs.labels) {
+    gatherVariables(systemWithGlobalVariables);
+    std::vector<Term> disjuncts;
+    for (const ProgramTransition &transition :
+         lowerMonitor(observer, system, systemWithGlobalVariables).program.transitions) {
       Term defined = transition.action.defined ? transition.action.defined : terms.boolean(true);
-      ways.push_back(isTarget(observer.name) ? terms.andOf({defined, transition.action.guard})
-                                             : terms.implies(defined, transition.action.guard));
+      disjuncts.push_back(isTarget(observer.name) ? terms.andOf({defined, transition.action.guard})
+                                                  : terms.implies(defined, transition.action.guard));
     }
-    condition = terms.orOf(ways);
+    violationCondition = terms.orOf(disjuncts);
   }
 
   Expected<LtsRef> run(const std::string &name) {
     property.reserveStates(2);
-    level.insert({condition, Lts::initial()});
-    if (condition == terms.boolean(true))
+    stateOfResidual.insert({violationCondition, Lts::initial()});
+    if (violationCondition == terms.boolean(true))
       property.add(Lts::initial(), LabelTable::Tau, ErrorState);
     MapVector<uint32_t, std::vector<StepInput>> shown;
-    for (VariableId id : variablesOf(condition)) {
-      const ProgramVariable &variable = joined.variables[id];
+    for (VariableId id : variablesOf(violationCondition)) {
+      const ProgramVariable &variable = systemWithGlobalVariables.variables[id];
       StepInput input{terms.variable(id, variable.sort), variable.low, variable.high};
       if (auto count = static_cast<int64_t>(sparseValuesOf(input).size()); count > 0)
         input = {input.name, Rational(), Rational(DynamicAPInt(count - 1))};
       shown[variable.component].push_back(std::move(input));
     }
     for (const auto &[component, variables] : shown) {
-      if (countValues(variables) > MaxValues)
-        return problem("the condition reads more than " + Twine(MaxValues) + " values of '" +
+      if (countValues(variables) > MaxProbedValuations)
+        return problem("the condition reads more than " + Twine(MaxProbedValuations) + " values of '" +
                        programs.components[component].name + "'");
-      addLevel(component, variables);
+      addProbesOfComponent(component, variables);
     }
-    // The property expects the probe actions in the order of the components. After one out of order, it accepts everything.
+    // The property expects the probe actions in the order of the components. After one out of order, it accepts
+    // everything.
     for (StateId state = 0; state < property.stateCount(); ++state)
-      for (LabelId probe : probes)
-        if (!read.contains({state, probe}))
-          property.add(state, probe, Done);
+      for (LabelId probe : probeLabels)
+        if (!handledStateProbePairs.contains({state, probe}))
+          property.add(state, probe, AcceptAllState);
     return std::make_shared<const Lts>(property.build(name));
   }
 
 private:
-  static constexpr uint64_t MaxValues = 4096;
-  static constexpr size_t MaxExamples = 3;
-  static constexpr StateId Done = 1;
+  static constexpr uint64_t MaxProbedValuations = 4096;
+  static constexpr size_t MaxShownExampleValuations = 3;
+  static constexpr StateId AcceptAllState = 1;
 
-  /// Returns a variable's GuessedRange::sparseValues, if any. Only these values are enumerated, since any other value takes the component to ERROR.
+  /// Returns a variable's GuessedRange::sparseValues, if any. Only these values are enumerated, since any other value
+  /// takes the component to ERROR.
   ArrayRef<int64_t> sparseValuesOf(const StepInput &shown) const {
-    auto found = imposed.find(joined.variables[shown.name->variable()].name);
-    return found == imposed.end() ? ArrayRef<int64_t>() : ArrayRef(found->second.sparseValues);
+    auto found = guessedRanges.find(systemWithGlobalVariables.variables[shown.name->variable()].name);
+    return found == guessedRanges.end() ? ArrayRef<int64_t>() : ArrayRef(found->second.sparseValues);
   }
 
   std::string textOfValues(ArrayRef<StepInput> variables, ArrayRef<DataValue> values) const {
     std::vector<std::string> texts;
     for (auto [shown, value] : zip(variables, values)) {
-      const ProgramVariable &variable = joined.variables[shown.name->variable()];
-      texts.push_back(variable.name + " = " + printValue(value, variable.item));
+      const ProgramVariable &variable = systemWithGlobalVariables.variables[shown.name->variable()];
+      texts.push_back(variable.name + " = " + printValue(value, variable.elementType));
     }
     return join(texts, ", ");
   }
 
-  void addLevel(uint32_t component, ArrayRef<StepInput> variables) {
-    auto offset = static_cast<VariableId>(
-        find_if(joined.variables, [&](const ProgramVariable &v) { return v.component == component; }) -
-        joined.variables.begin());
-    MapVector<Term, StateId> before = std::exchange(level, {});
+  void addProbesOfComponent(uint32_t component, ArrayRef<StepInput> variables) {
+    auto offset = static_cast<VariableId>(find_if(systemWithGlobalVariables.variables,
+                                                  [&](const ProgramVariable &v) { return v.component == component; }) -
+                                          systemWithGlobalVariables.variables.begin());
+    MapVector<Term, StateId> before = std::exchange(stateOfResidual, {});
     std::map<std::vector<StateId>, std::vector<Term>> classes; // The valuations, grouped by their target states.
     std::map<std::vector<StateId>, std::string> examples;
     forEachValue(variables, [&](std::vector<DataValue> values) {
@@ -104,8 +107,9 @@ private:
       }
       std::vector<StateId> targets;
       for (Term rest : make_first_range(before))
-        targets.push_back(stateOf(terms.substitute(rest, [&](VariableId id) { return constants.lookup(id); })));
-      if (size_t known = classes[targets].size(); known < MaxExamples)
+        targets.push_back(
+            stateForResidualCondition(terms.substitute(rest, [&](VariableId id) { return constants.lookup(id); })));
+      if (size_t known = classes[targets].size(); known < MaxShownExampleValuations)
         examples[targets] += (known == 0 ? "the goal sees " : "; or ") + textOfValues(variables, values);
       classes[targets].push_back(terms.andOf(tests));
     });
@@ -114,30 +118,32 @@ private:
     for (ProgramLocation &location : program.locations)
       location.end = false; // END states are merged, which would lose the values.
     program.locations.emplace_back().name = "Shown";
-    size_t first = probes.size();
+    size_t first = probeLabels.size();
     for (const auto &[targets, tests] : classes) {
       ProgramAction probe;
-      probe.label = probes.emplace_back(freshLabel("probe." + Twine(component) + "." + Twine(probes.size() - first)));
+      probe.label =
+          probeLabels.emplace_back(freshLabel("probe." + Twine(component) + "." + Twine(probeLabels.size() - first)));
       probe.guard = terms.orOf(tests);
-      meanings[probe.label] = {actionPrefixOf(system.leaves[component]) + ".shows." +
-                                   std::to_string(probes.size() - first - 1),
-                               examples[targets] + (tests.size() > MaxExamples ? "; or others" : "")};
+      ruleDescriptions[probe.label] = {
+          actionPrefixOf(system.leaves[component]) + ".shows." + std::to_string(probeLabels.size() - first - 1),
+          examples[targets] + (tests.size() > MaxShownExampleValuations ? "; or others" : "")};
       program.events.push_back(probe.label);
       for (Location from = 0; from < stopped; ++from)
         program.transitions.push_back({from, probe, stopped, {}, {}});
       for (auto [state, target] : zip(make_second_range(before), targets)) {
         property.add(state, probe.label, target);
-        read.insert({state, probe.label});
+        handledStateProbePairs.insert({state, probe.label});
       }
     }
     llvm::sort(program.events);
     std::ranges::stable_sort(program.transitions, {}, &ProgramTransition::from);
   }
 
-  StateId stateOf(Term rest) {
+  StateId stateForResidualCondition(Term rest) {
     if (variablesOf(rest).empty())
-      return evaluate(rest, [](VariableId) { return DataValue(); }).scalar() == Rational() ? Done : ErrorState;
-    auto [entry, isNew] = level.insert({rest, 0});
+      return evaluate(rest, [](VariableId) { return DataValue(); }).scalar() == Rational() ? AcceptAllState
+                                                                                           : ErrorState;
+    auto [entry, isNew] = stateOfResidual.insert({rest, 0});
     return isNew ? entry->second = property.addState() : entry->second;
   }
 
@@ -152,22 +158,23 @@ private:
 
   ProgramSystem &programs;
   const SystemModel &system;
-  const GuessedRanges &imposed;
-  RuleMeanings &meanings;
+  const GuessedRanges &guessedRanges;
+  DescriptionsByRule &ruleDescriptions;
   TermContext &terms;
-  ProgramSystem joined;
-  Term condition = nullptr;
+  ProgramSystem systemWithGlobalVariables;
+  Term violationCondition = nullptr;
   LtsBuilder property;
-  MapVector<Term, StateId> level; ///< Maps what remains of the condition, after substituting the values of the components so far, to a state of the property.
-  std::vector<LabelId> probes;
-  DenseSet<std::pair<StateId, LabelId>> read;
+  MapVector<Term, StateId> stateOfResidual; ///< Maps what remains of the condition, after substituting the values of
+                                            ///< the components so far, to a state of the property.
+  std::vector<LabelId> probeLabels;
+  DenseSet<std::pair<StateId, LabelId>> handledStateProbePairs;
 };
 
 } // namespace
 
 Expected<LtsRef> addProbes(ProgramSystem &parts, const BoundObserver &observer, const SystemModel &system,
                            const GuessedRanges &imposed, Lowering &lowering) {
-  return ProbeBuilder(parts, observer, system, imposed, ruleMeaningsOf(system.name, lowering)).run(observer.name);
+  return ProbeBuilder(parts, observer, system, imposed, ruleDescriptionsOf(system.name, lowering)).run(observer.name);
 }
 
 } // namespace tenon

@@ -12,23 +12,23 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the condition, over an action's variables and inputs, under which the action takes the monitor to ERROR.
-static Term hitsTarget(const ProgramAction &action, const ProgramSystem &system) {
+static Term targetHitCondition(const ProgramAction &action, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
   if (!system.monitor)
     return terms.boolean(false);
-  std::vector<Term> message, ways;
+  std::vector<Term> message, disjuncts;
   if (action.kind == ActionKind::Write)
-    message = action.sent;
+    message = action.sentValues;
   for (const StepInput &input : action.inputs)
     message.push_back(input.name);
   if (action.kind == ActionKind::Read)
-    append_range(message, action.sent);
+    append_range(message, action.sentValues);
   LabelId seen = system.visible(action.label);
   for (const ProgramTransition &watched : system.monitor->program.transitions)
     if (Term picks = watched.action.guardAfter;
         seen != LabelTable::Tau && watched.action.label == seen && watched.to == ErrorLocation)
-      ways.push_back(picks && !action.communicates() ? picks : withInputs(terms, picks, message));
-  return terms.orOf(ways);
+      disjuncts.push_back(picks && !action.communicates() ? picks : withInputs(terms, picks, message));
+  return terms.orOf(disjuncts);
 }
 
 void addGuard(ProgramAction &action, Term condition, TermContext &terms) {
@@ -49,19 +49,20 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
     }
   addGuard(action, std::exchange(action.defined, nullptr), terms);
   addGuard(action, std::exchange(action.definedAfter, nullptr), terms);
-  // With a reachability target, do not block a step whose result is outside both the `bound` and a variable's range. The target is still tested after that step, so stepsFrom() must return it.
+  // With a reachability target, do not block a step whose result is outside both the `bound` and a variable's range.
+  // The target is still tested after that step, so stepsFrom() must return it.
   if (!system.monitor || system.monitor->role != Monitor::Role::Target)
-    addGuard(action, std::exchange(action.fits, nullptr), terms);
-  action.causes = {};
+    addGuard(action, std::exchange(action.staysInRange, nullptr), terms);
+  action.failureCauses = {};
   for (ProgramAction &half : action.halves)
     blockFailuresOf(half, system);
 }
 
-void adaptToMonitor(ProgramSystem &system) {
+void adaptComponentsToMonitor(ProgramSystem &system) {
   if (!system.monitor)
     return;
   if (system.monitor->role == Monitor::Role::Property)
-    return letThreadsStayUnstarted(system);
+    return addStayUnstartedSteps(system);
   for (Program &program : system.components)
     for (ProgramLocation &location : program.locations)
       location.accepting = true;
@@ -71,10 +72,10 @@ void adaptToMonitor(ProgramSystem &system) {
     return;
   for (ProgramTransition &transition : system.monitor->program.transitions)
     blockFailuresOf(transition.action, system);
-  blockFailures(system);
+  blockStepsToError(system);
 }
 
-void blockFailures(ProgramSystem &system) {
+void blockStepsToError(ProgramSystem &system) {
   auto failsAtOnce = [](const Program &program) { return program.initial == ErrorLocation; };
   if (system.monitor && any_of(system.components, failsAtOnce)) { // The system starts in ERROR, so it has no run.
     system.monitor->program.transitions.clear();
@@ -89,7 +90,7 @@ void blockFailures(ProgramSystem &system) {
       blockFailuresOf(transition.action, system);
       if (transition.to != ErrorLocation)
         continue;
-      Term hits = hitsTarget(transition.action, system);
+      Term hits = targetHitCondition(transition.action, system);
       addGuard(transition.action, hits, *system.terms);
       if (!transition.action.halves.empty())
         addGuard(transition.action.halves.back(), hits, *system.terms);
@@ -99,7 +100,7 @@ void blockFailures(ProgramSystem &system) {
   }
 }
 
-void blockFailures(Network &network, const Lts &property, MutableArrayRef<Operand> operands) {
+void blockStepsToError(Network &network, const Lts &property, MutableArrayRef<Operand> operands) {
   LtsRef seen = network.restrictToVisible(property);
   DenseSet<LabelId> harmless = transitionLabelsOf(*seen, /*isProperty=*/true);
   auto isTarget = [&](LabelId rule) { return seen->alphabet().contains(rule) && !harmless.contains(rule); };

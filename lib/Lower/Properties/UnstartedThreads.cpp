@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Blocks an action from setting a thread's flag `runs` if it is already set. No run spawns a thread twice, so this affects only a thread that has set the flag itself to stay unstarted.
+/// Blocks an action from setting a thread's flag `runs` if it is already set. No run spawns a thread twice, so this
+/// affects only a thread that has set the flag itself to stay unstarted.
 static void blockSecondSpawn(ProgramAction &action, Term runs, TermContext &terms) {
   for (const ProgramAction::Store &store : action.stores)
     if (store.variable == runs->variable()) {
@@ -21,9 +22,9 @@ static void blockSecondSpawn(ProgramAction &action, Term runs, TermContext &term
     blockSecondSpawn(half, runs, terms);
 }
 
-static void letStayUnstarted(Program &thread, ProgramSystem &system) {
+static void addStayUnstartedStep(Program &thread, ProgramSystem &system) {
   TermContext &terms = *system.terms;
-  ProgramTransition stay = thread.from(thread.initial).front();
+  ProgramTransition stay = thread.transitionsFrom(thread.initial).front();
   Term runs = variableTermsOf(stay.action.guard).front();
   for (Program &program : system.components)
     for (ProgramTransition &transition : program.transitions)
@@ -38,13 +39,13 @@ static void letStayUnstarted(Program &thread, ProgramSystem &system) {
   thread.transitions.insert(behindStart, std::move(stay));
 }
 
-void letThreadsStayUnstarted(ProgramSystem &system) {
+void addStayUnstartedSteps(ProgramSystem &system) {
   for (Program &program : system.components)
     if (program.isSpawned && !program.locations[program.initial].accepting)
-      letStayUnstarted(program, system);
+      addStayUnstartedStep(program, system);
 }
 
-bool staysUnstarted(const Program &program, const ProgramTransition &transition) {
+bool isStayUnstartedStep(const Program &program, const ProgramTransition &transition) {
   // The start step's guard is the thread's flag, and the stay-unstarted step's guard is its negation.
   Term guard = transition.action.guard;
   return program.isSpawned && transition.from == program.initial && guard && guard->op() == TermOp::Not;

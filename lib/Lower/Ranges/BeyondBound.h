@@ -19,28 +19,32 @@ namespace tenon {
 
 class BeyondBound {
 public:
-  /// `bounded` is lowerSystem() of `source`, and `isPassive` comes from passiveComponents(). Nothing is computed until the first query.
+  /// `bounded` is lowerSystem() of `source`, and `isPassive` comes from passiveComponents(). Nothing is computed until
+  /// the first query.
   BeyondBound(std::shared_ptr<const ProgramSystem> bounded, const SystemModel &source, llvm::BitVector isPassive,
               Lowering &lowering)
-      : bounded(std::move(bounded)), source(source), isPassive(std::move(isPassive)), lowering(lowering) {}
+      : boundedSystem(std::move(bounded)), source(source), isPassiveComponent(std::move(isPassive)),
+        lowering(lowering) {}
 
-  /// Returns which of the `waiting` threads are certainly or possibly unblocked in some run from `state` that ignores the `bound`. Implements ThreadRoles::freedBeyond.
+  /// Returns which of the `waiting` threads are certainly or possibly unblocked in some run from `state` that ignores
+  /// the `bound`. Implements ThreadRoles::unblockedBeyondBound.
   std::optional<ThreadRoles::FreedThreads> unblockedThreads(StateMeaning state, const llvm::BitVector &waiting,
                                                             const Budget &budget);
 
 private:
-  void prepare();
+  void lowerUnboundedSystem();
 
-  std::shared_ptr<const ProgramSystem> bounded;
+  std::shared_ptr<const ProgramSystem> boundedSystem;
   const SystemModel &source;
-  llvm::BitVector isPassive;
+  llvm::BitVector isPassiveComponent;
   Lowering &lowering;
   bool isPrepared = false;
-  std::optional<ProgramSystem> system; ///< The system with the variables of `boundedSystem`, but no bound and no ranges.
+  std::optional<ProgramSystem>
+      unboundedSystem; ///< The system with the variables of `boundedSystem`, but no bound and no ranges.
   /// For each component, maps locations in `boundedSystem` to those in `unboundedSystem`.
-  std::vector<std::vector<Location>> locations;
-  std::optional<BeyondIntervals> intervals;
-  std::optional<BeyondRuns> runs; ///< Empty if the variables do not fit into machine words.
+  std::vector<std::vector<Location>> unboundedLocationOf;
+  std::optional<BeyondIntervals> intervalAnalysis;
+  std::optional<BeyondRuns> explicitSearch; ///< Empty if the variables do not fit into machine words.
 };
 
 } // namespace tenon

@@ -21,33 +21,36 @@ class BeyondRuns::Search {
 public:
   /// Unless `comparesAll`, states are compared only on the variables that can affect which steps are enabled.
   Search(BeyondRuns &owner, const BitVector &waiting, bool comparesAll)
-      : owner(owner), system(owner.system), states(owner.states), comparesAll(comparesAll), waiting(waiting),
-        doubtful(waiting.size()) {}
+      : owner(owner), system(owner.system), states(owner.states), comparesAllVariables(comparesAll),
+        waitingThreads(waiting), possiblyUnblockedThreads(waiting.size()) {}
 
   std::optional<ThreadRoles::FreedThreads> run(const FiniteStates::UnstoredState &start, const Budget &budget);
-  bool hasEnded() const { return isExhaustive && pending.empty() && !states.hasOverflowed(); }
+  bool hasExploredAllStates() const { return isExhaustive && stateQueue.empty() && !states.hasOverflowed(); }
 
 private:
-  using Offer = FiniteStates::Offer;
+  using Offer = FiniteStates::CandidateStep;
 
-  bool compares(const Place &place, VariableId id) const { return comparesAll || owner.affectsEnabledness(place, id); }
-  void reach(FiniteStates::UnstoredState state);
-  void noteActors(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before,
-                  const FiniteStates::UnstoredState &after);
-  void take(const Offer &offer, ArrayRef<DataValue> inputs, const FiniteStates::UnstoredState &before);
+  bool distinguishesStatesBy(const Place &place, VariableId id) const {
+    return comparesAllVariables || owner.affectsEnabledness(place, id);
+  }
+  void enqueueIfNew(FiniteStates::UnstoredState state);
+  void markProgressingThreads(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before,
+                              const FiniteStates::UnstoredState &after);
+  void executeStep(const Offer &offer, ArrayRef<DataValue> inputs, const FiniteStates::UnstoredState &before);
 
   BeyondRuns &owner;
   const ProgramSystem &system;
   FiniteStates &states;
-  bool comparesAll;
-  BitVector waiting;
-  BitVector doubtful; ///< The threads whose only possible progress is a change to a variable that this search does not compare.
+  bool comparesAllVariables;
+  BitVector waitingThreads;
+  BitVector possiblyUnblockedThreads; ///< The threads whose only possible progress is a change to a variable that this
+                                      ///< search does not compare.
   bool isExhaustive = true;
-  StringSet<> seen;
-  std::deque<FiniteStates::UnstoredState> pending;
+  StringSet<> visitedStateKeys;
+  std::deque<FiniteStates::UnstoredState> stateQueue;
 };
 
-void BeyondRuns::Search::reach(FiniteStates::UnstoredState state) {
+void BeyondRuns::Search::enqueueIfNew(FiniteStates::UnstoredState state) {
   SmallString<128> key;
   auto append = [&](int64_t number) {
     uint8_t bytes[10];
@@ -55,67 +58,69 @@ void BeyondRuns::Search::reach(FiniteStates::UnstoredState state) {
   };
   for_each(state.place, append);
   for (VariableId id = 0; id < system.variables.size(); ++id)
-    if (compares(state.place, id))
+    if (distinguishesStatesBy(state.place, id))
       for_each(ArrayRef(state.row).slice(owner.layout.offset(id), owner.layout.size(id)), append);
-  if (!seen.insert(key).second)
+  if (!visitedStateKeys.insert(key).second)
     return;
   for (uint32_t thread = 0; thread < system.components.size(); ++thread)
     if (const ProgramLocation &at = system.components[thread].locations[state.place[thread]]; at.end || at.idle)
-      waiting.reset(thread);
-  pending.push_back(std::move(state));
+      waitingThreads.reset(thread);
+  stateQueue.push_back(std::move(state));
 }
 
-void BeyondRuns::Search::noteActors(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before,
-                                    const FiniteStates::UnstoredState &after) {
-  const SystemStep &step = *offer.source;
-  std::vector<DataValue> values = offer.withChosen(inputs);
+void BeyondRuns::Search::markProgressingThreads(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before,
+                                                const FiniteStates::UnstoredState &after) {
+  const SystemStep &step = *offer.sourceStep;
+  std::vector<DataValue> values = offer.appendChoiceValues(inputs);
   states.evaluator().setInputs(values);
   NamedStep named{.step = &step, .message = {}};
-  named.overwrites = step.overwrites && states.evaluator().holds(step.overwrites, before);
+  named.isBlindSharedWrite = step.overwrites && states.evaluator().holds(step.overwrites, before);
   bool mayChangeElsewhere = false;
   for (const SystemStep::Update &update : step.updates) {
     VariableId id = update.variable;
-    if (!isReaderVariable(system.variables[id], step, system) || !states.isLive(after.place, id))
+    if (!isSharedOrReaderVariable(system.variables[id], step, system) || !states.isLive(after.place, id))
       continue;
     size_t first = owner.layout.offset(id);
     size_t count = owner.layout.size(id);
     named.changesSharedOrReader |= before.slice(first, count) != ArrayRef(after.row).slice(first, count);
-    mayChangeElsewhere |= !compares(after.place, id);
+    mayChangeElsewhere |= !distinguishesStatesBy(after.place, id);
   }
-  waiting.reset(plainRoleOf(named, system, owner.leaves, owner.isPassive).acts);
+  waitingThreads.reset(
+      threadRolesIgnoringFairness(named, system, owner.leaves, owner.isPassiveComponent).progressingThreads);
   if (mayChangeElsewhere && !std::exchange(named.changesSharedOrReader, true))
-    doubtful |= plainRoleOf(named, system, owner.leaves, owner.isPassive).acts;
+    possiblyUnblockedThreads |=
+        threadRolesIgnoringFairness(named, system, owner.leaves, owner.isPassiveComponent).progressingThreads;
 }
 
-void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs,
-                              const FiniteStates::UnstoredState &before) {
-  if (offer.mayRejectInputs && !states.admits(offer, inputs))
+void BeyondRuns::Search::executeStep(const Offer &offer, ArrayRef<DataValue> inputs,
+                                     const FiniteStates::UnstoredState &before) {
+  if (offer.mayRejectInputs && !states.isEnabledWith(offer, inputs))
     return;
   FiniteStates::UnstoredState after;
-  if (!states.follow(offer, inputs, after))
+  if (!states.computeSuccessor(offer, inputs, after))
     return;
-  if (!owner.agreesWithSource(after)) {
+  if (!owner.areCriticalRangesRespected(after)) {
     isExhaustive = false;
     return;
   }
-  noteActors(offer, inputs, before.row, after);
-  reach(std::move(after));
+  markProgressingThreads(offer, inputs, before.row, after);
+  enqueueIfNew(std::move(after));
 }
 
 std::optional<ThreadRoles::FreedThreads> BeyondRuns::Search::run(const FiniteStates::UnstoredState &start,
                                                                  const Budget &budget) {
-  constexpr Work MaxWork = 300'000'000;
+  constexpr Work MaxSearchWork = 300'000'000;
   const Work workOfStep = 1000 + 10 * start.row.size();
-  const BitVector asked = waiting;
+  const BitVector asked = waitingThreads;
   WorkMeter meter(budget);
   std::vector<Offer> offers;
-  uint64_t stepsLeft = MaxWork / workOfStep;
-  for (reach(start); !pending.empty() && waiting.any() && stepsLeft != 0; pending.pop_front()) {
-    states.offers(pending.front(), offers);
+  uint64_t stepsLeft = MaxSearchWork / workOfStep;
+  for (enqueueIfNew(start); !stateQueue.empty() && waitingThreads.any() && stepsLeft != 0; stateQueue.pop_front()) {
+    states.listCandidateSteps(stateQueue.front(), offers);
     for (const Offer &offer : offers) {
-      ThreadRoles::Role role =
-          plainRoleOf({.step = offer.source, .message = {}}, system, owner.leaves, owner.isPassive);
-      if (offer.fails || role.isCrash || role.isSpurious)
+      ThreadRoles::Role role = threadRolesIgnoringFairness({.step = offer.sourceStep, .message = {}}, system,
+                                                           owner.leaves, owner.isPassiveComponent);
+      if (offer.leadsToError || role.isCrash || role.isSpurious)
         continue;
       uint64_t count = countValues(offer.inputs);
       if (count > stepsLeft) {
@@ -125,30 +130,30 @@ std::optional<ThreadRoles::FreedThreads> BeyondRuns::Search::run(const FiniteSta
       stepsLeft -= count;
       if (!meter.spend(count * workOfStep))
         return std::nullopt;
-      forEachValue(offer.inputs, [&](ArrayRef<DataValue> inputs) { take(offer, inputs, pending.front()); });
+      forEachValue(offer.inputs, [&](ArrayRef<DataValue> inputs) { executeStep(offer, inputs, stateQueue.front()); });
     }
   }
-  ThreadRoles::FreedThreads unblockedThreads{BitVector(asked).reset(waiting), waiting};
-  if (hasEnded())
-    unblockedThreads.possiblyFreed &= doubtful;
+  ThreadRoles::FreedThreads unblockedThreads{BitVector(asked).reset(waitingThreads), waitingThreads};
+  if (hasExploredAllStates())
+    unblockedThreads.possiblyFreed &= possiblyUnblockedThreads;
   return unblockedThreads;
 }
 
 static StepPlan planOfNeededVariables(ProgramSystem system) {
   system.observed.clear();
-  return planSteps(system, {.resetDead = true, .dropUnused = true});
+  return planSteps(system, {.resetDeadVariables = true, .dropUnused = true});
 }
 
 BeyondRuns::BeyondRuns(const ProgramSystem &system, ArrayRef<ProgramVariable> declared, ArrayRef<SystemLeaf> leaves,
                        const BitVector &isPassive)
-    : system(system), declared(declared), leaves(leaves), isPassive(isPassive), states(system),
-      layout(system.variables), livenessPlan(planOfNeededVariables(system)),
-      rangeCritical(rangeCriticalVariables(declared, leaves)) {}
+    : system(system), variablesWithRanges(declared), leaves(leaves), isPassiveComponent(isPassive), states(system),
+      layout(system.variables), liveVariablePlan(planOfNeededVariables(system)),
+      rangeCriticalVariableIds(rangeCriticalVariables(declared, leaves)) {}
 
-bool BeyondRuns::agreesWithSource(const FiniteStates::UnstoredState &state) const {
-  return all_of(rangeCritical, [&](VariableId id) {
+bool BeyondRuns::areCriticalRangesRespected(const FiniteStates::UnstoredState &state) const {
+  return all_of(rangeCriticalVariableIds, [&](VariableId id) {
     auto fits = [&](int64_t number) {
-      return declared[id].low->numerator <= number && declared[id].high->numerator >= number;
+      return variablesWithRanges[id].low->numerator <= number && variablesWithRanges[id].high->numerator >= number;
     };
     return !states.isLive(state.place, id) ||
            all_of(ArrayRef(state.row).slice(layout.offset(id), layout.size(id)), fits);
@@ -157,7 +162,7 @@ bool BeyondRuns::agreesWithSource(const FiniteStates::UnstoredState &state) cons
 
 bool BeyondRuns::affectsEnabledness(const Place &place, VariableId variable) const {
   uint32_t component = system.variables[variable].component;
-  return livenessPlan.components[component][place[component]].live[variable];
+  return liveVariablePlan.locationPlans[component][place[component]].liveVariables[variable];
 }
 
 std::optional<ThreadRoles::FreedThreads> BeyondRuns::unblockedThreads(const StateMeaning &state,
@@ -172,7 +177,7 @@ std::optional<ThreadRoles::FreedThreads> BeyondRuns::unblockedThreads(const Stat
   }
   Search coarse(*this, waiting, /*comparesAll=*/false);
   std::optional<ThreadRoles::FreedThreads> first = coarse.run(start, budget);
-  if (!first || first->possiblyFreed.none() || !coarse.hasEnded())
+  if (!first || first->possiblyFreed.none() || !coarse.hasExploredAllStates())
     return first;
   std::optional<ThreadRoles::FreedThreads> second =
       Search(*this, first->possiblyFreed, /*comparesAll=*/true).run(start, budget);

@@ -19,12 +19,13 @@ namespace tenon {
 
 class BeyondRuns {
 public:
-  /// The system must satisfy FiniteStates::canEnumerate(), and its variables are the `declared` ones without their
-  /// ranges. `isPassive` comes from passiveComponents(). The arguments must outlive this object.
+  /// The system must satisfy FiniteStates::canEnumerate(), and its variables are the `variablesWithRanges` ones without
+  /// their ranges. `isPassiveComponent` comes from passiveComponents(). The arguments must outlive this object.
   BeyondRuns(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared, llvm::ArrayRef<SystemLeaf> leaves,
              const llvm::BitVector &isPassive);
 
-  /// Returns which of the `waiting` threads make progress or reach an end or idle location in some run from a state. The search stops when all have, or after a few hundred thousand steps. Returns nothing if the budget runs out.
+  /// Returns which of the `waiting` threads make progress or reach an end or idle location in some run from a state.
+  /// The search stops when all have, or after a few hundred thousand steps. Returns nothing if the budget runs out.
   std::optional<ThreadRoles::FreedThreads> unblockedThreads(const StateMeaning &state, const llvm::BitVector &waiting,
                                                             const Budget &budget);
 
@@ -34,16 +35,16 @@ private:
   /// Returns true if the variable's value at these locations can affect which steps are enabled, now or later.
   bool affectsEnabledness(const Place &place, VariableId variable) const;
   /// Returns true if each live variable whose range the lowered code relies on (TrustedRanges.h) is within that range.
-  bool agreesWithSource(const FiniteStates::UnstoredState &state) const;
+  bool areCriticalRangesRespected(const FiniteStates::UnstoredState &state) const;
 
   const ProgramSystem &system;
-  llvm::ArrayRef<ProgramVariable> declared;
+  llvm::ArrayRef<ProgramVariable> variablesWithRanges;
   llvm::ArrayRef<SystemLeaf> leaves;
-  const llvm::BitVector &isPassive;
+  const llvm::BitVector &isPassiveComponent;
   FiniteStates states;
   RowLayout layout;
-  StepPlan livenessPlan;
-  std::vector<VariableId> rangeCritical;
+  StepPlan liveVariablePlan;
+  std::vector<VariableId> rangeCriticalVariableIds;
 };
 
 } // namespace tenon

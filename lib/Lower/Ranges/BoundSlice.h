@@ -19,20 +19,22 @@ namespace tenon {
 
 class BoundSlice {
 public:
-  /// `seen` has a bit for each variable of the step, which is set if the `bound` or a synchronization partner may read it.
-  BoundSlice(llvm::ArrayRef<StepPath::Piece> pieces, llvm::BitVector seen, VariableIds idOf);
+  /// `seen` has a bit for each variable of the step, which is set if the `bound` or a synchronization partner may read
+  /// it.
+  BoundSlice(llvm::ArrayRef<StepPath::Piece> pieces, llvm::BitVector seen, VariableIdMapper idOf);
 
-  /// Returns true if a statement can affect a variable that the `bound` or a partner reads, or the step's message, fairness marks or exit.
-  bool has(const ir::Stmt &statement) const { return statements.contains(&statement); }
+  /// Returns true if a statement can affect a variable that the `bound` or a partner reads, or the step's message,
+  /// fairness marks or exit.
+  bool containsStatement(const ir::Stmt &statement) const { return relevantStatements.contains(&statement); }
 
 private:
-  bool hasEffect(const ir::Stmt &statement) const;
+  bool affectsSliceDirectly(const ir::Stmt &statement) const;
   void addReads(const ir::Expr &expression);
   void addIfRelevant(const ir::Stmt &statement);
 
-  llvm::BitVector variables;
-  VariableIds idOf;
-  llvm::SmallPtrSet<const ir::Stmt *, 16> statements;
+  llvm::BitVector relevantVariables;
+  VariableIdMapper idOf;
+  llvm::SmallPtrSet<const ir::Stmt *, 16> relevantStatements;
 };
 
 } // namespace tenon

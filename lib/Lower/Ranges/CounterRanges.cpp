@@ -8,6 +8,7 @@
 #include "CounterRanges.h"
 
 #include "tenon/Core/Program/IntervalFixpoint.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -27,7 +28,7 @@ using EdgesByLocation = std::vector<std::vector<IntervalEdge>>;
 static EdgesByLocation edgesByLocation(const Program &program) {
   EdgesByLocation edges(program.locations.size() + 1);
   for (const ProgramTransition &step : program.transitions) {
-    const ProgramAction &action = step.action.general();
+    const ProgramAction &action = step.action.secondHalfOrWhole();
     IntervalEdge &edge = edges[step.from].emplace_back();
     edge.target = step.to == ErrorLocation ? program.locations.size() : step.to;
     for (Term guard : {action.guard, action.guardAfter})
@@ -41,7 +42,7 @@ static EdgesByLocation edgesByLocation(const Program &program) {
 }
 
 /// Returns the likely bounds of a counter: the numbers in the guards and increments that read it, and their neighbors.
-static std::vector<int64_t> thresholdsOfCounter(VariableId id, const Program &program, TermContext &terms) {
+static std::vector<int64_t> wideningThresholdsOf(VariableId id, const Program &program, TermContext &terms) {
   std::set<int64_t> thresholds;
   RangeSimplifier ranges(program.variables, terms);
   auto addNumbersOf = [&](Term term) {
@@ -53,8 +54,8 @@ static std::vector<int64_t> thresholdsOfCounter(VariableId id, const Program &pr
           thresholds.insert({bound - 1, bound, bound + 1});
   };
   for (const ProgramTransition &step : program.transitions) {
-    addNumbersOf(step.action.general().guard);
-    for (const ProgramAction::Store &store : step.action.general().stores)
+    addNumbersOf(step.action.secondHalfOrWhole().guard);
+    for (const ProgramAction::Store &store : step.action.secondHalfOrWhole().stores)
       if (store.variable == id)
         addNumbersOf(store.value);
   }
@@ -64,9 +65,10 @@ static std::vector<int64_t> thresholdsOfCounter(VariableId id, const Program &pr
 static std::optional<SmallDomain> rangeOfCounter(VariableId id, const Program &program, const EdgesByLocation &edges,
                                                  TermContext &terms) {
   Term initial = program.variables[id].initial;
-  ValueInterval first = initial ? ValueInterval::within(boundsOf(initial, program.variables)) : ValueInterval{0, 0};
+  ValueInterval first = initial ? ValueInterval::fromBounds(boundsOf(initial, program.variables)) : ValueInterval{0, 0};
   IntervalFixpoint fixpoint(program.variables, terms);
-  fixpoint.track({.id = id, .initial = ElementIntervals(first), .thresholds = thresholdsOfCounter(id, program, terms)});
+  fixpoint.track(
+      {.id = id, .initial = ElementIntervals(first), .thresholds = wideningThresholdsOf(id, program, terms)});
   auto rangeSoFar = [&] { return smallDomainWithin(fixpoint.allValuesOf(id).hull().bounds()); };
   fixpoint.run(program.initial,
                [&](size_t location) { return rangeSoFar() ? ArrayRef(edges[location]) : ArrayRef<IntervalEdge>(); });
@@ -74,7 +76,6 @@ static std::optional<SmallDomain> rangeOfCounter(VariableId id, const Program &p
 }
 
 void inferCounterRanges(Program &program, const ComponentModel &source, TermContext &terms) {
-  constexpr size_t MaxEffort = 100'000;
   size_t effort = 0;
   std::vector<BitVector> live;
   // No goal can read a local variable, so its initial value matters only if it is live at the start.
@@ -89,7 +90,8 @@ void inferCounterRanges(Program &program, const ComponentModel &source, TermCont
   for (auto [id, variable] : enumerate(program.variables)) {
     if (variable.sort.kind != SortKind::Int || variable.low || variable.isShared)
       continue;
-    if (program.isShared || program.initial == ErrorLocation || (effort += program.transitions.size()) > MaxEffort)
+    if (program.isShared || program.initial == ErrorLocation ||
+        (effort += program.transitions.size()) > tuning::MaxCounterInferenceTransitions)
       return;
     if (!variable.initial && !startsUnseen(id))
       continue;

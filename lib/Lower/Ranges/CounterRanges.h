@@ -17,7 +17,8 @@ inline SmallDomain hullOf(SmallDomain a, SmallDomain b) {
   return {std::min(a.low, b.low), std::max(a.high, b.high)};
 }
 
-/// Gives a range to each unshared `int` that the program keeps within small bounds, whatever other components do. The counter of `for (int i = 0; i < 3; i++)` gets `0..3`. Behavior is preserved. Call this before gatherVariables().
+/// Gives a range to each unshared `int` that the program keeps within small bounds, whatever other components do. The
+/// counter of `for (int i = 0; i < 3; i++)` gets `0..3`. Behavior is preserved. Call this before gatherVariables().
 void inferCounterRanges(Program &program, const ComponentModel &source, TermContext &terms);
 
 } // namespace tenon

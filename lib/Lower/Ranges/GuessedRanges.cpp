@@ -10,6 +10,7 @@
 #include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SetOperations.h"
 
@@ -20,15 +21,16 @@ using namespace llvm;
 namespace tenon {
 
 bool needsGuessedRanges(const SystemModel &system, Lowering &lowering) {
-  return featuresOf(system).isSubsetOf(FeaturesOfParts) && !whyNotFiniteParts(system, lowering).empty();
+  return featuresOf(system).isSubsetOf(FeaturesKeptByDecomposition) && !whyPartsAreNotFinite(system, lowering).empty();
 }
 
 static TermBounds boundsOfRange(SmallDomain range) {
   return {Rational(DynamicAPInt(range.low)), Rational(DynamicAPInt(range.high))};
 }
 
-/// For each assignment `local = shared`, adds all sampled values of the shared variable to those of the local. Otherwise the proof would have to show which of them the thread can read.
-static void widenCopies(std::map<VariableId, std::set<int64_t>> &values, const ProgramSystem &whole) {
+/// For each assignment `local = shared`, adds all sampled values of the shared variable to those of the local.
+/// Otherwise the proof would have to show which of them the thread can read.
+static void addSharedValuesToLocalCopies(std::map<VariableId, std::set<int64_t>> &values, const ProgramSystem &whole) {
   for (const Program &part : whole.components)
     for (const ProgramTransition &step : part.transitions)
       for (const ProgramAction::Store &store : step.action.stores) {
@@ -42,7 +44,7 @@ static void widenCopies(std::map<VariableId, std::set<int64_t>> &values, const P
 
 /// Removes the initializers of wide integers that are written before they are read, since these would needlessly widen
 /// the ranges. Fails if an integer that is read first has no initializer.
-static Error dropUnseenStarts(ProgramSystem &whole, ArrayRef<VariableId> watched) {
+static Error dropDeadInitializers(ProgramSystem &whole, ArrayRef<VariableId> watched) {
   for (auto [number, part] : enumerate(whole.components)) {
     std::vector<BitVector> live = liveVariables(whole, number);
     for (auto [id, variable] : enumerate(whole.variables)) {
@@ -59,10 +61,10 @@ static Error dropUnseenStarts(ProgramSystem &whole, ArrayRef<VariableId> watched
 }
 
 /// Returns the range of a variable's sampled values and its initial value, or nothing if that range is too wide.
-static std::optional<GuessedRange> rangeAround(std::set<int64_t> values, const ProgramVariable &variable,
-                                               const Program &owner) {
-  constexpr size_t Sparseness = 4, MostTests = 256;
-  // Add the initial values. The sampling search does not store the unused slots of a long list, but a component's LTS does.
+static std::optional<GuessedRange> guessRangeFromSamples(std::set<int64_t> values, const ProgramVariable &variable,
+                                                         const Program &owner) {
+  // Add the initial values. The sampling search does not store the unused slots of a long list, but a component's LTS
+  // does.
   if (variable.initial)
     for (DataValue first = evaluate(variable.initial, [](VariableId) { return DataValue(); });
          const Rational &element : first.elements) {
@@ -74,8 +76,9 @@ static std::optional<GuessedRange> rangeAround(std::set<int64_t> values, const P
   GuessedRange guess{values.empty() ? SmallDomain() : SmallDomain{*values.begin(), *values.rbegin()}};
   if (!smallDomainWithin(boundsOfRange(guess.range)))
     return std::nullopt;
-  if ((owner.isShared || owner.isBuffer) && variable.initial && Sparseness * values.size() < guess.range.size() &&
-      values.size() * std::max<uint64_t>(variable.sort.length, 1) <= MostTests)
+  if ((owner.isShared || owner.isBuffer) && variable.initial &&
+      tuning::MinSparseRangeRatio * values.size() < guess.range.size() &&
+      values.size() * std::max<uint64_t>(variable.sort.length, 1) <= tuning::MaxSparseRangeComparisons)
     guess.sparseValues.assign(values.begin(), values.end());
   return guess;
 }
@@ -91,10 +94,10 @@ Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserv
     for (Monitor monitor = lowerMonitor(*goal, system, *whole);
          const ProgramTransition &test : monitor.program.transitions)
       append_range(watched, test.action.variablesRead());
-  if (Error arbitrary = dropUnseenStarts(*whole, watched))
+  if (Error arbitrary = dropDeadInitializers(*whole, watched))
     return arbitrary;
   std::map<VariableId, std::set<int64_t>> seen = sampleValues(*whole, lowering.theBudget());
-  widenCopies(seen, *whole);
+  addSharedValuesToLocalCopies(seen, *whole);
 
   GuessedRanges ranges;
   for (const auto &[id, values] : seen) {
@@ -102,7 +105,7 @@ Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserv
     bool isInteger =
         (variable.sort.kind == SortKind::Array ? variable.sort.element : variable.sort.kind) == SortKind::Int;
     std::optional<GuessedRange> guess =
-        isInteger ? rangeAround(values, variable, whole->components[variable.component]) : std::nullopt;
+        isInteger ? guessRangeFromSamples(values, variable, whole->components[variable.component]) : std::nullopt;
     if (!guess)
       return problem(missingRangeMessage(variable));
     ranges[variable.name] = std::move(*guess);
@@ -118,8 +121,8 @@ static void narrowBounds(std::optional<Rational> &low, std::optional<Rational> &
 }
 
 /// Returns the range of the values that a step can send as this term, if it is small.
-static std::optional<SmallDomain> rangeOfSent(Term sent, const ProgramAction &action, const Program &part,
-                                              TermContext &terms) {
+static std::optional<SmallDomain> rangeOfSentValue(Term sent, const ProgramAction &action, const Program &part,
+                                                   TermContext &terms) {
   if (sent->sort().kind != SortKind::Int)
     return std::nullopt;
   std::vector<ProgramVariable> variables = part.variables;
@@ -132,22 +135,22 @@ static std::optional<SmallDomain> rangeOfSent(Term sent, const ProgramAction &ac
   std::vector<Term> inputs;
   for (const StepInput &input : action.inputs) {
     inputs.push_back(terms.variable(static_cast<VariableId>(variables.size()), input.name->sort()));
-    variables.push_back(input.type());
+    variables.push_back(input.asVariable());
   }
   return smallDomainWithin(boundsOf(withInputs(terms, sent, inputs), variables));
 }
 
 /// Narrows the inputs of communications to the values that partners of the kind `senders` can send. Inputs from the
 /// environment are unchanged.
-static void narrowMessagesOf(ActionKind senders, ProgramSystem &parts) {
+static void narrowInputsToSentRanges(ActionKind senders, ProgramSystem &parts) {
   std::map<std::pair<LabelId, size_t>, std::optional<SmallDomain>> sent;
   DenseMap<LabelId, unsigned> users;
   for (const Program &part : parts.components) {
     for (LabelId channel : part.channels)
       ++users[channel];
     for (const ProgramTransition &step : part.transitions)
-      for (size_t i = 0; step.action.kind == senders && i < step.action.sent.size(); ++i) {
-        std::optional<SmallDomain> own = rangeOfSent(step.action.sent[i], step.action, part, *parts.terms);
+      for (size_t i = 0; step.action.kind == senders && i < step.action.sentValues.size(); ++i) {
+        std::optional<SmallDomain> own = rangeOfSentValue(step.action.sentValues[i], step.action, part, *parts.terms);
         std::optional<SmallDomain> &all = sent.try_emplace({step.action.label, i}, own).first->second;
         all = all && own ? std::optional(hullOf(*all, *own)) : std::nullopt;
       }
@@ -161,14 +164,14 @@ static void narrowMessagesOf(ActionKind senders, ProgramSystem &parts) {
       for (auto [i, input] : enumerate(action.inputs)) {
         // If no partner sends on this channel, a single value suffices.
         std::optional<SmallDomain> range = sent.try_emplace({action.label, i}, SmallDomain()).first->second;
-        if (range && input.name->sort().kind == SortKind::Int && !smallDomainOf(input.type()))
+        if (range && input.name->sort().kind == SortKind::Int && !smallDomainOf(input.asVariable()))
           narrowBounds(input.low, input.high, *range);
       }
     }
 }
 
 /// Returns the condition that each element of a variable is one of these numbers.
-static Term isAmong(Term variable, ArrayRef<int64_t> numbers, TermContext &terms) {
+static Term allElementsAmongCondition(Term variable, ArrayRef<int64_t> numbers, TermContext &terms) {
   bool isArray = variable->sort().kind == SortKind::Array;
   std::vector<Term> elements;
   for (int64_t i = 0; i < static_cast<int64_t>(isArray ? variable->sort().length : 1); ++i) {
@@ -182,7 +185,7 @@ static Term isAmong(Term variable, ArrayRef<int64_t> numbers, TermContext &terms
 }
 
 /// Makes ERROR the only successor of a part in the states where the condition is false.
-static void failUnless(Term condition, Program &part, TermContext &terms) {
+static void addErrorStepsUnless(Term condition, Program &part, TermContext &terms) {
   for (ProgramTransition &step : part.transitions)
     step.action.guard = step.action.guard ? terms.andOf({condition, step.action.guard}) : condition;
   for (Location at = 0; at < part.locations.size(); ++at)
@@ -200,7 +203,8 @@ void imposeRanges(ProgramSystem &parts, const GuessedRanges &ranges) {
         continue;
       const auto &[range, sparseValues] = found->second;
       if (!sparseValues.empty() && (part.isShared || !variable.isShared))
-        tests.push_back(isAmong(terms.variable(static_cast<VariableId>(id), variable.sort), sparseValues, terms));
+        tests.push_back(
+            allElementsAmongCondition(terms.variable(static_cast<VariableId>(id), variable.sort), sparseValues, terms));
       if (smallDomainOf(variable))
         continue;
       narrowBounds(variable.low, variable.high, range);
@@ -209,11 +213,11 @@ void imposeRanges(ProgramSystem &parts, const GuessedRanges &ranges) {
         variable.initial = nullptr;
     }
     if (!tests.empty())
-      failUnless(terms.andOf(tests), part, terms);
+      addErrorStepsUnless(terms.andOf(tests), part, terms);
   }
   // Narrow arguments before results, since an operation's result depends on its arguments.
-  narrowMessagesOf(ActionKind::Write, parts);
-  narrowMessagesOf(ActionKind::Read, parts);
+  narrowInputsToSentRanges(ActionKind::Write, parts);
+  narrowInputsToSentRanges(ActionKind::Read, parts);
 }
 
 } // namespace tenon

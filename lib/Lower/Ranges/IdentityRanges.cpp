@@ -22,15 +22,15 @@ namespace tenon {
 
 namespace {
 
-class SystemAssignments {
+class AssignmentRangeAnalysis {
 public:
-  SystemAssignments(ProgramSystem &programs, const SystemModel &model)
+  AssignmentRangeAnalysis(ProgramSystem &programs, const SystemModel &model)
       : system(programs), source(model), terms(*programs.terms), variables(programs.variables) {}
 
   void inferRanges();
 
 private:
-  VariableId fieldOfMessage(LabelId label, bool isResult, size_t position);
+  VariableId variableForMessageField(LabelId label, bool isResult, size_t position);
   std::vector<Term> inputsOf(const ProgramAction &action);
   void addAction(const ProgramAction &action);
   void addDeclarations();
@@ -39,10 +39,11 @@ private:
   const SystemModel &source;
   TermContext &terms;
   std::vector<ProgramVariable> variables; ///< The system's variables, and then the fields of messages.
-  std::map<std::tuple<LabelId, bool, size_t>, VariableId> fields;
-  DenseMap<LabelId, unsigned> users;
-  std::vector<IntervalEdge> edges;
-  DenseSet<VariableId> arbitrary; ///< The variables that can get values which `assignmentEdges` do not describe.
+  std::map<std::tuple<LabelId, bool, size_t>, VariableId> variableOfMessageField;
+  DenseMap<LabelId, unsigned> userCountOfChannel;
+  std::vector<IntervalEdge> assignmentEdges;
+  DenseSet<VariableId>
+      unconstrainedVariables; ///< The variables that can get values which `assignmentEdges` do not describe.
 };
 
 } // namespace
@@ -55,59 +56,63 @@ static bool lacksRange(const ProgramVariable &variable) {
   return holdsIntegers(variable.sort) && !variable.low;
 }
 
-VariableId SystemAssignments::fieldOfMessage(LabelId label, bool isResult, size_t position) {
-  auto [entry, isNew] = fields.try_emplace({label, isResult, position}, variables.size());
+VariableId AssignmentRangeAnalysis::variableForMessageField(LabelId label, bool isResult, size_t position) {
+  auto [entry, isNew] = variableOfMessageField.try_emplace({label, isResult, position}, variables.size());
   if (isNew)
     variables.emplace_back().sort = Sort::integer();
   return entry->second;
 }
 
 /// Returns a term for each input of an action, which is a field of the message if a partner sends integers.
-std::vector<Term> SystemAssignments::inputsOf(const ProgramAction &action) {
+std::vector<Term> AssignmentRangeAnalysis::inputsOf(const ProgramAction &action) {
   std::vector<Term> inputs;
   for (auto [position, input] : enumerate(action.inputs)) {
     Term value = input.name;
-    if (action.communicates() && users[action.label] > 1 && holdsIntegers(value->sort()))
-      value = terms.variable(fieldOfMessage(action.label, action.kind == ActionKind::Write, position), value->sort());
+    if (action.communicates() && userCountOfChannel[action.label] > 1 && holdsIntegers(value->sort()))
+      value = terms.variable(variableForMessageField(action.label, action.kind == ActionKind::Write, position),
+                             value->sort());
     inputs.push_back(value);
   }
   return inputs;
 }
 
-void SystemAssignments::addAction(const ProgramAction &action) {
+void AssignmentRangeAnalysis::addAction(const ProgramAction &action) {
   auto sentField = [&](size_t position) {
-    return fieldOfMessage(action.label, action.kind == ActionKind::Read, position);
+    return variableForMessageField(action.label, action.kind == ActionKind::Read, position);
   };
-  // Treat the values of a step that is split at a synchronization as arbitrary, since a partner may change the variables between its halves.
+  // Treat the values of a step that is split at a synchronization as arbitrary, since a partner may change the
+  // variables between its halves.
   for (const ProgramAction &half : action.halves) {
     for (const ProgramAction::Store &store : half.stores)
-      arbitrary.insert(store.variable);
-    for (size_t position : seq(half.sent.size()))
-      arbitrary.insert(sentField(position));
+      unconstrainedVariables.insert(store.variable);
+    for (size_t position : seq(half.sentValues.size()))
+      unconstrainedVariables.insert(sentField(position));
   }
 
-  // Each assignment gets its own edge, so that it is evaluated again only if the interval of a variable that it reads has grown.
+  // Each assignment gets its own edge, so that it is evaluated again only if the interval of a variable that it reads
+  // has grown.
   IntervalEdge edge;
   for (const StepChoice &choice : action.choices)
     edge.assumedBounds.push_back(
         {choice.index, {boundsOf(choice.low, variables).low, boundsOf(choice.high, variables).high}});
   std::vector<Term> inputs = inputsOf(action);
   auto assign = [&](VariableId id, Term value) {
-    edges.emplace_back(edge).updates.push_back({id, withInputs(terms, value, inputs)});
+    assignmentEdges.emplace_back(edge).updates.push_back({id, withInputs(terms, value, inputs)});
   };
   for (const ProgramAction::Store &store : action.stores)
     if (lacksRange(variables[store.variable]))
       assign(store.variable, store.value);
-  for (auto [position, value] : enumerate(action.sent))
+  for (auto [position, value] : enumerate(action.sentValues))
     if (holdsIntegers(value->sort()))
       assign(sentField(position), value);
     else
-      arbitrary.insert(sentField(position));
+      unconstrainedVariables.insert(sentField(position));
 }
 
-/// Adds an edge for each initializer, and mutual assignments between the copies of a declaration so that they get the same interval.
-void SystemAssignments::addDeclarations() {
-  auto assign = [&](VariableId id, Term value) { edges.push_back({.updates = {{id, value}}}); };
+/// Adds an edge for each initializer, and mutual assignments between the copies of a declaration so that they get the
+/// same interval.
+void AssignmentRangeAnalysis::addDeclarations() {
+  auto assign = [&](VariableId id, Term value) { assignmentEdges.push_back({.updates = {{id, value}}}); };
   std::map<std::pair<const char *, size_t>, VariableId> firstCopies;
   VariableId id = 0;
   for (auto [number, leaf] : enumerate(source.leaves)) {
@@ -128,7 +133,7 @@ void SystemAssignments::addDeclarations() {
         if (variable.initial)
           assign(id, variable.initial);
         else if (!startsUnseen(declared))
-          arbitrary.insert(id);
+          unconstrainedVariables.insert(id);
 
         VariableId first = firstCopies.try_emplace({variable.range.Start.getPointer(), column}, id).first->second;
         if (first != id) {
@@ -140,13 +145,13 @@ void SystemAssignments::addDeclarations() {
     }
   }
   for (; id < system.variables.size(); ++id)
-    arbitrary.insert(id);
+    unconstrainedVariables.insert(id);
 }
 
-void SystemAssignments::inferRanges() {
+void AssignmentRangeAnalysis::inferRanges() {
   for (const Program &program : system.components)
     for (LabelId channel : program.channels)
-      ++users[channel];
+      ++userCountOfChannel[channel];
   addDeclarations();
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions)
@@ -156,8 +161,9 @@ void SystemAssignments::inferRanges() {
   IntervalFixpoint fixpoint(variables, terms);
   for (VariableId id : seq<VariableId>(variables.size()))
     if (lacksRange(variables[id]))
-      fixpoint.track({id, ElementIntervals(arbitrary.contains(id) ? ValueInterval() : ValueInterval{0, 0})});
-  fixpoint.run(edges);
+      fixpoint.track(
+          {id, ElementIntervals(unconstrainedVariables.contains(id) ? ValueInterval() : ValueInterval{0, 0})});
+  fixpoint.run(assignmentEdges);
 
   for (auto [id, variable] : enumerate(system.variables))
     if (lacksRange(variable))
@@ -185,7 +191,7 @@ static void joinRangesOfCopies(ProgramSystem &system, const SystemModel &source)
   }
 }
 
-void inferIdentityRanges(ProgramSystem &system, const SystemModel &source) {
+void inferThreadIdRanges(ProgramSystem &system, const SystemModel &source) {
   DenseSet<const char *> declarations;
   if (any_of(source.leaves, [&](const SystemLeaf &leaf) {
         return leaf.component && !leaf.component->isShared &&
@@ -193,7 +199,7 @@ void inferIdentityRanges(ProgramSystem &system, const SystemModel &source) {
       })) {
     joinRangesOfCopies(system, source);
     if (any_of(system.variables, lacksRange))
-      SystemAssignments(system, source).inferRanges();
+      AssignmentRangeAnalysis(system, source).inferRanges();
   }
 }
 

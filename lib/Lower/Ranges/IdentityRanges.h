@@ -14,7 +14,7 @@ namespace tenon {
 ///
 /// Does nothing unless `source` has several copies of a component. Behavior is preserved, provided that nothing outside
 /// the system writes its variables. Each term that is stored or sent is evaluated a few times.
-void inferIdentityRanges(ProgramSystem &system, const SystemModel &source);
+void inferThreadIdRanges(ProgramSystem &system, const SystemModel &source);
 
 } // namespace tenon
 

@@ -17,18 +17,19 @@ namespace tenon {
 namespace {
 
 struct SystemRanges {
-  StringMap<TermBounds> byName; ///< The range for each qualified name. Empty unless all variables are finite.
-  std::string whyInfinite;      ///< A message that names a variable for which no range was found.
+  StringMap<TermBounds>
+      rangeByVariableName; ///< The range for each qualified name. Empty unless all variables are finite.
+  std::string whyInfinite; ///< A message that names a variable for which no range was found.
 };
 
 } // namespace
 
 /// Returns true if a component receives a message with too many values. In isolation it must accept them all, even if
 /// it discards the message.
-static bool hasWideInputs(const Program &component) {
+static bool hasInputWithTooManyValues(const Program &component) {
   return any_of(component.transitions, [](const ProgramTransition &step) {
     return step.action.communicates() &&
-           any_of(step.action.inputs, [](const StepInput &input) { return !smallDomainOf(input.type()); });
+           any_of(step.action.inputs, [](const StepInput &input) { return !smallDomainOf(input.asVariable()); });
   });
 }
 
@@ -40,30 +41,31 @@ static const SystemRanges &rangesOf(const SystemModel &system, Lowering &lowerin
   Lowered<ProgramSystem> whole =
       lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true, .isHasty = true});
   if (const ProgramVariable *infinite = whole ? findInfiniteVariable(whole->variables) : nullptr)
-    ranges.whyInfinite = infinite->written ? missingRangeMessage(*infinite) : "";
-  else if (whole && none_of(whole->components, hasWideInputs))
+    ranges.whyInfinite = infinite->sourcePath ? missingRangeMessage(*infinite) : "";
+  else if (whole && none_of(whole->components, hasInputWithTooManyValues))
     for (const ProgramVariable &variable : whole->variables)
-      ranges.byName[variable.name] = {variable.low, variable.high};
+      ranges.rangeByVariableName[variable.name] = {variable.low, variable.high};
   return known[system.name] = std::move(ranges);
 }
 
 /// Returns true if a leaf declares a received message with too many values. This finds most cases without lowering.
-static bool receivesIntegers(const SystemLeaf &leaf) {
+static bool declaresUnboundedMessage(const SystemLeaf &leaf) {
   return leaf.component && any_of(leaf.component->received, [](const VariableModel &message) {
-           return findInfiniteVariable(variableOf({}, message.type)) != nullptr;
+           return findInfiniteVariable(programVariableOfType({}, message.type)) != nullptr;
          });
 }
 
-std::string whyNotFiniteParts(const SystemModel &system, Lowering &lowering) {
+std::string whyPartsAreNotFinite(const SystemModel &system, Lowering &lowering) {
   std::string why = whyNotExplicit(system);
-  if (why.empty() || !featuresOf(system).isSubsetOf(FeaturesOfParts) || any_of(system.leaves, receivesIntegers))
+  if (why.empty() || !featuresOf(system).isSubsetOf(FeaturesKeptByDecomposition) ||
+      any_of(system.leaves, declaresUnboundedMessage))
     return why;
   const SystemRanges &ranges = rangesOf(system, lowering);
-  return ranges.byName.empty() && ranges.whyInfinite.empty() ? why : ranges.whyInfinite;
+  return ranges.rangeByVariableName.empty() && ranges.whyInfinite.empty() ? why : ranges.whyInfinite;
 }
 
 void addInferredRanges(ProgramSystem &parts, const SystemModel &system, Lowering &lowering) {
-  const StringMap<TermBounds> &ranges = rangesOf(system, lowering).byName;
+  const StringMap<TermBounds> &ranges = rangesOf(system, lowering).rangeByVariableName;
   for (Program &part : parts.components)
     for (ProgramVariable &variable : part.variables)
       if (auto found = ranges.find(variable.isShared ? variable.name : part.name + "." + variable.name);

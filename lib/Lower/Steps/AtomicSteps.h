@@ -23,43 +23,52 @@
 namespace tenon {
 
 /// Options for lowering the steps of a component: when ranges are checked, and what else is generated.
-struct StepRules {
-  RangeTests tests = RangeTests::AtOnce;
-  /// Under a `bound`, the variables that may leave their ranges within a step, provided that they are back in range at its end.
-  llvm::BitVector stretchable = {};
-  bool makesAttempts = false; ///< True to also generate the partial steps that race detection needs.
-  bool inColumns = false; ///< True if long lists in messages are passed as whole arrays (ColumnMessages.h), and only components send them.
-  llvm::BitVector ignoredByBound = {}; ///< The variables that no bound reads, as far as is known.
-  /// If set, the translation of a long step polls this function, and stops when it returns false. It then reports an error that is not meant for the user.
+struct StepLoweringOptions {
+  RangeTests rangeTests = RangeTests::AtOnce;
+  /// Under a `bound`, the variables that may leave their ranges within a step, provided that they are back in range at
+  /// its end.
+  llvm::BitVector mayLeaveRangeInStep = {};
+  bool generatesPartialSteps = false; ///< True to also generate the partial steps that race detection needs.
+  bool passesListsAsArrays = false;   ///< True if long lists in messages are passed as whole arrays (ColumnMessages.h),
+                                      ///< and only components send them.
+  llvm::BitVector variablesNotReadByBound = {}; ///< The variables that no bound reads, as far as is known.
+  /// If set, the translation of a long step polls this function, and stops when it returns false. It then reports an
+  /// error that is not meant for the user.
   llvm::function_ref<bool(llvm::SMRange statement)> shouldContinue = {};
 };
 
 /// One of the transitions that an `atomic` block is translated to.
 struct AtomicStep {
   ProgramAction action;
-  ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return, or Block if it runs to the end.
-  const ir::Stmt *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
-  bool isPartialStep = false;                  ///< True for a partial step that only race detection uses.
+  ir::Stmt::Kind exitKind = ir::Stmt::Kind::Block; ///< Break, Continue or Return, or Block if it runs to the end.
+  const ir::Stmt *communication = nullptr;         ///< The read, write, call or plain action, if it has one.
+  bool isPartialStep = false;                      ///< True for a partial step that only race detection uses.
 };
 
 /// What translateToAtomicSteps() finds out about a step's use of shared variables.
-struct StepNotes {
-  std::vector<SharedAccess> reads; ///< The shared variables that the step reads before it synchronizes, for ProgramLocation::reads.
-  JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< Why the step could not be split at its synchronization (ProgramAction::halves), or None.
-  std::vector<VariableId> brieflyOutOfRange = {}; ///< The shared variables that may leave their ranges and come back.
+struct SharedAccessSummary {
+  std::vector<SharedAccess> sharedReadsBeforeSync; ///< The shared variables that the step reads before it synchronizes,
+                                                   ///< for ProgramLocation::sharedReadsBeforeSync.
+  JointStep::Obstacle splitObstacle = JointStep::Obstacle::None; ///< Why the step could not be split at its
+                                                                 ///< synchronization (ProgramAction::halves), or None.
+  std::vector<VariableId> temporarilyOutOfRangeVariables =
+      {}; ///< The shared variables that may leave their ranges and come back.
 };
 
 /// Returns the cause of failure for an `assert`, without the condition.
-FailureCauses::Cause causeOf(const ir::Stmt &assertion);
+FailureCauses::Cause failureCauseOfAssertion(const ir::Stmt &assertion);
 
 /// Executes the body of an ir::Op::Do over the variables of `outer`, which also receives any error.
-ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer);
+BodyEvaluation evaluateStatementExpression(const ir::Expr &computation, ExprToTermTranslator &outer);
 
-/// Returns the steps that run the pieces of a path in sequence. `variables` lists the component's own variables, the shared ones that it uses, and its temporaries. Sets `problem` if the step is invalid, such as when one execution has two communications or a loop has no bound.
-std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
-                                    const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
-                                    StepNotes *notes = nullptr);
+/// Returns the steps that run the pieces of a path in sequence. `variables` lists the component's own variables, the
+/// shared ones that it uses, and its temporaries. Sets `problem` if the step is invalid, such as when one execution has
+/// two communications or a loop has no bound.
+std::vector<AtomicStep> translateToAtomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
+                                               const ComponentModel &component,
+                                               llvm::ArrayRef<ProgramVariable> variables, TermContext &terms,
+                                               std::optional<Diagnostic> &problem, const StepLoweringOptions &rules,
+                                               SharedAccessSummary *notes = nullptr);
 
 } // namespace tenon
 

@@ -2,7 +2,10 @@
 //
 // One iteration is executed with a placeholder for each value that it changes, and becomes a Loop term.
 //
-// A Loop has only one path through its body, the *main path*. An iteration may have other paths, such as one with a label, or another branch of a `select`. The Loop then runs the iterations that follow the main path, and the first iteration that *deviates* is executed separately. A path that continues from there gets another Loop. So `if (faults < 2 && any(bool)) faults++;` needs three Loops, and chooses the two iterations in which a fault occurs.
+// A Loop has only one path through its body, the *main path*. An iteration may have other paths, such as one with a
+// label, or another branch of a `select`. The Loop then runs the iterations that follow the main path, and the first
+// iteration that *deviates* is executed separately. A path that continues from there gets another Loop. So `if (faults
+// < 2 && any(bool)) faults++;` needs three Loops, and chooses the two iterations in which a fault occurs.
 //
 //===----------------------------------------------------------------------===//
 
@@ -10,6 +13,7 @@
 #include "LoopBounds.h"
 
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -22,235 +26,257 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 /// Returns the conditions that a path tracks besides its variables, and that a loop may have to carry too.
-std::array<Term *, 5> AtomicRunner::flagsOf(PathState &way) {
-  return {&way.now.failure, &way.overflow, &way.deferredRangeFailure, &way.hasRead, &way.overwrites};
+std::array<Term *, 5> AtomicRunner::loopCarriedFlagsOf(PathState &path) {
+  return {&path.current.failureCondition, &path.hasOutOfRangeValue, &path.deferredRangeFailure, &path.hasReadShared,
+          &path.hasWrittenSharedBlindly};
 }
 
 /// Returns a placeholder for a loop-carried value. Its ID cannot collide with a free index, even a caller's, since a
 /// function has more variables than its caller.
-Term AtomicRunner::carriedIndex(size_t number, const Sort &sort, const IndexRange &range) {
-  return terms.index(FirstCarriedIndex + number * MaxLoopDepth + loopDepth, sort, range);
+Term AtomicRunner::makeCarriedPlaceholder(size_t number, const Sort &sort, const IndexRange &range) {
+  return terms.index(FirstPlaceholderIndexId + number * MaxLoopTermDepth + loopDepth, sort, range);
 }
 
 /// Returns a placeholder with the declared range for each variable that a loop assigns.
-std::map<VariableId, Term> AtomicRunner::indicesFor(const ir::Stmt &loop) {
+std::map<VariableId, Term> AtomicRunner::placeholdersForAssigned(const ir::Stmt &loop) {
   std::map<VariableId, Term> indices;
   auto add = [&](const ir::ExprRef &target) {
-    for (const ir::ExprRef &part : partsOf(target)) {
-      VariableId id = expressions.idOf(*rootOf(*part));
+    for (const ir::ExprRef &part : tupleElementsOf(target)) {
+      VariableId id = translator.idOf(*rootVariableOf(*part));
       const ProgramVariable &variable = variables[id];
-      indices[id] =
-          carriedIndex(2 * id, variable.sort,
-                       variable.low ? IndexRange{variable.low->numerator, variable.high->numerator} : IndexRange());
+      indices[id] = makeCarriedPlaceholder(2 * id, variable.sort,
+                                           variable.low ? IndexRange{variable.low->numerator, variable.high->numerator}
+                                                        : IndexRange());
     }
   };
   contains(loop, [&](const ir::Stmt &s) {
     if (s.target && !s.isLoop())
       add(s.target);
-    if (const DeferredDuty *duty = deferredDutyOf(s)) {
-      indices[duty->passes] = carriedIndex(2 * duty->passes, Sort::integer(), {});
-      for (VariableId id : duty->values)
-        indices[id] = carriedIndex(2 * id, variables[id].sort, {});
+    if (const DeferredFairnessMark *duty = findDeferredFairnessMark(s)) {
+      indices[duty->executionCounter] = makeCarriedPlaceholder(2 * duty->executionCounter, Sort::integer(), {});
+      for (VariableId id : duty->operandVariables)
+        indices[id] = makeCarriedPlaceholder(2 * id, variables[id].sort, {});
     }
     return false;
   });
-  if (decidingLoop && makesDecisions(loop))
-    add(decidingLoop->target);
+  if (decisionNumberLoop && containsSelectOrChoose(loop))
+    add(decisionNumberLoop->target);
   return indices;
 }
 
 /// Returns the symbolic state at the start of an iteration, with a placeholder for each value that the loop changes.
-AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const Iteration &round, PathState way) const {
-  for (auto [id, index] : round.indices)
-    way.values[id] = index;
-  for (auto [flag, index] : zip(flagsOf(way), round.flagIndices))
+AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const SymbolicIteration &iteration, PathState path) const {
+  for (auto [id, index] : iteration.placeholderOfVariable)
+    path.values[id] = index;
+  for (auto [flag, index] : zip(loopCarriedFlagsOf(path), iteration.flagPlaceholders))
     *flag = index ? index : *flag;
-  way.outOfRangePlaces = round.outOfRangePlaces;
-  return way;
+  path.outOfRangePlaces = iteration.outOfRangePlaces;
+  return path;
 }
 
-/// Executes one symbolic iteration, and stores the results in `iteration`. Returns false unless exactly one path in the merge group of `before` continues the loop.
-bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iteration &round) {
+/// Executes one symbolic iteration, and stores the results in `iteration`. Returns false unless exactly one path in the
+/// merge group of `before` continues the loop.
+bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, SymbolicIteration &iteration) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
   DenseMap<Term, Term> done;
-  Term firstTest = withCurrentValues(expressions.lower(*loop.test().value()).value, before, done);
-  SaveAndRestore overMembers(isInLoopOverMembers, isInLoopOverMembers || dependsOnContainer(firstTest));
-  round.decisions = {terms.integer(1)};
-  SaveAndRestore counting(decisionCount, round.countsDecisions ? &round.decisions : nullptr);
-  Checkpoint start = mark();
+  Term firstTest = withCurrentValues(translator.lower(*loop.test().value()).value, before, done);
+  SaveAndRestore overMembers(enclosing.isLoopOverMembers, enclosing.isLoopOverMembers || dependsOnContainer(firstTest));
+  iteration.decisions = {terms.integer(1)};
+  SaveAndRestore counting(decisionCount, iteration.countsDecisions ? &iteration.decisions : nullptr);
+  Checkpoint start = makeCheckpoint();
   readsBeforeSync.clear();
-  PathState first = pathAtIterationStart(round, before);
+  PathState first = pathAtIterationStart(iteration, before);
   first.step.action.accesses.clear();
   first.hasTakenSelect = false;
-  Paths &left = round.ways = {}, ways = runIteration(loop, std::move(first), left);
-  bool isValid = !problem;
+  Paths &exited = iteration.exitingAndContinuingPaths = {}, paths = runIteration(loop, std::move(first), exited);
+  bool isValid = !stepError;
   // After the synchronization, each shared read ends a separate partial step for race detection.
-  round.hasAttempts = attempts.size() != start.attempts && before.step.communication;
-  round.reads = std::move(readsBeforeSync);
+  iteration.hasPartialSteps = partialSteps.size() != start.partialStepCount && before.step.communication;
+  iteration.sharedReadsBeforeSync = std::move(readsBeforeSync);
   rollBack(start);
-  round.hasOtherPaths = ways.size() > 1;
-  erase_if(ways, [&](const PathState &way) { return way.choice != before.choice; });
-  if (!isValid || ways.size() != 1)
+  iteration.hasOtherContinuingPaths = paths.size() > 1;
+  erase_if(paths, [&](const PathState &path) { return path.mergeGroup != before.mergeGroup; });
+  if (!isValid || paths.size() != 1)
     return false;
 
-  PathState &goesOn = left.emplace_back(std::move(ways.front()));
-  round.accesses = goesOn.step.action.accesses;
-  round.hasAccesses = round.hasAttempts || !round.reads.empty();
-  for (PathState &way : left)
-    round.hasAccesses |= !std::exchange(way.step.action.accesses, before.step.action.accesses).empty();
-  round.hasCompetingPath = goesOn.hasTakenSelect;
-  for (PathState &way : left)
-    way.hasTakenSelect |= before.hasTakenSelect;
-  round.test = terms.andOf(ArrayRef(goesOn.now.guard).drop_front(before.now.guard.size()));
-  round.values.clear();
-  for (auto [id, index] : round.indices)
-    round.values.push_back({index, currentValue(before, id), std::exchange(goesOn.values[id], index)});
-  for (auto [index, atFirst, next] : zip(round.flagIndices, flagsOf(before), flagsOf(goesOn)))
+  PathState &continuing = exited.emplace_back(std::move(paths.front()));
+  iteration.continuingPathAccesses = continuing.step.action.accesses;
+  iteration.hasSharedAccesses = iteration.hasPartialSteps || !iteration.sharedReadsBeforeSync.empty();
+  for (PathState &path : exited)
+    iteration.hasSharedAccesses |= !std::exchange(path.step.action.accesses, before.step.action.accesses).empty();
+  iteration.hasNondeterministicBranch = continuing.hasTakenSelect;
+  for (PathState &path : exited)
+    path.hasTakenSelect |= before.hasTakenSelect;
+  iteration.continueCondition =
+      terms.andOf(ArrayRef(continuing.current.guardConjuncts).drop_front(before.current.guardConjuncts.size()));
+  iteration.carriedValues.clear();
+  for (auto [id, index] : iteration.placeholderOfVariable)
+    iteration.carriedValues.push_back({index, currentValue(before, id), std::exchange(continuing.values[id], index)});
+  for (auto [index, atFirst, next] :
+       zip(iteration.flagPlaceholders, loopCarriedFlagsOf(before), loopCarriedFlagsOf(continuing)))
     if (index)
-      round.values.push_back({index, orFalse(*atFirst), orFalse(*next)});
+      iteration.carriedValues.push_back({index, falseIfNull(*atFirst), falseIfNull(*next)});
   return true;
 }
 
-/// Weakens the guessed loop invariant where the symbolic iteration has refuted it, and returns true if it changed. The guesses are that placeholders stay within their ranges, and that flags and variables without a placeholder do not change.
-bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
+/// Weakens the guessed loop invariant where the symbolic iteration has refuted it, and returns true if it changed. The
+/// guesses are that placeholders stay within their ranges, and that flags and variables without a placeholder do not
+/// change.
+bool AtomicRunner::weakenLoopInvariantGuesses(PathState &before, SymbolicIteration &iteration) {
   bool hasChanged = false;
-  LoopBounds bounds(round.test, trustedVariables(), terms);
-  for (auto [index, value] : zip_first(make_second_range(round.indices), round.values))
+  LoopBounds bounds(iteration.continueCondition, variablesWithTrustedRanges(), terms);
+  for (auto [index, value] : zip_first(make_second_range(iteration.placeholderOfVariable), iteration.carriedValues))
     if (IndexRange kept = bounds.invariantRange(value); kept != index->range()) {
       index = terms.index(index->variable(), index->sort(), kept);
       hasChanged = true;
     }
-  PathState &after = round.ways.back();
-  for (auto [id, index] : round.spareIndices)
-    if (Term first = currentValue(before, id); currentValue(after, id) != first && !round.indices.contains(id)) {
-      // Guess that a counter stays within its initial bounds. It usually keeps one of them, which bounds the Loop term that follows a deviating iteration.
-      auto [low, high] = !variables[id].low && first->sort() == Sort::integer() ? ranges.bounds(first) : TermBounds();
+  PathState &after = iteration.exitingAndContinuingPaths.back();
+  for (auto [id, index] : iteration.candidatePlaceholders)
+    if (Term first = currentValue(before, id);
+        currentValue(after, id) != first && !iteration.placeholderOfVariable.contains(id)) {
+      // Guess that a counter stays within its initial bounds. It usually keeps one of them, which bounds the Loop term
+      // that follows a deviating iteration.
+      auto [low, high] =
+          !variables[id].low && first->sort() == Sort::integer() ? trustedRanges.bounds(first) : TermBounds();
       IndexRange range = index->range();
       if (low)
         range.least = low->numerator;
       if (high)
         range.most = high->numerator;
-      round.indices[id] = terms.index(index->variable(), index->sort(), range);
+      iteration.placeholderOfVariable[id] = terms.index(index->variable(), index->sort(), range);
       hasChanged = true;
     }
-  for (auto [number, index, first, next] : enumerate(round.flagIndices, flagsOf(before), flagsOf(after)))
-    if (!index && orFalse(*first) != orFalse(*next)) {
-      index = carriedIndex(2 * (variables.size() * round.flagIndices.size() + number) + 1, Sort::boolean(), {});
+  for (auto [number, index, first, next] :
+       enumerate(iteration.flagPlaceholders, loopCarriedFlagsOf(before), loopCarriedFlagsOf(after)))
+    if (!index && falseIfNull(*first) != falseIfNull(*next)) {
+      index = makeCarriedPlaceholder(2 * (variables.size() * iteration.flagPlaceholders.size() + number) + 1,
+                                     Sort::boolean(), {});
       hasChanged = true;
     }
   for (OutOfRangePlace place : after.outOfRangePlaces) {
     place.index = is_contained(before.outOfRangePlaces, place) ? place.index : nullptr;
-    if (!is_contained(round.outOfRangePlaces, place)) {
-      round.outOfRangePlaces.push_back(place);
+    if (!is_contained(iteration.outOfRangePlaces, place)) {
+      iteration.outOfRangePlaces.push_back(place);
       hasChanged = true;
     }
   }
   return hasChanged;
 }
 
-/// Repeats the symbolic iteration until the guessed loop invariant holds. Returns false if the path `before` does not continue the loop.
-bool AtomicRunner::findLoopFixpoint(const ir::Stmt &loop, PathState &before, Iteration &round) {
-  round.outOfRangePlaces = before.outOfRangePlaces;
+/// Repeats the symbolic iteration until the guessed loop invariant holds. Returns false if the path `before` does not
+/// continue the loop.
+bool AtomicRunner::findLoopFixpoint(const ir::Stmt &loop, PathState &before, SymbolicIteration &iteration) {
+  iteration.outOfRangePlaces = before.outOfRangePlaces;
   do
-    if (!executeLoopBody(loop, before, round))
+    if (!executeLoopBody(loop, before, iteration))
       return false;
-  while (dropRefutedGuesses(before, round));
+  while (weakenLoopInvariantGuesses(before, iteration));
   return true;
 }
 
 /// Returns an upper bound on a loop's iterations, or nothing if none is known.
-std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const Iteration &round,
+std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const SymbolicIteration &iteration,
                                                      const PathState &before) {
-  constexpr int64_t MostRounds = 1 << 20;
-  LoopBounds bounds(round.test, trustedVariables(), terms);
-  std::optional<DynamicAPInt> least = bounds.rounds(round.values);
+  LoopBounds bounds(iteration.continueCondition, variablesWithTrustedRanges(), terms);
+  std::optional<DynamicAPInt> least = bounds.maxIterationsByCounters(iteration.carriedValues);
   if (!least && loop.type.isFinite())
     least = loop.type.valueCount() - 1;
   // Assume the declared ranges. A path that leaves one has already failed, so its further iterations are irrelevant.
-  if (!least && rangeTests == RangeTests::AtOnce) {
-    for (auto [id, value] : concat<const std::pair<const VariableId, Term>>(before.values, round.indices))
+  if (!least && options.rangeTests == RangeTests::AtOnce) {
+    for (auto [id, value] :
+         concat<const std::pair<const VariableId, Term>>(before.values, iteration.placeholderOfVariable))
       if (variables[id].low && !isConstant(value) && value->sort() == Sort::integer())
         bounds.assume(value, {variables[id].low, variables[id].high});
-    least = bounds.rounds(round.values);
+    least = bounds.maxIterationsByCounters(iteration.carriedValues);
   }
   if (!least)
-    least = bounds.iterationsByDistance(round.values);
-  return least && *least <= MostRounds ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
+    least = bounds.maxIterationsByDistance(iteration.carriedValues);
+  return least && *least <= tuning::MaxLoopTermIterations ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
 }
 
-/// Returns true if a loop should be unrolled. Each unrolled copy has a constant counter, which makes it faster and helps the reductions. That pays off if there are few iterations, if they are simple, or if all of them always run.
-bool AtomicRunner::isWorthUnrolling(const Iteration &round, int64_t rounds) {
-  constexpr int64_t FewRounds = 4, FewPlainRounds = 32;
+/// Returns true if a loop should be unrolled. Each unrolled copy has a constant counter, which makes it faster and
+/// helps the reductions. That pays off if there are few iterations, if they are simple, or if all of them always run.
+bool AtomicRunner::isWorthUnrolling(const SymbolicIteration &iteration, int64_t iterationBound) {
   // Do not unroll around an inner Loop, since each copy would contain those of all earlier iterations.
   auto hasLoop = [](const CarriedValue &one) {
     return any_of(subtermsOf(one.next), [](Term part) { return part->op() == TermOp::Loop; });
   };
-  if (rounds > 1 && any_of(round.values, hasLoop))
+  if (iterationBound > 1 && any_of(iteration.carriedValues, hasLoop))
     return false;
-  if (round.test->hasBinders() || any_of(round.values, [](const CarriedValue &one) { return one.next->hasBinders(); }))
-    return rounds <= FewRounds;
-  Term firstTest = round.test;
-  instantiate(&firstTest, round, to_vector(map_range(round.values, std::mem_fn(&CarriedValue::first))));
-  bool endsByState = round.test->hasVariables() || any_of(round.values, [&](const CarriedValue &one) {
-                       return round.test->mentionsIndex(one.index) && one.first->hasVariables();
-                     });
-  // Use a lower limit inside a loop over a container, since nested copies multiply. An inner loop may depend on the state only through the outer loop's placeholders.
-  if (isInLoopOverMembers && (endsByState || !firstTest->freeIndices().empty()))
-    return rounds <= FewRounds;
-  return rounds <= (endsByState ? FewPlainRounds : MaxIterations);
+  if (iteration.continueCondition->hasBinders() ||
+      any_of(iteration.carriedValues, [](const CarriedValue &one) { return one.next->hasBinders(); }))
+    return iterationBound <= tuning::MaxUnrolledComplexIterations;
+  Term firstTest = iteration.continueCondition;
+  substitutePlaceholders(&firstTest, iteration,
+                         to_vector(map_range(iteration.carriedValues, std::mem_fn(&CarriedValue::first))));
+  bool endsByState =
+      iteration.continueCondition->hasVariables() || any_of(iteration.carriedValues, [&](const CarriedValue &one) {
+        return iteration.continueCondition->mentionsIndex(one.index) && one.first->hasVariables();
+      });
+  // Use a lower limit inside a loop over a container, since nested copies multiply. An inner loop may depend on the
+  // state only through the outer loop's placeholders.
+  if (enclosing.isLoopOverMembers && (endsByState || !firstTest->freeIndices().empty()))
+    return iterationBound <= tuning::MaxUnrolledComplexIterations;
+  return iterationBound <= (endsByState ? tuning::MaxUnrolledStateDependentIterations : MaxUnrolledIterations);
 }
 
-/// Builds a Loop term that carries only the `wanted` values, plus those that they or the test depend on. Stores their final values in `results`.
-void AtomicRunner::addResults(const Iteration &round, Term test, int64_t rounds, ArrayRef<Term> wanted,
-                              std::vector<Term> &results) {
+/// Builds a Loop term that carries only the `wanted` values, plus those that they or the test depend on. Stores their
+/// final values in `results`.
+void AtomicRunner::buildLoopForValues(const SymbolicIteration &iteration, Term test, int64_t iterationBound,
+                                      ArrayRef<Term> wanted, std::vector<Term> &results) {
   SmallPtrSet<Term, 16> needed(test->freeIndices().begin(), test->freeIndices().end());
   needed.insert(wanted.begin(), wanted.end());
   for (size_t known = 0; std::exchange(known, needed.size()) != needed.size();)
-    for (const CarriedValue &one : round.values)
+    for (const CarriedValue &one : iteration.carriedValues)
       if (needed.contains(one.index))
         needed.insert(one.next->freeIndices().begin(), one.next->freeIndices().end());
   std::vector<CarriedValue> carried;
-  copy_if(round.values, std::back_inserter(carried),
+  copy_if(iteration.carriedValues, std::back_inserter(carried),
           [&](const CarriedValue &one) { return needed.contains(one.index); });
-  std::vector<Term> ofCarried = terms.loop(rounds, test, carried);
-  for (auto next = ofCarried.begin(); auto [value, result] : zip(round.values, results))
+  std::vector<Term> ofCarried = terms.loop(iterationBound, test, carried);
+  for (auto next = ofCarried.begin(); auto [value, result] : zip(iteration.carriedValues, results))
     if (needed.contains(value.index))
       result = *next++;
 }
 
-/// Returns the final value of each carried value, for a loop that runs while `test` holds. The temporaries of `weak` and `strong` get a separate Loop term, because no other term may mention chosenExecutionPlaceholder().
-std::vector<Term> AtomicRunner::allResultsOf(const Iteration &round, Term test, int64_t rounds) {
-  std::vector<Term> records, others, results(round.values.size());
-  for (auto [id, index] : round.indices)
-    if (recordsDuty(id))
+/// Returns the final value of each carried value, for a loop that runs while `test` holds. The temporaries of `weak`
+/// and `strong` get a separate Loop term, because no other term may mention chosenExecutionPlaceholder().
+std::vector<Term> AtomicRunner::finalCarriedValues(const SymbolicIteration &iteration, Term test,
+                                                   int64_t iterationBound) {
+  std::vector<Term> records, others, results(iteration.carriedValues.size());
+  for (auto [id, index] : iteration.placeholderOfVariable)
+    if (isFairnessTemporary(id))
       records.push_back(index);
-  for (const CarriedValue &one : round.values)
+  for (const CarriedValue &one : iteration.carriedValues)
     if (!is_contained(records, one.index))
       others.push_back(one.index);
   if (!records.empty())
-    addResults(round, test, rounds, records, results);
-  addResults(round, test, rounds, others, results);
+    buildLoopForValues(iteration, test, iterationBound, records, results);
+  buildLoopForValues(iteration, test, iterationBound, others, results);
   return results;
 }
 
-/// Like finalCarriedValues(), but the values that outlive the loop come from a smaller Loop term, which omits the body's unneeded temporaries.
-std::vector<Term> AtomicRunner::resultsOf(const Iteration &round, Term test, int64_t rounds, const PathState &before) {
-  std::vector<Term> lasting(round.flagIndices.begin(), round.flagIndices.end());
-  for (auto [id, index] : round.indices)
-    if (id < stateVariables || (before.values.contains(id) && !recordsDuty(id)))
+/// Like finalCarriedValues(), but the values that outlive the loop come from a smaller Loop term, which omits the
+/// body's unneeded temporaries.
+std::vector<Term> AtomicRunner::finalValuesWithSlicedLoop(const SymbolicIteration &iteration, Term test,
+                                                          int64_t iterationBound, const PathState &before) {
+  std::vector<Term> lasting(iteration.flagPlaceholders.begin(), iteration.flagPlaceholders.end());
+  for (auto [id, index] : iteration.placeholderOfVariable)
+    if (id < stateVariableCount || (before.values.contains(id) && !isFairnessTemporary(id)))
       lasting.push_back(index);
-  std::vector<Term> results = allResultsOf(round, test, rounds);
-  addResults(round, test, rounds, lasting, results);
+  std::vector<Term> results = finalCarriedValues(iteration, test, iterationBound);
+  buildLoopForValues(iteration, test, iterationBound, lasting, results);
   return results;
 }
 
 /// Substitutes `values` for the placeholders of an iteration, in each of the terms that `places` point to.
-void AtomicRunner::instantiate(ArrayRef<Term *> places, const Iteration &round, ArrayRef<Term> values) {
+void AtomicRunner::substitutePlaceholders(ArrayRef<Term *> places, const SymbolicIteration &iteration,
+                                          ArrayRef<Term> values) {
   std::vector<Term> indices, all;
-  for (const CarriedValue &value : round.values)
+  for (const CarriedValue &value : iteration.carriedValues)
     indices.push_back(value.index);
   for (Term *place : places)
-    all.push_back(orFalse(*place));
+    all.push_back(falseIfNull(*place));
   terms.instantiate(all, indices, values);
   for (auto [place, term] : zip(places, all))
     *place = *place ? term : nullptr;
@@ -258,46 +284,54 @@ void AtomicRunner::instantiate(ArrayRef<Term *> places, const Iteration &round, 
 
 /// Returns the paths after a loop, which are those that leave its last iteration. The cause of a failure is taken from
 /// the first iteration that fails.
-AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds, const PathState &before) {
-  size_t earlierCauses = before.step.action.causes.all.size();
-  std::vector<Term> isSound{round.test};
-  for (const Cause &cause : drop_begin(round.ways.back().step.action.causes.all, earlierCauses))
+AtomicRunner::Paths AtomicRunner::pathsAfterLoop(SymbolicIteration iteration, int64_t iterationBound,
+                                                 const PathState &before) {
+  size_t earlierCauses = before.step.action.failureCauses.causes.size();
+  std::vector<Term> isSound{iteration.continueCondition};
+  for (const Cause &cause :
+       drop_begin(iteration.exitingAndContinuingPaths.back().step.action.failureCauses.causes, earlierCauses))
     isSound.push_back(terms.notOf(cause.condition));
-  Paths ways = mergePaths(std::move(round.ways), Kind::Break);
+  Paths paths = mergePaths(std::move(iteration.exitingAndContinuingPaths), Kind::Break);
   std::vector<Term *> places, explanations;
-  for (PathState &way : ways) {
-    append_range(places, make_pointer_range(way.now.guard));
-    append_range(places, flagsOf(way));
-    for (auto &[id, value] : way.values)
+  for (PathState &path : paths) {
+    append_range(places, make_pointer_range(path.current.guardConjuncts));
+    append_range(places, loopCarriedFlagsOf(path));
+    for (auto &[id, value] : path.values)
       places.push_back(&value);
-    for (OutOfRangePlace &place : way.outOfRangePlaces)
+    for (OutOfRangePlace &place : path.outOfRangePlaces)
       places.push_back(&place.index);
-    for (Cause &cause : drop_begin(way.step.action.causes.all, earlierCauses))
+    for (Cause &cause : drop_begin(path.step.action.failureCauses.causes, earlierCauses))
       append_range(explanations, std::array{&cause.condition, &cause.value});
   }
-  instantiate(places, round, resultsOf(round, round.test, rounds, before));
-  instantiate(explanations, round, allResultsOf(round, terms.andOf(isSound), rounds));
-  // Conjoin the loop's failure condition with the guard for reaching the loop, so that most states need not evaluate the Loop term. If the path has yet to synchronize, a branch in the loop may have restricted an earlier failure to some of the paths.
+  substitutePlaceholders(places, iteration,
+                         finalValuesWithSlicedLoop(iteration, iteration.continueCondition, iterationBound, before));
+  substitutePlaceholders(explanations, iteration, finalCarriedValues(iteration, terms.andOf(isSound), iterationBound));
+  // Conjoin the loop's failure condition with the guard for reaching the loop, so that most states need not evaluate
+  // the Loop term. If the path has yet to synchronize, a branch in the loop may have restricted an earlier failure to
+  // some of the paths.
   bool keepsEarlier = !awaitsSyncPartner(before);
-  for (PathState &way : ways)
-    if (Term &failure = way.now.failure; failure != before.now.failure)
-      failure = terms.orOf({keepsEarlier ? before.now.failure : terms.andOf({before.now.failure, failure}),
-                            terms.andOf({terms.andOf(before.now.guard), failure})});
-  return ways;
+  for (PathState &path : paths)
+    if (Term &failure = path.current.failureCondition; failure != before.current.failureCondition)
+      failure = terms.orOf(
+          {keepsEarlier ? before.current.failureCondition : terms.andOf({before.current.failureCondition, failure}),
+           terms.andOf({terms.andOf(before.current.guardConjuncts), failure})});
+  return paths;
 }
 
-/// Ensures that a loop's `assume` conditions are tested after the step's communication. Returns false if addGuardToPath() would hoist one before it, which is impossible from within a Loop term.
-bool AtomicRunner::keepWaitsAfterMessage(const ir::Stmt &loop, PathState &way) {
-  if (!way.step.action.communicates() || !way.now.guard.empty() ||
+/// Ensures that a loop's `assume` conditions are tested after the step's communication. Returns false if
+/// addGuardToPath() would hoist one before it, which is impossible from within a Loop term.
+bool AtomicRunner::preventAssumeHoisting(const ir::Stmt &loop, PathState &path) {
+  if (!path.step.action.communicates() || !path.current.guardConjuncts.empty() ||
       !contains(loop, [](const ir::Stmt &s) { return s.kind == Kind::Assume; }))
     return true;
-  Checkpoint start = mark();
-  Paths left, ways = runIteration(loop, way, left);
+  Checkpoint start = makeCheckpoint();
+  Paths exited, paths = runIteration(loop, path, exited);
   rollBack(start);
-  if (any_of(ways, [](const PathState &one) { return one.now.guard.empty(); }) ||
-      any_of(concat<PathState>(ways, left), [&](const PathState &one) { return one.before.guard != way.before.guard; }))
+  if (any_of(paths, [](const PathState &one) { return one.current.guardConjuncts.empty(); }) ||
+      any_of(concat<PathState>(paths, exited),
+             [&](const PathState &one) { return one.beforeSync.guardConjuncts != path.beforeSync.guardConjuncts; }))
     return false;
-  way.now.guard.push_back(terms.boolean(true));
+  path.current.guardConjuncts.push_back(terms.boolean(true));
   return true;
 }
 
@@ -307,25 +341,26 @@ bool AtomicRunner::keepWaitsAfterMessage(const ir::Stmt &loop, PathState &way) {
 
 /// Returns true if an iteration never splits into paths that cannot be merged.
 bool AtomicRunner::hasSinglePathBody(const ir::Stmt &loop) const {
-  return !splitsPaths(loop) && (decidingLoop || !makesDecisions(loop));
+  return !hasUnmergeablePaths(loop) && (decisionNumberLoop || !containsSelectOrChoose(loop));
 }
 
 /// Guesses that each `int` in the loop's test stays between its initial value and the first value that fails the test.
 /// An inner loop may be bounded only by such a counter, as in `for (int j = i; j > 0; j--)`.
-void AtomicRunner::guessCounters(const ir::Stmt &loop, const PathState &before, Iteration &round) {
+void AtomicRunner::guessCounterRanges(const ir::Stmt &loop, const PathState &before, SymbolicIteration &iteration) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
-  Checkpoint start = mark();
-  Paths left, entering = splitOnTest(loop, singlePath(pathAtIterationStart(round, before)), left);
+  Checkpoint start = makeCheckpoint();
+  Paths exited, entering = splitOnTest(loop, singlePath(pathAtIterationStart(iteration, before)), exited);
   rollBack(start);
   if (entering.size() != 1)
     return;
-  Term test = terms.andOf(ArrayRef(entering.front().now.guard).drop_front(before.now.guard.size()));
-  RangeSimplifier within(trustedVariables(), terms);
+  Term test =
+      terms.andOf(ArrayRef(entering.front().current.guardConjuncts).drop_front(before.current.guardConjuncts.size()));
+  RangeSimplifier within(variablesWithTrustedRanges(), terms);
   within.assume(test);
-  for (auto &[id, index] : round.indices) {
+  for (auto &[id, index] : iteration.placeholderOfVariable) {
     if (variables[id].low || index->sort() != Sort::integer() || !test->mentionsIndex(index))
       continue;
-    TermBounds first = ranges.bounds(currentValue(before, id)), tested = within.bounds(index);
+    TermBounds first = trustedRanges.bounds(currentValue(before, id)), tested = within.bounds(index);
     IndexRange range;
     if (first.low)
       range.least = tested.low ? std::min(first.low->numerator, tested.low->numerator - 1) : first.low->numerator;
@@ -336,155 +371,177 @@ void AtomicRunner::guessCounters(const ir::Stmt &loop, const PathState &before, 
 }
 
 /// Translates a loop to a Loop term, and returns the paths after it. Returns nothing if the loop should be unrolled.
-std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &loop, PathState way) {
-  Iteration round{.indices = indicesFor(loop)};
-  if (!allowsLoopTerms || !keepWaitsAfterMessage(loop, way))
+std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &loop, PathState path) {
+  SymbolicIteration iteration{.placeholderOfVariable = placeholdersForAssigned(loop)};
+  if (strategy.loops == Loops::Unrolled || !preventAssumeHoisting(loop, path))
     return std::nullopt;
   if (contains(*loop.loopBody(), std::mem_fn(&ir::Stmt::isLoop)))
-    guessCounters(loop, way, round);
-  if (!findLoopFixpoint(loop, way, round))
+    guessCounterRanges(loop, path, iteration);
+  if (!findLoopFixpoint(loop, path, iteration))
     return std::nullopt;
-  std::optional<int64_t> rounds = maxIterationsOf(loop, round, way);
-  // Never unroll `decisionNumberLoop` for speed, since its `select` and `choose` statements would still depend on the chosen number.
-  if (!rounds || (&loop != decidingLoop && isWorthUnrolling(round, *rounds)))
+  std::optional<int64_t> iterationBound = maxIterationsOf(loop, iteration, path);
+  // Never unroll `decisionNumberLoop` for speed, since its `select` and `choose` statements would still depend on the
+  // chosen number.
+  if (!iterationBound || (&loop != decisionNumberLoop && isWorthUnrolling(iteration, *iterationBound)))
     return std::nullopt;
-  if (!round.hasAccesses)
-    return pathsAfterLoop(std::move(round), *rounds, way);
-  Paths left;
-  [[maybe_unused]] Paths others = runUsualIterations(loop, std::move(round), *rounds, std::move(way), left);
-  assert(others.empty() && "a plain round has one way");
-  return mergePaths(std::move(left), Kind::Break);
+  if (!iteration.hasSharedAccesses)
+    return pathsAfterLoop(std::move(iteration), *iterationBound, path);
+  Paths exited;
+  [[maybe_unused]] Paths others =
+      runMainPathIterations(loop, std::move(iteration), *iterationBound, std::move(path), exited);
+  assert(others.empty() && "an iteration without decisions has one path");
+  return mergePaths(std::move(exited), Kind::Break);
 }
 
 //===----------------------------------------------------------------------===//
 // Iterations along the main path
 //===----------------------------------------------------------------------===//
 
-/// Executes the loop's main path, on which `path` continues without splitting off, and stores it in `iteration`. Returns a bound on the number of such iterations, or nothing if they cannot form a Loop term.
-std::optional<int64_t> AtomicRunner::findUsualIteration(const ir::Stmt &loop, PathState &way, Iteration &round) {
-  round.spareIndices = indicesFor(loop);
-  if (hasFinalFailure(way) || !keepWaitsAfterMessage(loop, way) || !findLoopFixpoint(loop, way, round))
+/// Executes the loop's main path, on which `path` continues without splitting off, and stores it in `iteration`.
+/// Returns a bound on the number of such iterations, or nothing if they cannot form a Loop term.
+std::optional<int64_t> AtomicRunner::findMainPathIteration(const ir::Stmt &loop, PathState &path,
+                                                           SymbolicIteration &iteration) {
+  iteration.candidatePlaceholders = placeholdersForAssigned(loop);
+  if (hasFinalFailure(path) || !preventAssumeHoisting(loop, path) || !findLoopFixpoint(loop, path, iteration))
     return std::nullopt;
-  return maxIterationsOf(loop, round, way);
+  return maxIterationsOf(loop, iteration, path);
 }
 
-/// Records the shared accesses of the iterations on the main path, each with an index for the iteration in which it happens. `counter` counts the iterations, and `isCompleted` holds for those that the path completes.
-void AtomicRunner::noteLoopAccesses(Iteration &round, int64_t rounds, Term counter, Term isCompleted, PathState &way) {
-  Term number = terms.index(FirstIterationIndex + loopDepth, DynamicAPInt(0), DynamicAPInt(rounds));
-  std::vector<Term> values = allResultsOf(round, terms.andOf({round.test, terms.less(counter, number)}), rounds);
-  Term inState = LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values);
+/// Records the shared accesses of the iterations on the main path, each with an index for the iteration in which it
+/// happens. `counter` counts the iterations, and `isCompleted` holds for those that the path completes.
+void AtomicRunner::recordLoopAccesses(SymbolicIteration &iteration, int64_t iterationBound, Term counter,
+                                      Term isCompleted, PathState &path) {
+  Term number = terms.index(FirstIterationIndexId + loopDepth, DynamicAPInt(0), DynamicAPInt(iterationBound));
+  std::vector<Term> values = finalCarriedValues(
+      iteration, terms.andOf({iteration.continueCondition, terms.less(counter, number)}), iterationBound);
+  Term inState = LoopBounds(iteration.continueCondition, variablesWithTrustedRanges(), terms)
+                     .symbolicIterationBound(iteration.carriedValues);
   Term isRun = inState ? terms.lessEqual(number, inState) : terms.boolean(true);
-  auto inSomeRound = [&](std::vector<SharedAccess> accesses, Term condition) {
+  auto inSomeIteration = [&](std::vector<SharedAccess> accesses, Term condition) {
     for (SharedAccess &access : accesses) {
       access.condition = terms.andOf({isRun, terms.equal(counter, number), condition, access.condition});
       access.rewrite([&](Term term) {
-        instantiate(&term, round, values);
+        substitutePlaceholders(&term, iteration, values);
         return term;
       });
-      access.indices.insert(access.indices.begin(), {number, terms.integer(0), terms.integer(rounds)});
+      access.indices.insert(access.indices.begin(), {number, terms.integer(0), terms.integer(iterationBound)});
     }
     return accesses;
   };
   Term always = terms.boolean(true);
-  addAccesses(readsBeforeSync, inSomeRound(round.reads, always), always, terms);
-  addAccesses(way.step.action.accesses, inSomeRound(round.accesses, isCompleted), always, terms);
+  addAccesses(readsBeforeSync, inSomeIteration(iteration.sharedReadsBeforeSync, always), always, terms);
+  addAccesses(path.step.action.accesses, inSomeIteration(iteration.continuingPathAccesses, isCompleted), always, terms);
 }
 
-/// Adds a choice of how many iterations follow the loop's main path before one deviates from it, and returns that choice's Index term.
-Term AtomicRunner::choosePosition(const Iteration &round, int64_t rounds, PathState &way) {
-  size_t id = way.step.action.choices.size() * variables.size();
-  Term position = terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), DynamicAPInt(rounds));
-  Term inState = LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values);
-  chooseUpTo(position, inState ? inState : terms.integer(rounds), DynamicAPInt(rounds), way);
+/// Adds a choice of how many iterations follow the loop's main path before one deviates from it, and returns that
+/// choice's Index term.
+Term AtomicRunner::chooseDeviatingIteration(const SymbolicIteration &iteration, int64_t iterationBound,
+                                            PathState &path) {
+  size_t id = path.step.action.choices.size() * variables.size();
+  Term position = terms.index(FirstGeneratedIndexId + 1 + id, DynamicAPInt(0), DynamicAPInt(iterationBound));
+  Term inState = LoopBounds(iteration.continueCondition, variablesWithTrustedRanges(), terms)
+                     .symbolicIterationBound(iteration.carriedValues);
+  addChoiceUpTo(position, inState ? inState : terms.integer(iterationBound), DynamicAPInt(iterationBound), path);
   return position;
 }
 
-/// Runs the iterations on the main path as a Loop term, followed by the first deviating iteration. Adds the paths that leave the loop there to `exited`, and returns those that continue.
-AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds,
-                                                     PathState way, Paths &left) {
-  // Only the separately executed last iteration creates partial steps for race detection. So also run a copy of the path in which any iteration may be that last one.
-  if (round.hasAttempts && !round.hasCompetingPath) {
-    Iteration stopping = round;
-    stopping.hasCompetingPath = true;
+/// Runs the iterations on the main path as a Loop term, followed by the first deviating iteration. Adds the paths that
+/// leave the loop there to `exited`, and returns those that continue.
+AtomicRunner::Paths AtomicRunner::runMainPathIterations(const ir::Stmt &loop, SymbolicIteration iteration,
+                                                        int64_t iterationBound, PathState path, Paths &exited) {
+  // Only the separately executed last iteration creates partial steps for race detection. So also run a copy of the
+  // path in which any iteration may be that last one.
+  if (iteration.hasPartialSteps && !iteration.hasNondeterministicBranch) {
+    SymbolicIteration stopping = iteration;
+    stopping.hasNondeterministicBranch = true;
     Paths ignored;
-    runUsualIterations(loop, std::move(stopping), rounds, way, ignored);
+    runMainPathIterations(loop, std::move(stopping), iterationBound, path, ignored);
   }
-  Term counter = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 1, Sort::integer(),
-                              {DynamicAPInt(0), DynamicAPInt(rounds)});
-  Term position = round.hasCompetingPath ? choosePosition(round, rounds, way) : nullptr;
-  Term isUsual = position ? terms.less(counter, position) : terms.boolean(true);
-  if (position || round.hasAccesses)
-    round.values.push_back({counter, terms.integer(0), terms.add(counter, terms.integer(1))});
-  if (round.hasAccesses)
-    noteLoopAccesses(round, rounds, counter, terms.andOf({round.test, isUsual}), way);
-  round.test = terms.andOf({isUsual, round.test});
+  Term counter = makeCarriedPlaceholder(2 * (variables.size() + 1) * iteration.flagPlaceholders.size() + 1,
+                                        Sort::integer(), {DynamicAPInt(0), DynamicAPInt(iterationBound)});
+  Term position =
+      iteration.hasNondeterministicBranch ? chooseDeviatingIteration(iteration, iterationBound, path) : nullptr;
+  Term isMainPath = position ? terms.less(counter, position) : terms.boolean(true);
+  if (position || iteration.hasSharedAccesses)
+    iteration.carriedValues.push_back({counter, terms.integer(0), terms.add(counter, terms.integer(1))});
+  if (iteration.hasSharedAccesses)
+    recordLoopAccesses(iteration, iterationBound, counter, terms.andOf({iteration.continueCondition, isMainPath}),
+                       path);
+  iteration.continueCondition = terms.andOf({isMainPath, iteration.continueCondition});
 
-  PathState last = pathAtIterationStart(round, way);
-  for (Cause cause : drop_begin(round.ways.back().step.action.causes.all, way.step.action.causes.all.size())) {
-    cause.condition = terms.andOf({isUsual, cause.condition});
-    addCauses(last, cause);
+  PathState last = pathAtIterationStart(iteration, path);
+  for (Cause cause : drop_begin(iteration.exitingAndContinuingPaths.back().step.action.failureCauses.causes,
+                                path.step.action.failureCauses.causes.size())) {
+    cause.condition = terms.andOf({isMainPath, cause.condition});
+    addFailureCauses(last, cause);
   }
   if (position)
-    last.now.guard.push_back(terms.equal(counter, position));
-  round.ways = singlePath(std::move(last));
-  last = std::move(pathsAfterLoop(std::move(round), rounds, way).front());
+    last.current.guardConjuncts.push_back(terms.equal(counter, position));
+  iteration.exitingAndContinuingPaths = singlePath(std::move(last));
+  last = std::move(pathsAfterLoop(std::move(iteration), iterationBound, path).front());
 
   Paths others;
-  for (PathState &next : runIteration(loop, last, left)) {
-    if (next.choice != last.choice) {
+  for (PathState &next : runIteration(loop, last, exited)) {
+    if (next.mergeGroup != last.mergeGroup) {
       others.push_back(std::move(next));
       continue;
     }
-    // The main path cannot continue here: it blocks, or the next value of `position` covers it, or it has exhausted its iterations after a failure. Keep only its failure.
+    // The main path cannot continue here: it blocks, or the next value of `position` covers it, or it has exhausted its
+    // iterations after a failure. Keep only its failure.
     if (position) {
-      Term goesOn = terms.andOf(ArrayRef(next.now.guard).drop_front(last.now.guard.size()));
-      Term hasNextPosition = terms.andOf({goesOn, terms.less(position, terms.integer(rounds))});
-      next.now.failure = terms.andOf({next.now.failure, terms.notOf(hasNextPosition)});
+      Term continuing =
+          terms.andOf(ArrayRef(next.current.guardConjuncts).drop_front(last.current.guardConjuncts.size()));
+      Term hasNextPosition = terms.andOf({continuing, terms.less(position, terms.integer(iterationBound))});
+      next.current.failureCondition = terms.andOf({next.current.failureCondition, terms.notOf(hasNextPosition)});
     }
-    next.now.guard.push_back(falseTerm);
-    if (next.now.failure != falseTerm)
-      left.push_back(std::move(next));
+    next.current.guardConjuncts.push_back(falseTerm);
+    if (next.current.failureCondition != falseTerm)
+      exited.push_back(std::move(next));
   }
   return others;
 }
 
-/// Translates a branching loop to Loop terms over its main path, with the deviating iterations executed separately between them. Returns nothing if a path deviates too often.
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const ir::Stmt &loop, const PathState &start,
-                                                                           UsualBranch usual) {
-  constexpr unsigned MostLoops = 64;
-  auto decidesInRounds = [&](const ir::Stmt &s) { return &s != &loop && s.isLoop() && makesDecisions(s); };
-  if (!allowsLoopTerms || (!decidingLoop && contains(loop, decidesInRounds)))
+/// Translates a branching loop to Loop terms over its main path, with the deviating iterations executed separately
+/// between them. Returns nothing if a path deviates too often.
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildMainPathLoops(const ir::Stmt &loop, const PathState &start,
+                                                                          MainPathBranch mainBranch) {
+  auto isInnerLoopWithDecisions = [&](const ir::Stmt &s) {
+    return &s != &loop && s.isLoop() && containsSelectOrChoose(s);
+  };
+  if (strategy.loops == Loops::Unrolled || (!decisionNumberLoop && contains(loop, isInnerLoopWithDecisions)))
     return std::nullopt;
 
-  SaveAndRestore branches(usualBranch, usual);
+  SaveAndRestore branches(mainPathBranch, mainBranch);
   CompactLoop result;
-  Paths left;
+  Paths exited;
   SmallVector<std::pair<PathState, unsigned>, 0> pending{{start, 0}};
   for (unsigned loops = 0; !pending.empty(); ++loops) {
-    auto [way, deviations] = pending.pop_back_val();
-    if (deviations > MostDeviations || loops == MostLoops || problem)
+    auto [path, deviations] = pending.pop_back_val();
+    if (deviations > tuning::MaxLoopMainPathDeviations || loops == tuning::MaxMainPathLoopTerms || stepError)
       return std::nullopt;
-    Iteration round;
-    std::optional<int64_t> rounds = findUsualIteration(loop, way, round);
-    if (Term inState =
-            rounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr)
-      result.scalesWithMembers |= dependsOnContainer(inState);
-    for (PathState &next : rounds ? runUsualIterations(loop, std::move(round), *rounds, std::move(way), left)
-                                  : runIteration(loop, std::move(way), left)) {
+    SymbolicIteration iteration;
+    std::optional<int64_t> iterationBound = findMainPathIteration(loop, way, iteration);
+    if (Term inState = iterationBound ? LoopBounds(iteration.continueCondition, variablesWithTrustedRanges(), terms)
+                                            .symbolicIterationBound(iteration.carriedValues)
+                                      : nullptr)
+      result.costScalesWithMemberCount |= dependsOnContainer(inState);
+    for (PathState &next :
+         iterationBound ? runMainPathIterations(loop, std::move(iteration), *iterationBound, std::move(way), exited)
+                        : runIteration(loop, std::move(way), exited)) {
       if (next.step.communication == start.step.communication) {
         pending.emplace_back(std::move(next), deviations + 1);
         continue;
       }
       // After its synchronization, a path may need another form for the rest of the loop.
-      std::optional<CompactLoop> rest = compactLoop(loop, next);
+      std::optional<CompactLoop> rest = buildCompactLoop(loop, next);
       if (!rest)
         return std::nullopt;
-      result.scalesWithMembers |= rest->scalesWithMembers;
-      result.capacity = std::max(result.capacity, rest->capacity);
-      llvm::move(rest->ways, std::back_inserter(left));
+      result.costScalesWithMemberCount |= rest->costScalesWithMemberCount;
+      result.maxBranchingIterations = std::max(result.maxBranchingIterations, rest->maxBranchingIterations);
+      llvm::move(rest->exitPaths, std::back_inserter(exited));
     }
   }
-  result.ways = mergePaths(std::move(left), Kind::Break);
+  result.exitPaths = mergePaths(std::move(exited), Kind::Break);
   return result;
 }
 

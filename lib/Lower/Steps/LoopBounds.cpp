@@ -2,21 +2,23 @@
 
 #include "LoopBounds.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
 
-Term greaterOf(Term a, Term b, TermContext &terms) {
+Term maximumTerm(Term a, Term b, TermContext &terms) {
   return terms.ifThenElse(terms.less(a, b), b, a);
 }
 
-Term lesserOf(Term a, Term b, TermContext &terms) {
+Term minimumTerm(Term a, Term b, TermContext &terms) {
   return terms.ifThenElse(terms.less(a, b), a, b);
 }
 
 LoopBounds::LoopBounds(Term test, ArrayRef<ProgramVariable> variables, TermContext &terms)
-    : test(test), terms(terms), rangesBeforeLoop(variables, terms), rangesInBody(variables, terms),
-      isNeverRun(!rangesInBody.assume(test)) {}
+    : loopCondition(test), terms(terms), rangesBeforeLoop(variables, terms), rangesInBody(variables, terms),
+      isBodyUnreachable(!rangesInBody.assume(test)) {}
 
 IndexRange LoopBounds::invariantRange(const CarriedValue &value) {
   IndexRange range = value.index->range();
@@ -27,7 +29,7 @@ IndexRange LoopBounds::invariantRange(const CarriedValue &value) {
       range.most.reset();
   };
   widenFor(rangesBeforeLoop.bounds(value.first));
-  if (!isNeverRun)
+  if (!isBodyUnreachable)
     widenFor(rangesInBody.bounds(value.next));
   return range;
 }
@@ -35,10 +37,10 @@ IndexRange LoopBounds::invariantRange(const CarriedValue &value) {
 void LoopBounds::assume(Term number, const TermBounds &limits) {
   rangesBeforeLoop.assume(number, limits);
   rangesInBody.assume(number, limits);
-  rangesInBody.assume(test);
+  rangesInBody.assume(loopCondition);
 }
 
-std::optional<DynamicAPInt> LoopBounds::rounds(ArrayRef<CarriedValue> values) {
+std::optional<DynamicAPInt> LoopBounds::maxIterationsByCounters(ArrayRef<CarriedValue> values) {
   std::optional<DynamicAPInt> least;
   for (const CarriedValue &value : values)
     if (std::optional<DynamicAPInt> own = iterationsByCounter(value); own && (!least || *own < *least))
@@ -50,19 +52,19 @@ std::optional<DynamicAPInt> LoopBounds::iterationsByCounter(const CarriedValue &
   if (value.index->sort() != Sort::integer() || value.next->op() != TermOp::Add ||
       count(value.next->operands(), value.index) != 1)
     return std::nullopt;
-  if (isNeverRun)
+  if (isBodyUnreachable)
     return DynamicAPInt(0);
   SmallVector<Term, 2> others(value.next->operands());
   erase(others, value.index);
   TermBounds stride = rangesInBody.bounds(terms.make(TermOp::Add, others, Sort::integer()));
   TermBounds start = rangesBeforeLoop.bounds(value.first), tested = rangesInBody.bounds(value.index);
-  auto roundsFor = [](const DynamicAPInt &distance, const DynamicAPInt &leastStride) {
+  auto iterationsFor = [](const DynamicAPInt &distance, const DynamicAPInt &leastStride) {
     return distance < 0 ? DynamicAPInt(0) : distance / leastStride + 1;
   };
   if (stride.low && stride.low->numerator > 0 && start.low && tested.high)
-    return roundsFor(tested.high->numerator - start.low->numerator, stride.low->numerator);
+    return iterationsFor(tested.high->numerator - start.low->numerator, stride.low->numerator);
   if (stride.high && stride.high->numerator < 0 && start.high && tested.low)
-    return roundsFor(start.high->numerator - tested.low->numerator, -stride.high->numerator);
+    return iterationsFor(start.high->numerator - tested.low->numerator, -stride.high->numerator);
   return std::nullopt;
 }
 
@@ -70,9 +72,8 @@ std::optional<DynamicAPInt> LoopBounds::iterationsByCounter(const CarriedValue &
 // Bounds that depend on the state
 //===----------------------------------------------------------------------===//
 
-static constexpr unsigned MostConditions = 8;
-
-/// Returns true if the sum is at most `limit` wherever the loop condition holds. Splits cases on at most `cases` conditions.
+/// Returns true if the sum is at most `limit` wherever the loop condition holds. Splits cases on at most `cases`
+/// conditions.
 bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) {
   std::optional<Rational> most = sum.constant;
   Term condition = nullptr;
@@ -97,7 +98,8 @@ bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) 
 }
 
 /// Returns `number` with each placeholder replaced by its initial or its next value, as `which` selects.
-static Term withValues(Term number, ArrayRef<CarriedValue> values, Term CarriedValue::*which, TermContext &terms) {
+static Term substituteCarriedValues(Term number, ArrayRef<CarriedValue> values, Term CarriedValue::*which,
+                                    TermContext &terms) {
   terms.instantiate(number, to_vector(map_range(values, std::mem_fn(&CarriedValue::index))),
                     to_vector(map_range(values, std::mem_fn(which))));
   return number;
@@ -105,16 +107,16 @@ static Term withValues(Term number, ArrayRef<CarriedValue> values, Term CarriedV
 
 /// Returns true if each iteration that passes the test decreases a number by at least `amount`.
 bool LoopBounds::decreasesBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
-  if (arbitraryIndex && number->mentionsIndex(arbitraryIndex))
+  if (unconstrainedPlaceholder && number->mentionsIndex(unconstrainedPlaceholder))
     return false;
-  Term next = rangesInBody.simplified(withValues(number, values, &CarriedValue::next, terms));
+  Term next = rangesInBody.simplified(substituteCarriedValues(number, values, &CarriedValue::next, terms));
   LinearForm change = linearForm(terms.subtract(next, rangesInBody.simplified(number)));
-  return isNeverRun || isAtMost(change, -amount, MostConditions);
+  return isBodyUnreachable || isAtMost(change, -amount, tuning::MaxLoopBoundCaseSplits);
 }
 
 /// Returns a term that is positive in each iteration in which the comparison holds, such as `n - i` for `i < n`, or
 /// null.
-Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
+Term LoopBounds::rankingTermOf(Term comparison, ArrayRef<CarriedValue> values) {
   bool isUnequal = comparison->op() == TermOp::Not && comparison->operand(0)->op() == TermOp::Equal;
   if (!isUnequal && comparison->op() != TermOp::Less && comparison->op() != TermOp::LessEqual)
     return nullptr;
@@ -133,7 +135,7 @@ Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
     }
     // For `!=`, a distance that decreases by at most 1 cannot skip 0, where the loop ends.
     if (decreasesBy(terms.subtract(low, high), -1, values) &&
-        isNotNegative(withValues(distance, values, &CarriedValue::first, terms)))
+        isNotNegative(substituteCarriedValues(distance, values, &CarriedValue::first, terms)))
       return distance;
   }
   return nullptr;
@@ -151,15 +153,15 @@ static Term withFirstBranches(Term number, TermContext &terms) {
   return terms.make(number->op(), parts, number->sort());
 }
 
-/// Returns an upper bound on a number that does not mention `unconstrainedPlaceholder`, and is valid where the loop condition holds. Returns null if it finds none.
-Term LoopBounds::withoutArbitrary(Term number) {
-  constexpr int64_t MostSlack = 64;
-  if (!number || !arbitraryIndex || !number->mentionsIndex(arbitraryIndex))
+/// Returns an upper bound on a number that does not mention `unconstrainedPlaceholder`, and is valid where the loop
+/// condition holds. Returns null if it finds none.
+Term LoopBounds::upperBoundWithoutUnconstrained(Term number) {
+  if (!number || !unconstrainedPlaceholder || !number->mentionsIndex(unconstrainedPlaceholder))
     return number;
-  Term sample = terms.instantiate(withFirstBranches(number, terms), arbitraryIndex, terms.integer(0));
+  Term sample = terms.instantiate(withFirstBranches(number, terms), unconstrainedPlaceholder, terms.integer(0));
   LinearForm excess = linearForm(terms.subtract(number, sample));
-  for (int64_t slack = 0; slack <= MostSlack; ++slack)
-    if (isAtMost(excess, slack, MostConditions))
+  for (int64_t slack = 0; slack <= tuning::MaxLoopBoundSlack; ++slack)
+    if (isAtMost(excess, slack, tuning::MaxLoopBoundCaseSplits))
       return terms.add(sample, terms.integer(slack));
   return nullptr;
 }
@@ -172,7 +174,7 @@ class Conjuncts {
 public:
   Conjuncts(Term condition, TermContext &terms) : terms(terms) { add(condition); }
 
-  SmallVector<Term, 4> all;
+  SmallVector<Term, 4> conjuncts;
 
 private:
   void add(Term condition) {
@@ -191,47 +193,49 @@ private:
       add(terms.notOf(whole->operand(0)));
       addPart(whole->operand(2));
     } else {
-      all.push_back(simplified(condition));
+      conjuncts.push_back(simplified(condition));
     }
-    known[whole] = terms.boolean(!isNegated);
-    known[terms.notOf(whole)] = terms.boolean(isNegated);
+    simplifiedTermCache[whole] = terms.boolean(!isNegated);
+    simplifiedTermCache[terms.notOf(whole)] = terms.boolean(isNegated);
   }
 
   Term simplified(Term term) {
-    if (Term value = known.lookup(term))
+    if (Term value = simplifiedTermCache.lookup(term))
       return value;
     // Do not descend into binders, which may shadow an index.
     if (term->operands().empty() || isBinder(term->op()) || term->op() == TermOp::Result)
       return term;
     auto operands = to_vector<4>(map_range(term->operands(), [&](Term operand) { return simplified(operand); }));
     Term value = terms.make(term->op(), operands, term->sort());
-    return known[term] = value;
+    return simplifiedTermCache[term] = value;
   }
 
   TermContext &terms;
-  DenseMap<Term, Term> known; ///< Maps each term to an equal one, given that the condition holds.
+  DenseMap<Term, Term> simplifiedTermCache; ///< Maps each term to an equal one, given that the condition holds.
 };
 
 } // namespace
 
-Term LoopBounds::iterationsReaching(ArrayRef<CarriedValue> values, Term reached) {
+Term LoopBounds::iterationBoundForReaching(ArrayRef<CarriedValue> values, Term reached) {
   Term least = nullptr;
-  Conjuncts ofTest(test, terms), ofReached(reached, terms);
-  for (Term comparison : ofTest.all) {
-    Term distance = withoutArbitrary(distanceOf(comparison, values));
+  Conjuncts ofTest(loopCondition, terms), ofReached(reached, terms);
+  for (Term comparison : ofTest.conjuncts) {
+    Term distance = upperBoundWithoutUnconstrained(rankingTermOf(comparison, values));
     if (!distance || !decreasesBy(distance, 1, values))
       continue;
-    Term rounds = greaterOf(withValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);
-    if (!is_contained(ofReached.all, comparison) || (arbitraryIndex && comparison->mentionsIndex(arbitraryIndex)))
-      rounds = terms.add(rounds, terms.integer(1));
-    least = least ? lesserOf(least, rounds, terms) : rounds;
+    Term iterationBound =
+        maximumTerm(substituteCarriedValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);
+    if (!is_contained(ofReached.conjuncts, comparison) ||
+        (unconstrainedPlaceholder && comparison->mentionsIndex(unconstrainedPlaceholder)))
+      iterationBound = terms.add(iterationBound, terms.integer(1));
+    least = least ? minimumTerm(least, iterationBound, terms) : iterationBound;
   }
   return least;
 }
 
-std::optional<DynamicAPInt> LoopBounds::iterationsByDistance(ArrayRef<CarriedValue> values) {
-  Term rounds = iterationsInState(values);
-  std::optional<Rational> most = rounds ? rangesBeforeLoop.bounds(rounds).high : std::nullopt;
+std::optional<DynamicAPInt> LoopBounds::maxIterationsByDistance(ArrayRef<CarriedValue> values) {
+  Term iterationBound = symbolicIterationBound(values);
+  std::optional<Rational> most = iterationBound ? rangesBeforeLoop.bounds(iterationBound).high : std::nullopt;
   return most ? std::optional(most->numerator) : std::nullopt;
 }
 
@@ -249,10 +253,10 @@ Term LoopBounds::boundOverIterations(Term number, bool isGreatest, ArrayRef<Carr
   if (none_of(values, [&](const CarriedValue &value) { return number->mentionsIndex(value.index); }))
     return number;
   if (decreasesBy(isGreatest ? number : terms.make(TermOp::Negate, number, Sort::integer()), 0, values))
-    return withValues(number, values, &CarriedValue::first, terms);
+    return substituteCarriedValues(number, values, &CarriedValue::first, terms);
 
-  if (Term rounds = isGreatest && decreasesBy(number, -1, values) ? iterationsInState(values) : nullptr)
-    return terms.add(withValues(number, values, &CarriedValue::first, terms), rounds);
+  if (Term iterationBound = isGreatest && decreasesBy(number, -1, values) ? symbolicIterationBound(values) : nullptr)
+    return terms.add(substituteCarriedValues(number, values, &CarriedValue::first, terms), iterationBound);
 
   TermOp op = number->op();
   bool isProduct = isGreatest && (op == TermOp::Multiply || op == TermOp::Power) &&
@@ -267,9 +271,9 @@ Term LoopBounds::boundOverIterations(Term number, bool isGreatest, ArrayRef<Carr
     return end ? terms.number(Sort::integer(), *end) : nullptr;
   }
   if (op == TermOp::IfThenElse)
-    return isGreatest ? greaterOf(parts[0], parts[1], terms) : lesserOf(parts[0], parts[1], terms);
+    return isGreatest ? maximumTerm(parts[0], parts[1], terms) : minimumTerm(parts[0], parts[1], terms);
   if (op == TermOp::Power)
-    parts[0] = greaterOf(parts[0], terms.integer(1), terms);
+    parts[0] = maximumTerm(parts[0], terms.integer(1), terms);
   return terms.make(op, parts, Sort::integer());
 }
 

@@ -23,17 +23,17 @@ using namespace llvm;
 
 namespace tenon {
 
-bool AtomicRunner::makesDecisions(const ir::Stmt &code) {
+bool AtomicRunner::containsSelectOrChoose(const ir::Stmt &code) {
   return contains(code, [](const ir::Stmt &s) {
-    return is_contained({Kind::Select, Kind::Confined, Kind::Pick}, s.kind);
+    return is_contained({Kind::Select, Kind::ConfinedSelect, Kind::Pick}, s.kind);
   });
 }
 
 /// Returns true if the paths through the code may differ in a label, a fairness obligation or a reply, and so cannot be
 /// merged.
-bool AtomicRunner::splitsPaths(const ir::Stmt &code) const {
+bool AtomicRunner::hasUnmergeablePaths(const ir::Stmt &code) const {
   return contains(code, [&](const ir::Stmt &s) {
-    return s.isSynchronization() || (s.isFairnessMark() && !deferredDutyOf(s)) || s.kind == Kind::Reply;
+    return s.isSynchronization() || (s.isFairnessMark() && !findDeferredFairnessMark(s)) || s.kind == Kind::Reply;
   });
 }
 
@@ -41,113 +41,124 @@ bool AtomicRunner::splitsPaths(const ir::Stmt &code) const {
 // Digits
 //===----------------------------------------------------------------------===//
 
-AtomicRunner::Digits AtomicRunner::digits() const {
-  ArrayRef<ir::ExprRef> parts = partsOf(decidingLoop->target);
-  auto idOf = [&](size_t position) { return expressions.idOf(*rootOf(*parts[position])); };
+AtomicRunner::DecisionDigitVariables AtomicRunner::decisionDigitVariables() const {
+  ArrayRef<ir::ExprRef> parts = tupleElementsOf(decisionNumberLoop->target);
+  auto idOf = [&](size_t position) { return translator.idOf(*rootVariableOf(*parts[position])); };
   return {idOf(0), idOf(1), idOf(2)};
 }
 
 /// Removes the lowest digit, in the given base, from the number in a temporary, and returns that digit.
-Term AtomicRunner::takeDigit(PathState &way, VariableId from, Term base) {
-  Term number = currentValue(way, from);
-  way.values[from] = terms.make(TermOp::Divide, {number, base}, Sort::integer());
+Term AtomicRunner::popLowestDigit(PathState &path, VariableId from, Term base) {
+  Term number = currentValue(path, from);
+  path.values[from] = terms.make(TermOp::Divide, {number, base}, Sort::integer());
   return terms.make(TermOp::Remainder, {number, base}, Sort::integer());
 }
 
-void AtomicRunner::takeIterationDigit(PathState &way) {
-  auto [ofLaterIterations, ofIteration, unused] = digits();
-  way.values[unused] = terms.add(currentValue(way, unused), currentValue(way, ofIteration));
-  Term digit = takeDigit(way, ofLaterIterations, iterationBase);
-  way.values[ofIteration] = digit;
+void AtomicRunner::popDigitForIteration(PathState &path) {
+  auto [ofLaterIterations, ofIteration, unused] = decisionDigitVariables();
+  path.values[unused] = terms.add(currentValue(path, unused), currentValue(path, ofIteration));
+  Term digit = popLowestDigit(path, ofLaterIterations, iterationDigitBase);
+  path.values[ofIteration] = digit;
 }
 
-/// Runs a `select` whose branch is determined by a digit of the enclosing loop's decision number. The branches are then mutually exclusive, and are merged like those of an `if`.
-AtomicRunner::Paths AtomicRunner::selectByDigit(const ir::Stmt &select, PathState way) {
+/// Runs a `select` whose branch is determined by a digit of the enclosing loop's decision number. The branches are then
+/// mutually exclusive, and are merged like those of an `if`.
+AtomicRunner::Paths AtomicRunner::runSelectByDecisionDigit(const ir::Stmt &select, PathState path) {
   Term branches = terms.integer(std::max<int64_t>(std::ssize(select.children), 1));
-  countDecision(way, branches);
-  Term digit = takeDigit(way, digits().ofIteration, branches);
-  Paths ways;
+  countDecisionOutcomes(path, branches);
+  Term digit = popLowestDigit(path, decisionDigitVariables().currentIterationDigit, branches);
+  Paths paths;
   for (auto [number, child] : enumerate(select.children)) {
-    PathState taking = way;
+    PathState taking = path;
     if (&child != &select.children.back()) {
       Term isTaken = terms.equal(digit, terms.integer(static_cast<int64_t>(number)));
       restrictPath(taking, isTaken);
-      restrictPath(way, terms.notOf(isTaken));
+      restrictPath(path, terms.notOf(isTaken));
     }
-    llvm::move(run(*child, std::move(taking)), std::back_inserter(ways));
+    llvm::move(run(*child, std::move(taking)), std::back_inserter(paths));
   }
-  return mergePaths(withoutBlocked(std::move(ways)));
+  return mergePaths(withoutBlockedPaths(std::move(paths)));
 }
 
-AtomicRunner::Paths AtomicRunner::pickByDigit(const ir::Stmt &pick, PathState way) {
+AtomicRunner::Paths AtomicRunner::runChooseByDecisionDigit(const ir::Stmt &pick, PathState path) {
   const ir::Expr &span = *pick.value();
-  Term one = terms.integer(1), low = valueOf(span.low(), way), high = valueOf(span.high(), way);
-  Term values = greaterOf(terms.add(terms.subtract(high, low), one), one, terms);
-  countDecision(way, values);
-  // With a fixed or filtered range, many digit values are impossible. A separate choice would skip those, but a digit of the decision number cannot.
-  if (decisionCount && (isConstant(values) || !isConstant(expressions.lower(span.filter()).value)))
-    decisionCount->scalesWithMembers = false;
-  store(way, pick.target, terms.add(low, takeDigit(way, digits().ofIteration, values)), /*checks=*/false);
-  await(way, terms.lessEqual(low, high));
-  await(way, valueOf(span.filter(), way));
-  return withoutBlocked(singlePath(std::move(way)));
+  Term one = terms.integer(1), low = valueOf(span.low(), path), high = valueOf(span.high(), path);
+  Term values = maximumTerm(terms.add(terms.subtract(high, low), one), one, terms);
+  countDecisionOutcomes(path, values);
+  // With a fixed or filtered range, many digit values are impossible. A separate choice would skip those, but a digit
+  // of the decision number cannot.
+  if (decisionCount && (isConstant(values) || !isConstant(translator.lower(span.filter()).value)))
+    decisionCount->costScalesWithMemberCount = false;
+  store(path, pick.target, terms.add(low, popLowestDigit(path, decisionDigitVariables().currentIterationDigit, values)),
+        /*checks=*/false);
+  blockPathUntil(path, terms.lessEqual(low, high));
+  blockPathUntil(path, valueOf(span.filter(), path));
+  return withoutBlockedPaths(singlePath(std::move(path)));
 }
 
 //===----------------------------------------------------------------------===//
 // Counting the numbers
 //===----------------------------------------------------------------------===//
 
-void AtomicRunner::countDecision(PathState &way, Term outcomes) {
+void AtomicRunner::countDecisionOutcomes(PathState &path, Term outcomes) {
   if (!decisionCount)
     return;
-  way.numbers = terms.multiply(way.numbers, outcomes);
+  path.decisionOutcomeCount = terms.multiply(path.decisionOutcomeCount, outcomes);
   // Count a path even if it blocks later, because its shared reads can still take part in a data race.
-  decisionCount->numbers = greaterOf(decisionCount->numbers, way.numbers, terms);
+  decisionCount->maxOutcomeCount = maximumTerm(decisionCount->maxOutcomeCount, path.decisionOutcomeCount, terms);
   if (!decisionCount->commonGuard)
-    decisionCount->commonGuard = way.now.guard;
-  erase_if(*decisionCount->commonGuard, [&](Term condition) { return !is_contained(way.now.guard, condition); });
+    decisionCount->commonGuard = path.current.guardConjuncts;
+  erase_if(*decisionCount->commonGuard,
+           [&](Term condition) { return !is_contained(path.current.guardConjuncts, condition); });
 }
 
 /// Runs an inner loop, and counts all its `select` and `choose` statements as one decision of the enclosing iteration.
-AtomicRunner::Paths AtomicRunner::countInnerLoop(const ir::Stmt &loop, PathState way) {
-  if (std::optional<LoopNumbers> numbers = numbersOf(loop, way)) {
-    countDecision(way, numbers->all);
-    decisionCount->scalesWithMembers &= numbers->spansScaleWithMembers;
+AtomicRunner::Paths AtomicRunner::countInnerLoopOutcomes(const ir::Stmt &loop, PathState path) {
+  if (std::optional<LoopOutcomeCounts> numbers = countLoopOutcomes(loop, path)) {
+    countDecisionOutcomes(path, numbers->totalOutcomes);
+    decisionCount->costScalesWithMemberCount &= numbers->costScalesWithMemberCount;
   } else {
-    decisionCount->isComplete = false;
+    decisionCount->coversAllInnerLoops = false;
   }
   SaveAndRestore<DecisionCount *> uncounted(decisionCount, nullptr);
-  return runLoop(loop, std::move(way));
+  return runLoop(loop, std::move(path));
 }
 
-/// Bounds the combined outcomes of a loop's `select` and `choose` statements. Returns nothing if the state before the loop does not bound its iterations or their outcomes.
-std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt &loop, PathState way) {
+/// Bounds the combined outcomes of a loop's `select` and `choose` statements. Returns nothing if the state before the
+/// loop does not bound its iterations or their outcomes.
+std::optional<AtomicRunner::LoopOutcomeCounts> AtomicRunner::countLoopOutcomes(const ir::Stmt &loop, PathState path) {
   // While outcomes are counted, the iteration takes all its digits from one placeholder, which may have any value.
-  SaveAndRestore<Term> oneIndex(iterationBase, nullptr);
-  way.numbers = terms.integer(1);
-  Iteration round{.spareIndices = indicesFor(loop), .countsDecisions = true};
-  round.indices.emplace(digits().ofIteration, round.spareIndices.at(digits().ofIteration));
-  if (loopDepth == MaxLoopDepth || !findLoopFixpoint(loop, way, round) || !round.decisions.isComplete)
+  SaveAndRestore<Term> oneIndex(iterationDigitBase, nullptr);
+  path.decisionOutcomeCount = terms.integer(1);
+  SymbolicIteration iteration{.candidatePlaceholders = placeholdersForAssigned(loop), .countsDecisions = true};
+  iteration.placeholderOfVariable.emplace(
+      decisionDigitVariables().currentIterationDigit,
+      iteration.candidatePlaceholders.at(decisionDigitVariables().currentIterationDigit));
+  if (loopDepth == MaxLoopTermDepth || !findLoopFixpoint(loop, path, iteration) ||
+      !iteration.decisions.coversAllInnerLoops)
     return std::nullopt;
   // Give up on an inner loop that continues after a synchronization. Only `decisionNumberLoop` itself supports that.
-  if (round.hasOtherPaths && &loop != decidingLoop)
+  if (iteration.hasOtherContinuingPaths && &loop != decisionNumberLoop)
     return std::nullopt;
-  LoopBounds bounds(round.test, trustedVariables(), terms);
-  bounds.arbitraryIndex = round.indices.at(digits().ofIteration);
-  LoopNumbers numbers{.ofIteration = bounds.upperBoundOf(round.decisions.numbers, round.values)};
-  // A loop over a set that is stored as one flag per value makes decisions only for the members. The loop's operand is their count.
-  Term tested = terms.andOf(round.decisions.commonGuard.value_or(std::vector<Term>()));
-  numbers.rounds = loop.operands.empty() ? bounds.iterationsReaching(round.values, tested)
-                                         : greaterOf(valueOf(*loop.value(), way), terms.integer(0), terms);
-  if (!numbers.ofIteration || !numbers.rounds)
+  LoopBounds bounds(iteration.continueCondition, variablesWithTrustedRanges(), terms);
+  bounds.unconstrainedPlaceholder = iteration.placeholderOfVariable.at(decisionDigitVariables().currentIterationDigit);
+  LoopOutcomeCounts numbers{.outcomesPerIteration =
+                                bounds.upperBoundOf(iteration.decisions.maxOutcomeCount, iteration.carriedValues)};
+  // A loop over a set that is stored as one flag per value makes decisions only for the members. The loop's operand is
+  // their count.
+  Term tested = terms.andOf(iteration.decisions.commonGuard.value_or(std::vector<Term>()));
+  numbers.iterationCount = loop.operands.empty() ? bounds.iterationBoundForReaching(iteration.carriedValues, tested)
+                                                 : maximumTerm(valueOf(*loop.value(), path), terms.integer(0), terms);
+  if (!numbers.outcomesPerIteration || !numbers.iterationCount)
     return std::nullopt;
   // A message's length has no range, so cap it by the maximum iteration count, plus one iteration that fails the test.
   if (std::optional<int64_t> most =
-          ranges.bounds(numbers.rounds).high ? std::nullopt : maxIterationsOf(loop, round, way))
-    numbers.rounds = lesserOf(numbers.rounds, terms.integer(*most + 1), terms);
-  numbers.rounds = simplified(numbers.rounds);
-  numbers.all = terms.make(TermOp::Power, {numbers.ofIteration, numbers.rounds}, Sort::integer());
-  numbers.spansScaleWithMembers = round.decisions.scalesWithMembers;
+          trustedRanges.bounds(numbers.iterationCount).high ? std::nullopt : maxIterationsOf(loop, iteration, path))
+    numbers.iterationCount = minimumTerm(numbers.iterationCount, terms.integer(*most + 1), terms);
+  numbers.iterationCount = simplified(numbers.iterationCount);
+  numbers.totalOutcomes =
+      terms.make(TermOp::Power, {numbers.outcomesPerIteration, numbers.iterationCount}, Sort::integer());
+  numbers.costScalesWithMemberCount = iteration.decisions.costScalesWithMemberCount;
   return numbers;
 }
 
@@ -155,79 +166,87 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
 // The choice
 //===----------------------------------------------------------------------===//
 
-/// Adds to a path the choice of the number whose digits decide the loop's `select` and `choose` statements, and returns its Index term. The number is at most `most` in any state.
-Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &most, PathState &way) {
-  size_t id = way.step.action.choices.size() * variables.size() + digits().ofIteration;
+/// Adds to a path the choice of the number whose digits decide the loop's `select` and `choose` statements, and returns
+/// its Index term. The number is at most `most` in any state.
+Term AtomicRunner::chooseDecisionNumber(const LoopOutcomeCounts &numbers, const DynamicAPInt &most, PathState &path) {
+  size_t id = path.step.action.choices.size() * variables.size() + decisionDigitVariables().currentIterationDigit;
   // Give the index an upper bound only if that is not huge. Some engines use it to make one copy per number.
-  Term index =
-      terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), most < INT32_MAX ? std::optional(most) : std::nullopt);
-  chooseUpTo(index, terms.subtract(numbers.all, terms.integer(1)), most, way);
+  Term index = terms.index(FirstGeneratedIndexId + 1 + id, DynamicAPInt(0),
+                           most < INT32_MAX ? std::optional(most) : std::nullopt);
+  addChoiceUpTo(index, terms.subtract(numbers.totalOutcomes, terms.integer(1)), most, path);
   return index;
 }
 
-/// Runs the loop with its decisions taken from the digits of `number`, and adds the paths after it to `exited`. Returns the paths that have synchronized and continue the loop, which `number` no longer decides. Returns nothing if this form does not fit the loop.
-std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loop, Term number, PathState way,
-                                                             Paths &left) {
-  auto [ofLaterIterations, ofIteration, unused] = digits();
+/// Runs the loop with its decisions taken from the digits of `number`, and adds the paths after it to `exited`. Returns
+/// the paths that have synchronized and continue the loop, which `number` no longer decides. Returns nothing if this
+/// form does not fit the loop.
+std::optional<AtomicRunner::Paths> AtomicRunner::runLoopByDecisionNumber(const ir::Stmt &loop, Term number,
+                                                                         PathState path, Paths &exited) {
+  auto [ofLaterIterations, ofIteration, unused] = decisionDigitVariables();
   Term zero = terms.integer(0);
-  way.values[ofLaterIterations] = iterationBase ? number : zero;
-  way.values[ofIteration] = iterationBase ? zero : number;
-  way.values[unused] = zero;
+  path.values[ofLaterIterations] = iterationDigitBase ? number : zero;
+  path.values[ofIteration] = iterationDigitBase ? zero : number;
+  path.values[unused] = zero;
   Paths others;
-  if (splitsPaths(loop)) {
-    Iteration round;
-    std::optional<int64_t> rounds = allowsLoopTerms ? findUsualIteration(loop, way, round) : std::nullopt;
-    if (!rounds)
+  if (hasUnmergeablePaths(loop)) {
+    SymbolicIteration iteration;
+    std::optional<int64_t> iterationBound =
+        strategy.loops != Loops::Unrolled ? findMainPathIteration(loop, path, iteration) : std::nullopt;
+    if (!iterationBound)
       return std::nullopt;
-    others = runUsualIterations(loop, std::move(round), *rounds, std::move(way), left);
-    left = mergePaths(std::move(left), Kind::Break);
+    others = runMainPathIterations(loop, std::move(iteration), *iterationBound, std::move(path), exited);
+    exited = mergePaths(std::move(exited), Kind::Break);
   } else {
-    left = runLoop(loop, std::move(way));
+    exited = runLoop(loop, std::move(path));
   }
-  for (PathState &one : concat<PathState>(left, others)) {
-    // Require all unused digits to be 0, so that each path has one number. A failed path is exempt, since it must not block (see blockPathUntil()).
-    Term hasFailed = awaitsSyncPartner(one) ? one.now.failure : falseTerm;
+  for (PathState &one : concat<PathState>(exited, others)) {
+    // Require all unused digits to be 0, so that each path has one number. A failed path is exempt, since it must not
+    // block (see blockPathUntil()).
+    Term hasFailed = awaitsSyncPartner(one) ? one.current.failureCondition : falseTerm;
     for (VariableId id : {ofLaterIterations, ofIteration, unused})
-      one.now.guard.push_back(terms.orOf({terms.equal(currentValue(one, id), zero), hasFailed}));
+      one.current.guardConjuncts.push_back(terms.orOf({terms.equal(currentValue(one, id), zero), hasFailed}));
   }
   return others;
 }
 
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::encodeDecisions(const ir::Stmt &loop, PathState way) {
-  if (!loop.target || decidingLoop || !makesDecisions(loop) || !keepWaitsAfterMessage(loop, way))
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::encodeDecisionsAsNumber(const ir::Stmt &loop, PathState path) {
+  if (!loop.target || decisionNumberLoop || !containsSelectOrChoose(loop) || !preventAssumeHoisting(loop, path))
     return std::nullopt;
-  SaveAndRestore deciding(decidingLoop, &loop);
-  SaveAndRestore label(labelBeforeLoop, way.step.communication);
-  std::optional<LoopNumbers> numbers = numbersOf(loop, way);
+  SaveAndRestore deciding(decisionNumberLoop, &loop);
+  SaveAndRestore label(communicationBeforeLoop, path.step.communication);
+  std::optional<LoopOutcomeCounts> numbers = countLoopOutcomes(loop, path);
   if (!numbers)
     return std::nullopt;
-  std::optional<Rational> rounds = ranges.bounds(numbers->rounds).high, count = ranges.bounds(numbers->all).high;
-  if (!count && mentionsInputs(numbers->all))
+  std::optional<Rational> iterationBound = trustedRanges.bounds(numbers->iterationCount).high,
+                          count = trustedRanges.bounds(numbers->totalOutcomes).high;
+  if (!count && mentionsInputs(numbers->totalOutcomes))
     return std::nullopt;
-  // If the iteration count is constant, all outcomes occur in every state, so apply the step's size limit to their number.
+  // If the iteration count is constant, all outcomes occur in every state, so apply the step's size limit to their
+  // number.
   DynamicAPInt most = count ? count->numerator - 1 : DynamicAPInt(INT32_MAX);
-  if (isConstant(numbers->rounds) && most >= MaxStatements)
+  if (isConstant(numbers->iterationCount) && most >= MaxStatements)
     return std::nullopt;
 
   bool isOverFlags = !loop.operands.empty();
-  CompactLoop result{.scalesWithMembers =
-                         dependsOnContainer(numbers->rounds) && numbers->spansScaleWithMembers && !isOverFlags};
-  if (rounds)
-    result.capacity = static_cast<int64_t>(std::min(rounds->numerator, DynamicAPInt(INT32_MAX)));
+  CompactLoop result{.costScalesWithMemberCount = dependsOnContainer(numbers->iterationCount) &&
+                                                  numbers->costScalesWithMemberCount && !isOverFlags};
+  if (iterationBound)
+    result.maxBranchingIterations = static_cast<int64_t>(std::min(iterationBound->numerator, DynamicAPInt(INT32_MAX)));
 
-  // Two kinds of loop take their digits directly from the whole number, without one digit per iteration: a loop over a set of flags, which skips iterations, and a loop whose test makes decisions before the iteration begins.
-  bool hasDigitForEachRound = !isOverFlags && !makesDecisions(loop.test());
-  SaveAndRestore base(iterationBase, hasDigitForEachRound ? numbers->ofIteration : nullptr);
-  Term number = chooseNumber(*numbers, most, way);
-  std::optional<Paths> others = runByNumber(loop, number, way, result.ways);
+  // Two kinds of loop take their digits directly from the whole number, without one digit per iteration: a loop over a
+  // set of flags, which skips iterations, and a loop whose test makes decisions before the iteration begins.
+  bool hasDigitPerIteration = !isOverFlags && !containsSelectOrChoose(loop.test());
+  SaveAndRestore base(iterationDigitBase, hasDigitPerIteration ? numbers->outcomesPerIteration : nullptr);
+  Term number = chooseDecisionNumber(*numbers, most, path);
+  std::optional<Paths> others = runLoopByDecisionNumber(loop, number, path, result.exitPaths);
   // A path synchronizes at most once, so the recursion below terminates.
-  auto hasGotLabel = [&](const PathState &one) { return one.step.communication != way.step.communication; };
+  auto hasGotLabel = [&](const PathState &one) { return one.step.communication != path.step.communication; };
   if (!others || !all_of(*others, hasGotLabel))
     return std::nullopt;
-  decidingLoop = nullptr;
-  iterationBase = nullptr;
+  decisionNumberLoop = nullptr;
+  iterationDigitBase = nullptr;
   for (PathState &other : *others)
-    llvm::move(runLoop(loop, std::move(other)), std::back_inserter(result.ways));
+    llvm::move(runLoop(loop, std::move(other)), std::back_inserter(result.exitPaths));
   return result;
 }
 

@@ -1,8 +1,12 @@
 //===- LoopDuties.cpp - Loops with `weak` or `strong` statements ----------===//
 //
-// A *duty* is the fairness obligation of a `weak` or `strong` statement. Paths with different duties cannot be merged. So inside a loop, the statement only counts its executions, and after the loop the paths split by whether it was executed. A path that communicates inside the loop splits before the communication.
+// A *duty* is the fairness obligation of a `weak` or `strong` statement. Paths with different duties cannot be merged.
+// So inside a loop, the statement only counts its executions, and after the loop the paths split by whether it was
+// executed. A path that communicates inside the loop splits before the communication.
 //
-// In `for [m:q] f(m);` each execution may have different operands, and so be a different duty. The step then chooses one execution, and fulfills only that duty. This changes no verdict: all choices lead to the same state, so the same duties are pending, and a run that takes the step infinitely often can make each choice in turn.
+// In `for [m:q] f(m);` each execution may have different operands, and so be a different duty. The step then chooses
+// one execution, and fulfills only that duty. This changes no verdict: all choices lead to the same state, so the same
+// duties are pending, and a run that takes the step infinitely often can make each choice in turn.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,16 +21,17 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Appends, for each `weak` and `strong` statement of a step, temporaries for its execution count and its operands. They have no ranges, since they are never checked.
-AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece> pieces,
-                                                       std::vector<ProgramVariable> &variables) {
-  DutyRecords records;
+/// Appends, for each `weak` and `strong` statement of a step, temporaries for its execution count and its operands.
+/// They have no ranges, since they are never checked.
+AtomicRunner::FairnessCounterByStatement AtomicRunner::addFairnessTemporaries(ArrayRef<StepPath::Piece> pieces,
+                                                                              std::vector<ProgramVariable> &variables) {
+  FairnessCounterByStatement records;
   auto add = [&](const ir::Stmt &s) {
     if (!s.isFairnessMark() || !records.try_emplace(&s, variables.size()).second)
       return;
     variables.emplace_back().sort = Sort::integer();
     if (!s.operands.empty())
-      for (const ir::ExprRef &part : partsOf(s.value()))
+      for (const ir::ExprRef &part : tupleElementsOf(s.value()))
         variables.emplace_back().sort = sortOf(part->type);
   };
   for (const StepPath::Piece &piece : pieces)
@@ -35,35 +40,40 @@ AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece>
   return records;
 }
 
-/// Returns the record of a `weak` or `strong` statement whose obligation is deferred to the end of the enclosing loop, or null for any other statement.
-const AtomicRunner::DeferredDuty *AtomicRunner::deferredDutyOf(const ir::Stmt &s) const {
-  auto found = std::ranges::find(deferredDuties, &s, &DeferredDuty::statement);
-  return found == deferredDuties.end() ? nullptr : &*found;
+/// Returns the record of a `weak` or `strong` statement whose obligation is deferred to the end of the enclosing loop,
+/// or null for any other statement.
+const AtomicRunner::DeferredFairnessMark *AtomicRunner::findDeferredFairnessMark(const ir::Stmt &s) const {
+  auto found = std::ranges::find(deferredFairnessMarks, &s, &DeferredFairnessMark::statement);
+  return found == deferredFairnessMarks.end() ? nullptr : &*found;
 }
 
-bool AtomicRunner::recordsDuty(VariableId id) const {
-  return any_of(deferredDuties,
-                [&](const DeferredDuty &duty) { return id == duty.passes || is_contained(duty.values, id); });
+bool AtomicRunner::isFairnessTemporary(VariableId id) const {
+  return any_of(deferredFairnessMarks, [&](const DeferredFairnessMark &duty) {
+    return id == duty.executionCounter || is_contained(duty.operandVariables, id);
+  });
 }
 
-/// Returns a placeholder for which execution of a `weak` or `strong` statement the step fulfills. That can be chosen only after the loop has counted them. Only the statements' temporaries mention the placeholder.
-Term AtomicRunner::chosenPassIndex() const {
-  return terms.index(ChosenPassIndex, DynamicAPInt(0), std::nullopt);
+/// Returns a placeholder for which execution of a `weak` or `strong` statement the step fulfills. That can be chosen
+/// only after the loop has counted them. Only the statements' temporaries mention the placeholder.
+Term AtomicRunner::chosenExecutionPlaceholder() const {
+  return terms.index(ChosenExecutionIndexId, DynamicAPInt(0), std::nullopt);
 }
 
-/// Counts an execution of a `weak` or `strong` statement, and records its operands unless it comes after the chosen execution. A statement with fewer executions keeps its last operands, so one choice works for all statements.
-void AtomicRunner::recordPass(const DeferredDuty &duty, PathState &way) {
-  Term passes = currentValue(way, duty.passes);
-  way.values[duty.passes] = terms.add(passes, terms.integer(1));
-  if (duty.values.empty())
+/// Counts an execution of a `weak` or `strong` statement, and records its operands unless it comes after the chosen
+/// execution. A statement with fewer executions keeps its last operands, so one choice works for all statements.
+void AtomicRunner::recordFairnessMarkExecution(const DeferredFairnessMark &duty, PathState &path) {
+  Term passes = currentValue(path, duty.executionCounter);
+  path.values[duty.executionCounter] = terms.add(passes, terms.integer(1));
+  if (duty.operandVariables.empty())
     return;
-  Term isWanted = terms.lessEqual(passes, chosenPassIndex());
-  for (auto [id, value] : zip_equal(duty.values, valuesOf(duty.statement->value(), way)))
-    way.values[id] = terms.ifThenElse(isWanted, value, currentValue(way, id));
+  Term isWanted = terms.lessEqual(passes, chosenExecutionPlaceholder());
+  for (auto [id, value] : zip_equal(duty.operandVariables, valuesOf(duty.statement->value(), path)))
+    path.values[id] = terms.ifThenElse(isWanted, value, currentValue(path, id));
 }
 
-/// Returns the maximum of an execution counter over all states. Inside a Loop term, returns what one iteration adds to the counter.
-static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
+/// Returns the maximum of an execution counter over all states. Inside a Loop term, returns what one iteration adds to
+/// the counter.
+static DynamicAPInt maxExecutionCount(Term count, DenseMap<Term, DynamicAPInt> &done) {
   if (auto known = done.find(count); known != done.end())
     return known->second;
   DynamicAPInt most(0);
@@ -72,14 +82,14 @@ static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
     return count->constant().numerator;
   case TermOp::Add:
     for (Term operand : count->operands())
-      most += mostPasses(operand, done);
+      most += maxExecutionCount(operand, done);
     break;
   case TermOp::IfThenElse:
-    most = std::max(mostPasses(count->operand(1), done), mostPasses(count->operand(2), done));
+    most = std::max(maxExecutionCount(count->operand(1), done), maxExecutionCount(count->operand(2), done));
     break;
   case TermOp::Result:
-    most = mostPasses(carriedBy(count).first, done) +
-           mostPasses(carriedBy(count).next, done) * LoopParts(count->operand(0)).rounds;
+    most = maxExecutionCount(carriedBy(count).first, done) +
+           maxExecutionCount(carriedBy(count).next, done) * LoopParts(count->operand(0)).rounds;
     break;
   default:
     assert(count->op() == TermOp::Index && "a count is only raised, joined and carried");
@@ -88,84 +98,88 @@ static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
 }
 
 /// Adds a choice among the `passes` executions of a `weak` or `strong` statement, and returns the chosen one's number.
-Term AtomicRunner::choosePass(Term passes, PathState &way) {
+Term AtomicRunner::chooseFairnessMarkExecution(Term passes, PathState &path) {
   DenseMap<Term, DynamicAPInt> done;
-  DynamicAPInt last = mostPasses(passes, done) - 1;
+  DynamicAPInt last = maxExecutionCount(passes, done) - 1;
   if (last == 0)
     return terms.integer(0);
-  size_t id = way.step.action.choices.size() * variables.size();
-  Term pass = terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), last);
-  chooseUpTo(pass, terms.subtract(passes, terms.integer(1)), last, way);
+  size_t id = path.step.action.choices.size() * variables.size();
+  Term pass = terms.index(FirstGeneratedIndexId + 1 + id, DynamicAPInt(0), last);
+  addChoiceUpTo(pass, terms.subtract(passes, terms.integer(1)), last, path);
   return pass;
 }
 
 /// Adds to a path the fairness obligations that its loop has recorded in temporaries, and clears those temporaries.
-void AtomicRunner::addRecordedDuties(PathState &way) {
+void AtomicRunner::addDeferredFairnessDuties(PathState &path) {
   // Give the choice at least one value, since a path can fail even where its guard is false.
   Term passes = terms.integer(1);
-  for (const DeferredDuty &duty : deferredDuties)
-    if (way.values.contains(duty.passes) && !duty.values.empty())
-      passes = greaterOf(passes, currentValue(way, duty.passes), terms);
-  Term pass = choosePass(passes, way);
+  for (const DeferredFairnessMark &duty : deferredFairnessMarks)
+    if (path.values.contains(duty.executionCounter) && !duty.operandVariables.empty())
+      passes = maximumTerm(passes, currentValue(path, duty.executionCounter), terms);
+  Term pass = chooseFairnessMarkExecution(passes, path);
 
-  for (const DeferredDuty &duty : deferredDuties) {
-    if (!way.values.contains(duty.passes))
+  for (const DeferredFairnessMark &duty : deferredFairnessMarks) {
+    if (!path.values.contains(duty.executionCounter))
       continue;
     std::vector<Term> values;
-    for (VariableId id : duty.values)
-      values.push_back(terms.instantiate(currentValue(way, id), chosenPassIndex(), pass));
-    addDuty(*duty.statement, std::move(values), way);
+    for (VariableId id : duty.operandVariables)
+      values.push_back(terms.instantiate(currentValue(path, id), chosenExecutionPlaceholder(), pass));
+    addFairnessDuty(*duty.statement, std::move(values), path);
   }
-  std::erase_if(way.values, [&](const auto &entry) { return recordsDuty(entry.first); });
+  std::erase_if(path.values, [&](const auto &entry) { return isFairnessTemporary(entry.first); });
 }
 
-/// Splits the paths by which deferred `weak` and `strong` statements they have executed, and adds the resulting fairness obligations to each.
-AtomicRunner::Paths AtomicRunner::splitByDuties(Paths ways) {
-  if (deferredDuties.empty())
-    return ways;
+/// Splits the paths by which deferred `weak` and `strong` statements they have executed, and adds the resulting
+/// fairness obligations to each.
+AtomicRunner::Paths AtomicRunner::splitByExecutedFairnessMarks(Paths paths) {
+  if (deferredFairnessMarks.empty())
+    return paths;
   Term zero = terms.integer(0);
-  for (const DeferredDuty &duty : deferredDuties)
-    for (PathState &way : std::exchange(ways, {})) {
-      // The count does not depend on the chosen execution, but shares a Loop term with values that do. So substitute 0 for that placeholder.
-      Term passes = terms.instantiate(currentValue(way, duty.passes), chosenPassIndex(), zero);
+  for (const DeferredFairnessMark &duty : deferredFairnessMarks)
+    for (PathState &path : std::exchange(paths, {})) {
+      // The count does not depend on the chosen execution, but shares a Loop term with values that do. So substitute 0
+      // for that placeholder.
+      Term passes = terms.instantiate(currentValue(path, duty.executionCounter), chosenExecutionPlaceholder(), zero);
       Term isServed = terms.less(zero, passes);
-      way.values.erase(duty.passes);
+      path.values.erase(duty.executionCounter);
       if (!isConstant(isServed) && countStatement(*duty.statement)) {
-        restrictPath(ways.emplace_back(way), terms.notOf(isServed));
-        restrictPath(way, isServed);
+        restrictPath(paths.emplace_back(path), terms.notOf(isServed));
+        restrictPath(path, isServed);
       }
       if (isServed != falseTerm)
-        way.values[duty.passes] = passes;
-      ways.push_back(std::move(way));
+        path.values[duty.executionCounter] = passes;
+      paths.push_back(std::move(path));
     }
-  for (PathState &way : ways)
-    addRecordedDuties(way);
-  return ways;
+  for (PathState &path : paths)
+    addDeferredFairnessDuties(path);
+  return paths;
 }
 
-/// Translates a loop without unrolling it, by deferring its `weak` and `strong` statements to its end. Returns nothing if all are deferred already, or if the loop still has no compact form.
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::deferDuties(const ir::Stmt &loop, const PathState &way) {
-  std::map<VariableId, Term> stored = indicesFor(loop);
+/// Translates a loop without unrolling it, by deferring its `weak` and `strong` statements to its end. Returns nothing
+/// if all are deferred already, or if the loop still has no compact form.
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildLoopDeferringFairness(const ir::Stmt &loop,
+                                                                                  const PathState &path) {
+  std::map<VariableId, Term> stored = placeholdersForAssigned(loop);
   auto changes = [&](const ir::ExprRef &value) {
-    return any_of(variablesOf(expressions.lower(*value).value), [&](VariableId id) { return stored.contains(id); });
+    return any_of(variablesOf(translator.lower(*value).value), [&](VariableId id) { return stored.contains(id); });
   };
-  std::vector<DeferredDuty> duties;
+  std::vector<DeferredFairnessMark> duties;
   auto add = [&](const ir::Stmt &s) {
-    if (!s.isFairnessMark() || deferredDutyOf(s))
+    if (!s.isFairnessMark() || findDeferredFairnessMark(s))
       return;
-    DeferredDuty &duty = duties.emplace_back(DeferredDuty{&s, dutyRecords.at(&s)});
-    if (!s.operands.empty() && any_of(partsOf(s.value()), changes))
-      for (VariableId part = 0; part < partsOf(s.value()).size(); ++part)
-        duty.values.push_back(duty.passes + 1 + part);
+    DeferredFairnessMark &duty = duties.emplace_back(DeferredFairnessMark{&s, fairnessCounters.at(&s)});
+    if (!s.operands.empty() && any_of(tupleElementsOf(s.value()), changes))
+      for (VariableId part = 0; part < tupleElementsOf(s.value()).size(); ++part)
+        duty.operandVariables.push_back(duty.executionCounter + 1 + part);
   };
   walk(loop, {add});
   if (duties.empty())
     return std::nullopt;
-  assert(deferredDuties.empty() && "a loop also defers the duties of its inner loops");
-  SaveAndRestore deferring(deferredDuties, std::move(duties));
-  std::optional<CompactLoop> form = compactLoop(loop, way);
+  assert(deferredFairnessMarks.empty() && "a loop also defers the duties of its inner loops");
+  SaveAndRestore deferring(deferredFairnessMarks, std::move(duties));
+  std::optional<CompactLoop> form = buildCompactLoop(loop, path);
   if (form)
-    form->ways = splitByDuties(std::move(form->ways));
+    form->exitPaths = splitByExecutedFairnessMarks(std::move(form->exitPaths));
   return form;
 }
 

@@ -9,15 +9,16 @@ using namespace llvm;
 
 namespace tenon {
 
-static bool isPlainStep(const ProgramAction &action) {
+static bool isNamedStepWithoutMessage(const ProgramAction &action) {
   return action.signature && !action.communicates();
 }
 
-DenseSet<LabelId> stepsWithArguments(const ProgramSystem &system) {
+DenseSet<LabelId> stepsWithUnlabeledArguments(const ProgramSystem &system) {
   DenseSet<LabelId> names;
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions)
-      if (const ProgramAction &action = transition.action; isPlainStep(action) && !action.arguments.empty())
+      if (const ProgramAction &action = transition.action;
+          isNamedStepWithoutMessage(action) && !action.arguments.empty())
         names.insert(system.visible(action.label));
   names.erase(LabelTable::Tau);
   return names;
@@ -27,12 +28,12 @@ void addArgumentsToLabels(ProgramSystem &system, const DenseSet<LabelId> &names)
   for (Program &program : system.components)
     for (ProgramTransition &transition : program.transitions) {
       ProgramAction &action = transition.action;
-      if (!isPlainStep(action) || !names.contains(system.visible(action.label)))
+      if (!isNamedStepWithoutMessage(action) || !names.contains(system.visible(action.label)))
         continue;
       if (std::erase(program.events, action.label) != 0)
         program.channels.insert(lower_bound(program.channels, action.label), action.label);
-      sendArguments(action, *system.terms);
-      recordUsedMemories(transition, system);
+      convertStepToArgumentSend(action, *system.terms);
+      recordSharedVariableOwners(transition, system);
     }
 }
 

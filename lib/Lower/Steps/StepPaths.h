@@ -16,21 +16,21 @@
 namespace tenon {
 
 /// Returns true if an action only gives a `step` its name, and so needs no synchronization partner.
-inline bool isNameOfStep(const ir::Stmt &action) {
+inline bool isStepNameMarker(const ir::Stmt &action) {
   return action.kind == ir::Stmt::Kind::Action && action.signature;
 }
 
 struct StepPath {
   /// One action or test on the path (a Work edge). For an `atomic` block, also whether the path leaves it by `return`.
   struct Piece {
-    enum class Paths { All, Returning, Others };
+    enum class ExitFilter { All, Returning, NonReturning };
     const ControlEdge *edge;
-    Paths ways = Paths::All;
+    ExitFilter exitFilter = ExitFilter::All;
   };
   llvm::SmallVector<Piece, 2> pieces;
   std::optional<Point> to;    ///< The target. If empty, the last piece ends the step and determines the target.
   bool isFailureOnly = false; ///< True if the path is a step only when it fails, as when an argument is out of range.
-  bool awaitsPartner =
+  bool mayWaitForPartnerLater =
       false; ///< True if `isFailureOnly`, and a continuation of the path may have to wait for a partner.
   bool isUnfair = false;
 };
@@ -46,21 +46,24 @@ struct StepLocation {
 class StepFinder {
 public:
   /// Returns whether an action can exit by `return`, and whether it can exit otherwise.
-  using ExitKinds = std::function<std::pair<bool, bool>(const ir::Stmt &)>;
-  /// The limit on the total number of actions and tests in a component's step paths. That number is quadratic in the shared accesses of an expression if each access can be skipped.
-  static constexpr size_t MaxPieces = 4'000'000;
+  using ExitKindsCallback = std::function<std::pair<bool, bool>(const ir::Stmt &)>;
+  /// The limit on the total number of actions and tests in a component's step paths. That number is quadratic in the
+  /// shared accesses of an expression if each access can be skipped.
+  static constexpr size_t MaxTotalPathEdges = 4'000'000;
 
-  StepFinder(const ControlGraph &graph, ExitKinds exitKinds) : graph(graph), exitKinds(std::move(exitKinds)) {}
+  StepFinder(const ControlGraph &graph, ExitKindsCallback exitKinds) : graph(graph), exitKinds(std::move(exitKinds)) {}
 
-  /// Returns the point at which the next step begins, after a step that ends at `point`. Skips edges that only transfer control.
-  Point nextRestPoint(Point point);
-  /// Returns the steps that start at a point, or nothing if MaxPieces is exceeded.
+  /// Returns the point at which the next step begins, after a step that ends at `point`. Skips edges that only transfer
+  /// control.
+  Point nextStepBoundary(Point point);
+  /// Returns the steps that start at a point, or nothing if MaxTotalPathEdges is exceeded.
   std::optional<StepLocation> stepsFrom(Point point);
 
 private:
-  struct Progress {
-    uint32_t path = 0;        ///< A unique ID of the current list of pieces.
-    uint32_t repeatCount = 0; ///< The number of EndIteration edges passed. After each, a point may be visited again.
+  struct PathProgress {
+    uint32_t pathId = 0; ///< A unique ID of the current list of pieces.
+    uint32_t completedIterationCount =
+        0; ///< The number of EndIteration edges passed. After each, a point may be visited again.
     uint32_t iterationsWithoutAccess = 0; ///< The iterations begun since the path's last access, or since its start.
     bool hasAccessed = false, hasStepBegun = false, hasEnteredSelect = false;
   };
@@ -68,24 +71,24 @@ private:
   Point skipEdges(Point point, llvm::DenseMap<Point, Point> &known, llvm::ArrayRef<ControlEdge::Kind> kinds) const;
   /// Returns true if the function after an Entry edge begins with `accept`, or with an `idle` that its call lacks.
   bool addsIdleOrAccept(const ControlEdge &entry) const;
-  void walk(Point at, Progress progress);
-  void takeEdge(Point from, const ControlEdge &edge, Progress progress);
-  void enterWithArguments(Point from, const ControlEdge &entry, Progress progress);
-  void takeWork(const ControlEdge &edge, Progress progress);
-  void add(std::optional<Point> to, bool isFailureOnly = false);
+  void explorePathsFrom(Point at, PathProgress progress);
+  void takeEdge(Point from, const ControlEdge &edge, PathProgress progress);
+  void enterFunctionAfterArguments(Point from, const ControlEdge &entry, PathProgress progress);
+  void takeWorkEdge(const ControlEdge &edge, PathProgress progress);
+  void recordCurrentPath(std::optional<Point> to, bool isFailureOnly = false);
 
   const ControlGraph &graph;
-  ExitKinds exitKinds;
-  llvm::DenseMap<Point, Point> passTargets, restTargets;
-  size_t totalPieces = 0;
+  ExitKindsCallback exitKinds;
+  llvm::DenseMap<Point, Point> targetAfterPassEdges, stepBoundaryCache;
+  size_t totalPathEdgeCount = 0;
 
-  StepLocation place;
-  llvm::SmallVector<StepPath::Piece, 2> pieces;
-  uint32_t paths = 0;
+  StepLocation currentLocation;
+  llvm::SmallVector<StepPath::Piece, 2> currentPathPieces;
+  uint32_t lastPathId = 0;
   bool isUnfair = false; ///< True if the current path is unfair so far.
   llvm::DenseSet<std::pair<Point, uint32_t>>
-      onPath; ///< The points on the current path, each with its PathProgress::completedIterationCount.
-  llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> seen;
+      pointsOnCurrentPath; ///< The points on the current path, each with its PathProgress::completedIterationCount.
+  llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> visitedPointsByPath;
 };
 
 } // namespace tenon

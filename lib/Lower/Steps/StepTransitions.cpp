@@ -36,19 +36,19 @@ static std::string assignmentText(const ir::Stmt &action) {
 }
 
 /// Returns the text of a comparison's operand, in parentheses if its precedence is not higher.
-static std::string comparedText(const ir::Expr &operand) {
+static std::string comparisonOperandText(const ir::Expr &operand) {
   bool isLoose = (operand.op >= ir::Op::Or && operand.op <= ir::Op::GreaterEqual) ||
                  (operand.op == ir::Op::Conditional && operand.operand(0).range.isValid());
   return isLoose ? "(" + sourceText(operand.range) + ")" : sourceText(operand.range);
 }
 
-static bool endsInTouch(const ir::Expr &e) {
-  return e.op == ir::Op::Touch || (e.op == ir::Op::Then && endsInTouch(e.operand(1)));
+static bool endsInAccessMarker(const ir::Expr &e) {
+  return e.op == ir::Op::RecordAccess || (e.op == ir::Op::AfterEvaluating && endsInAccessMarker(e.operand(1)));
 }
 
 /// Returns the negation of a condition as source text, such as `a >= b` for `a < b`.
 static std::string negatedText(const ir::Expr &condition) {
-  if (condition.op == ir::Op::Then && endsInTouch(condition.operand(0)))
+  if (condition.op == ir::Op::AfterEvaluating && endsInAccessMarker(condition.operand(0)))
     return negatedText(condition.operand(1));
   StringRef negated = condition.op == ir::Op::Less           ? " >= "
                       : condition.op == ir::Op::LessEqual    ? " > "
@@ -65,7 +65,7 @@ static std::string negatedText(const ir::Expr &condition) {
            operand->range.End.getPointer() <= condition.range.End.getPointer();
   });
   if (!negated.empty() && isSpelledOut)
-    return comparedText(condition.operand(0)) + negated.str() + comparedText(condition.operand(1));
+    return comparisonOperandText(condition.operand(0)) + negated.str() + comparisonOperandText(condition.operand(1));
   if (condition.op == ir::Op::Not && isSpelledOut)
     return textOf(condition.operand(0));
   std::string text = textOf(condition);
@@ -86,14 +86,14 @@ static std::string testText(const ControlEdge &edge) {
 
 /// Returns true for a test that appears in the source, unlike one that Sema adds, such as a quantifier's emptiness
 /// test.
-static bool isWrittenTest(const ControlEdge &edge) {
+static bool isTestFromSource(const ControlEdge &edge) {
   return edge.test && edge.test->value()->range.isValid();
 }
 
 /// Returns the text of the source-level tests at the end of the pieces, as one conjunction.
-static std::string testsText(ArrayRef<StepPath::Piece> pieces) {
+static std::string trailingTestsText(ArrayRef<StepPath::Piece> pieces) {
   size_t count = 0;
-  while (count < pieces.size() && isWrittenTest(*pieces.rbegin()[count].edge))
+  while (count < pieces.size() && isTestFromSource(*pieces.rbegin()[count].edge))
     ++count;
   std::vector<std::string> texts;
   for (const StepPath::Piece &piece : pieces.take_back(count)) {
@@ -105,10 +105,10 @@ static std::string testsText(ArrayRef<StepPath::Piece> pieces) {
 }
 
 /// Returns the pieces up to the one that a trace shows for the step. The later ones only prepare the next step.
-static ArrayRef<StepPath::Piece> shownPieces(ArrayRef<StepPath::Piece> pieces) {
+static ArrayRef<StepPath::Piece> piecesShownInTrace(ArrayRef<StepPath::Piece> pieces) {
   for (ArrayRef<StepPath::Piece> front = pieces; !front.empty(); front = front.drop_back())
     if (const ControlEdge &edge = *front.back().edge;
-        edge.endsStep || ((edge.test || !onlyStores(*edge.action)) && edge.range().isValid()))
+        edge.endsStep || ((edge.test || !isStoreOrEvaluation(*edge.action)) && edge.range().isValid()))
       return front;
   return pieces;
 }
@@ -120,11 +120,11 @@ static ArrayRef<StepPath::Piece> shownPieces(ArrayRef<StepPath::Piece> pieces) {
 StepTransitions::StepTransitions(const ComponentModel &component, const Model &model,
                                  ArrayRef<ProgramVariable> variables, TermContext &terms,
                                  std::optional<Diagnostic> &problem)
-    : component(component), model(model), variables(variables), terms(terms), problem(problem),
-      expressions(terms, variables, [](const ir::Variable &variable) { return variable.number; }),
-      withTemporaries(variables) {
+    : component(component), model(model), variables(variables), terms(terms), stepError(problem),
+      translator(terms, variables, [](const ir::Variable &variable) { return variable.firstColumnId; }),
+      variablesWithTemporaries(variables) {
   for (const VariableModel &temporary : component.temporaries)
-    withTemporaries.push_back(variableOf(temporary.name, temporary.type));
+    variablesWithTemporaries.push_back(programVariableOfType(temporary.name, temporary.type));
 }
 
 void StepTransitions::setDefinedCondition(ProgramAction &action, ArrayRef<Term> conditions) {
@@ -133,38 +133,41 @@ void StepTransitions::setDefinedCondition(ProgramAction &action, ArrayRef<Term> 
 }
 
 /// Returns the index of an element target, which is defined only within bounds. Its value is null for a whole variable.
-DefinedTerm StepTransitions::indexOf(const ir::Expr &target) {
+DefinedTerm StepTransitions::indexOfStoreTarget(const ir::Expr &target) {
   if (target.op != ir::Op::Element)
     return {nullptr, terms.boolean(true)};
-  DefinedTerm index = expressions.lower(target.operand(1));
-  return {index.value, terms.andOf({index.defined, expressions.isInside(index.value, sortOf(target.operand(0).type))})};
+  DefinedTerm index = translator.lower(target.operand(1));
+  return {index.value,
+          terms.andOf({index.defined, translator.indexInBoundsCondition(index.value, sortOf(target.operand(0).type))})};
 }
 
 ProgramTransition StepTransitions::readTransitionOf(const ir::Stmt &source) {
   const ChannelModel &channel = model.channels[source.channel];
-  DefinedTerm index = indexOf(*source.target);
-  ProgramAction action = ProgramAction::read(terms, channel.label, variableOf({}, channel.type), variables,
-                                             rootOf(*source.target)->number, index.value);
+  DefinedTerm index = indexOfStoreTarget(*source.target);
+  ProgramAction action = ProgramAction::read(terms, channel.label, programVariableOfType({}, channel.type), variables,
+                                             rootVariableOf(*source.target)->firstColumnId, index.value);
   setDefinedCondition(action, index.defined);
   return {0, action, 0, source.range, sourceText(source.target->range)};
 }
 
 ProgramTransition StepTransitions::writeTransitionOf(const ir::Stmt &source) {
   const ChannelModel &channel = model.channels[source.channel];
-  DefinedTerm value = expressions.lower(*source.value());
+  DefinedTerm value = translator.lower(*source.value());
   ProgramAction action = ProgramAction::write(channel.label, value.value);
-  ProgramVariable type = variableOf({}, channel.type);
+  ProgramVariable type = programVariableOfType({}, channel.type);
   Term fits = withinRange(terms, type, value.value);
   setDefinedCondition(action, {value.defined, fits});
   if (type.low)
-    action.causes.all.push_back({FailureCauses::Kind::OutOfRange, terms.andOf({value.defined, terms.notOf(fits)}),
-                                 source.range, value.value, *type.low, *type.high});
+    action.failureCauses.causes.push_back({FailureCauses::Kind::OutOfRange,
+                                           terms.andOf({value.defined, terms.notOf(fits)}), source.range, value.value,
+                                           *type.low, *type.high});
   return {0, action, 0, source.range, sourceText(source.value()->range)};
 }
 
 ProgramTransition StepTransitions::assignTransitionOf(const ir::Stmt &source) {
-  DefinedTerm value = expressions.lower(*source.value()), index = indexOf(*source.target);
-  ProgramAction action = ProgramAction::assignment(rootOf(*source.target)->number, value.value, index.value);
+  DefinedTerm value = translator.lower(*source.value()), index = indexOfStoreTarget(*source.target);
+  ProgramAction action =
+      ProgramAction::assignment(rootVariableOf(*source.target)->firstColumnId, value.value, index.value);
   setDefinedCondition(action, {value.defined, index.defined});
   return {0, action, 0, source.range, assignmentText(source)};
 }
@@ -174,17 +177,17 @@ static bool failsAssertion(const ControlEdge &edge) {
   return edge.test && edge.isNegated && edge.test->kind == ir::Stmt::Kind::Assert;
 }
 
-static void noteAssertion(ProgramAction &action, const ControlEdge &edge, TermContext &terms) {
+static void addAssertionFailureCause(ProgramAction &action, const ControlEdge &edge, TermContext &terms) {
   if (failsAssertion(edge))
-    action.causes.all.emplace_back(causeOf(*edge.test)).condition =
+    action.failureCauses.causes.emplace_back(failureCauseOfAssertion(*edge.test)).condition =
         action.defined ? action.defined : terms.boolean(true);
 }
 
 ProgramTransition StepTransitions::testTransitionOf(const ControlEdge &edge) {
-  DefinedTerm lowered = expressions.lower(*edge.test->value());
+  DefinedTerm lowered = translator.lower(*edge.test->value());
   ProgramAction action = ProgramAction::constraint(edge.isNegated ? terms.notOf(lowered.value) : lowered.value);
   setDefinedCondition(action, lowered.defined);
-  noteAssertion(action, edge, terms);
+  addAssertionFailureCause(action, edge, terms);
   return {0, action, 0, edge.test->range, testText(edge)};
 }
 
@@ -195,9 +198,10 @@ bool StepTransitions::isBasicAction(const ControlEdge &edge) const {
     return false;
   const ir::Stmt &source = *edge.action;
   // A basic action checks its ranges immediately, so it cannot be used if checks are deferred or disabled.
-  if (rules.tests == RangeTests::AfterBound ? source.target != nullptr : rules.tests == RangeTests::Never)
+  if (loweringOptions.rangeTests == RangeTests::AfterBound ? source.target != nullptr
+                                                           : loweringOptions.rangeTests == RangeTests::Never)
     return false;
-  if (rules.makesAttempts && source.kind == ir::Stmt::Kind::Receive)
+  if (loweringOptions.generatesPartialSteps && source.kind == ir::Stmt::Kind::Receive)
     return false;
   bool communicates = source.kind == ir::Stmt::Kind::Receive || source.kind == ir::Stmt::Kind::Send;
   return edge.endsStep && !source.isAtomic() && !(source.target && source.target->op == ir::Op::Tuple) &&
@@ -226,7 +230,7 @@ std::vector<ProgramTransition> StepTransitions::basicTransitionsOf(const Control
   default:
     assert(source.kind == ir::Stmt::Kind::Assume && "other statements are no steps by themselves");
   }
-  DefinedTerm condition = expressions.lower(*source.value());
+  DefinedTerm condition = translator.lower(*source.value());
   ProgramAction action = ProgramAction::constraint(condition.value);
   setDefinedCondition(action, condition.defined);
   return {{0, action, 0, source.range, !source.text.empty() ? source.text : sourceText(source.value()->range)}};
@@ -237,18 +241,20 @@ std::vector<ProgramTransition> StepTransitions::basicTransitionsOf(const Control
 //===----------------------------------------------------------------------===//
 
 std::pair<bool, bool> StepTransitions::exitKinds(const ir::Stmt &action) {
-  auto [known, isNew] = knownExits.try_emplace(&action);
+  auto [known, isNew] = exitKindsCache.try_emplace(&action);
   ControlEdge alone{ControlEdge::Kind::Work, 0, &action};
   if (isNew)
-    for (const AtomicStep &step :
-         atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem, rules))
-      (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) |= !step.isPartialStep;
+    for (const AtomicStep &step : translateToAtomicSteps(StepPath::Piece{&alone}, model, component,
+                                                         variablesWithTemporaries, terms, stepError, loweringOptions))
+      (step.exitKind == ir::Stmt::Kind::Return ? known->second.first : known->second.second) |= !step.isPartialStep;
   return known->second;
 }
 
-/// Disables an action except for its failures, and returns true if it can fail. Under a `bound`, a call with an out-of-range argument continues into the function, where the bound may cut the step. The call fails here only if the function would wait for a partner.
+/// Disables an action except for its failures, and returns true if it can fail. Under a `bound`, a call with an
+/// out-of-range argument continues into the function, where the bound may cut the step. The call fails here only if the
+/// function would wait for a partner.
 static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermContext &terms) {
-  if (Term fits = std::exchange(action.fits, nullptr); fits && awaitsPartner) {
+  if (Term fits = std::exchange(action.staysInRange, nullptr); fits && awaitsPartner) {
     Term isSpared = action.guard ? terms.implies(action.guard, fits) : fits;
     action.defined = action.defined ? terms.andOf({action.defined, isSpared}) : isSpared;
   }
@@ -257,35 +263,36 @@ static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermConte
 }
 
 std::vector<ProgramTransition> StepTransitions::compoundTransitionsOf(const StepPath &path) {
-  ArrayRef<StepPath::Piece> shown = shownPieces(path.pieces);
+  ArrayRef<StepPath::Piece> shown = piecesShownInTrace(path.pieces);
   const ControlEdge &last = *path.pieces.back().edge;
   SMRange range = shown.back().edge->range();
   std::vector<ProgramTransition> all;
-  StepNotes notes;
-  std::vector<AtomicStep> steps =
-      atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, rules, &notes);
-  addAccesses(reads, notes.reads, terms.boolean(true), terms);
-  bool mayEndOutOfRange = any_of(steps, [](const AtomicStep &step) { return step.action.fits != nullptr; });
+  SharedAccessSummary notes;
+  std::vector<AtomicStep> steps = translateToAtomicSteps(path.pieces, model, component, variablesWithTemporaries, terms,
+                                                         stepError, loweringOptions, &notes);
+  addAccesses(sharedReadsBeforeSync, notes.sharedReadsBeforeSync, terms.boolean(true), terms);
+  bool mayEndOutOfRange = any_of(steps, [](const AtomicStep &step) { return step.action.staysInRange != nullptr; });
   append_range(jointSteps, jointStepsOf(path, range, notes, mayEndOutOfRange, component, model));
   for (AtomicStep &step : steps) {
-    if (path.isFailureOnly && (step.isPartialStep || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
+    if (path.isFailureOnly && (step.isPartialStep || !keepOnlyFailure(step.action, path.mayWaitForPartnerLater, terms)))
       continue;
-    // For race detection, omit a failed assertion. A failing step takes part in no race, but this one would look like an explicit step to ERROR, which does.
-    if (rules.makesAttempts && !step.isPartialStep && failsAssertion(last))
+    // For race detection, omit a failed assertion. A failing step takes part in no race, but this one would look like
+    // an explicit step to ERROR, which does.
+    if (loweringOptions.generatesPartialSteps && !step.isPartialStep && failsAssertion(last))
       continue;
-    noteAssertion(step.action, last, terms);
-    ProgramTransition &transition =
-        all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
+    addAssertionFailureCause(step.action, last, terms);
+    ProgramTransition &transition = all.emplace_back(
+        ProgramTransition{0, step.action, path.to.value_or(last.targetOfJump(step.exitKind)), range, {}});
     transition.isPartialStep = step.isPartialStep;
     if (const ir::Stmt *own = step.communication; own && !isRendezvous(step.action.message.get())) {
       transition.text = sourceText(!own->operands.empty() ? own->value()->range
                                    : own->target          ? own->target->range
                                                           : SMRange());
-      transition.remark = own->remark;
+      transition.remark = own->traceRemark;
     } else {
-      transition.text = isWrittenTest(*shown.back().edge) ? testsText(shown) : shortSourceText(range);
+      transition.text = isTestFromSource(*shown.back().edge) ? trailingTestsText(shown) : shortSourceText(range);
       if (const ControlEdge &edge = *shown.back().edge; edge.isAtomic()) {
-        transition.remark = edge.action->remark;
+        transition.remark = edge.action->traceRemark;
         if (!edge.chosenValuesText.empty() && transition.remark.empty())
           transition.traceNotes.push_back("with " + edge.chosenValuesText);
       }
@@ -303,12 +310,12 @@ std::vector<ProgramTransition> StepTransitions::transitionsOf(const StepPath &pa
   if (path.pieces.size() > 1 || path.to || !isBasicAction(edge))
     return compoundTransitionsOf(path);
   std::vector<ProgramTransition> all = basicTransitionsOf(edge);
-  if (!problem)
-    problem = expressions.problem;
+  if (!stepError)
+    stepError = translator.unboundedLoopError;
   for (ProgramTransition &transition : all) {
     transition.to = edge.to;
-    for (const ir::ExprRef &used : valuesOf(edge.test ? *edge.test : *edge.action))
-      append_range(transition.action.causes.all, expressions.namedFailures(*used));
+    for (const ir::ExprRef &used : evaluatedExpressionsOf(edge.test ? *edge.test : *edge.action))
+      append_range(transition.action.failureCauses.causes, translator.failureCausesOf(*used));
   }
   return all;
 }

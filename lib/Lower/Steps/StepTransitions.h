@@ -12,7 +12,7 @@ namespace tenon {
 /// read, write, assignment, constraint or event. Any other is executed symbolically, like an `atomic` block.
 class StepTransitions {
 public:
-  /// `variables` are those of the component's program, and outlive this. `problem` gets the error of an invalid step.
+  /// `variables` are those of the component's program, and outlive this. `stepError` gets the error of an invalid step.
   StepTransitions(const ComponentModel &component, const Model &model, llvm::ArrayRef<ProgramVariable> variables,
                   TermContext &terms, std::optional<Diagnostic> &problem);
 
@@ -20,9 +20,12 @@ public:
   /// Returns whether an action can exit by `return`, and whether it can exit otherwise.
   std::pair<bool, bool> exitKinds(const ir::Stmt &action);
 
-  StepRules rules;
-  std::vector<SharedAccess> reads; ///< The shared variables that the steps read before they synchronize, for ProgramLocation::reads. transitionsOf() collects them.
-  std::vector<JointStep> jointSteps; ///< The shared-variable uses of each synchronizing step, which transitionsOf() collects.
+  StepLoweringOptions loweringOptions;
+  std::vector<SharedAccess>
+      sharedReadsBeforeSync; ///< The shared variables that the steps read before they synchronize, for
+                             ///< ProgramLocation::sharedReadsBeforeSync. transitionsOf() collects them.
+  std::vector<JointStep>
+      jointSteps; ///< The shared-variable uses of each synchronizing step, which transitionsOf() collects.
 
 private:
   bool isBasicAction(const ControlEdge &edge) const;
@@ -32,17 +35,17 @@ private:
   ProgramTransition readTransitionOf(const ir::Stmt &source);
   ProgramTransition writeTransitionOf(const ir::Stmt &source);
   ProgramTransition assignTransitionOf(const ir::Stmt &source);
-  DefinedTerm indexOf(const ir::Expr &target);
+  DefinedTerm indexOfStoreTarget(const ir::Expr &target);
   void setDefinedCondition(ProgramAction &action, llvm::ArrayRef<Term> conditions);
 
   const ComponentModel &component;
   const Model &model;
   llvm::ArrayRef<ProgramVariable> variables;
   TermContext &terms;
-  std::optional<Diagnostic> &problem;
-  DataTerms expressions;
-  std::vector<ProgramVariable> withTemporaries;
-  llvm::DenseMap<const ir::Stmt *, std::pair<bool, bool>> knownExits;
+  std::optional<Diagnostic> &stepError;
+  ExprToTermTranslator translator;
+  std::vector<ProgramVariable> variablesWithTemporaries;
+  llvm::DenseMap<const ir::Stmt *, std::pair<bool, bool>> exitKindsCache;
 };
 
 } // namespace tenon

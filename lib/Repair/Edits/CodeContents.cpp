@@ -8,12 +8,12 @@ using namespace llvm;
 
 namespace tenon {
 
-static bool namesTruthValue(StringRef name) {
+static bool isTrueOrFalse(StringRef name) {
   return name == "true" || name == "false";
 }
 
 /// Returns true for an uppercase name, which the grammar reserves for definitions and parameters.
-static bool namesDefinition(StringRef name) {
+static bool isUppercaseName(StringRef name) {
   return !name.empty() && isUpper(name.front());
 }
 
@@ -21,11 +21,11 @@ bool isComparisonOperator(ast::BinaryOperator op) {
   return op >= ast::BinaryOperator::Equal && op <= ast::BinaryOperator::GreaterEqual;
 }
 
-StringRef signOf(ast::BinaryOperator op) {
-  static constexpr StringLiteral Signs[] = {"||", "&&", "|",  "^", "&", "==", "!=", "<", "<=", ">",
-                                            ">=", "<<", ">>", "+", "-", "*",  "/",  "%", "**", "in"};
-  static_assert(std::size(Signs) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
-  return Signs[static_cast<size_t>(op)];
+StringRef operatorSpellingOf(ast::BinaryOperator op) {
+  static constexpr StringLiteral OperatorSpellings[] = {"||", "&&", "|",  "^", "&", "==", "!=", "<", "<=", ">",
+                                                        ">=", "<<", ">>", "+", "-", "*",  "/",  "%", "**", "in"};
+  static_assert(std::size(OperatorSpellings) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
+  return OperatorSpellings[static_cast<size_t>(op)];
 }
 
 bool isNumberLiteral(const ast::Expr &expression, int32_t value) {
@@ -33,12 +33,12 @@ bool isNumberLiteral(const ast::Expr &expression, int32_t value) {
   return number && number->fits && number->value == value;
 }
 
-bool isTruthLiteral(const ast::Expr &expression) {
+bool isBooleanLiteral(const ast::Expr &expression) {
   const auto *name = dyn_cast<ast::NameExpr>(&expression);
-  return name && namesTruthValue(name->name);
+  return name && isTrueOrFalse(name->name);
 }
 
-const ast::Expr *constraintIn(const ast::Action &action) {
+const ast::Expr *bracketedConditionOf(const ast::Action &action) {
   return action.label && action.label->parts.size() == 1 ? action.label->parts.front().index.low : nullptr;
 }
 
@@ -51,8 +51,8 @@ const ast::LabelPart &lastNamePartOf(const ast::LabelElement &label) {
 
 std::vector<StringRef> CodeContents::freeNames() const {
   std::vector<StringRef> found;
-  for (const Name &use : names)
-    if (!namesDefinition(use.name) && !namesTruthValue(use.name) && !is_contained(boundVariables, use.name))
+  for (const NameUse &use : names)
+    if (!isUppercaseName(use.name) && !isTrueOrFalse(use.name) && !is_contained(boundVariables, use.name))
       found.push_back(use.name);
   return found;
 }
@@ -69,7 +69,7 @@ void CodeContents::addNode(ast::Node node) {
   if (const auto *statement = node.as<ast::Statement>())
     statements.push_back(statement);
   else if (const auto *item = node.as<ast::Declarator>())
-    stores |= item->initial != nullptr;
+    hasAssignment |= item->initial != nullptr;
   else if (const auto *label = node.as<ast::LabelElement>())
     for (const ast::LabelPart &part : label->parts)
       if (part.kind == ast::LabelPart::Kind::Name)
@@ -103,9 +103,9 @@ void CodeContents::addDefinition(const ast::Definition &definition) {
 void CodeContents::addStep(const ast::SimpleStatement &step) {
   using Kind = ast::SimpleStatement::Kind;
   bool isStore = step.kind == Kind::Assign || step.kind == Kind::Step;
-  stores |= isStore;
-  hasCompoundStore |= step.op.has_value();
-  communicates |= step.kind == Kind::Read || step.kind == Kind::Write;
+  hasAssignment |= isStore;
+  hasCompoundAssignment |= step.op.has_value();
+  hasSendOrReceive |= step.kind == Kind::Read || step.kind == Kind::Write;
   hasSpawn |= step.target->form == ast::CallForm::Spawn;
   if (step.kind == Kind::Call)
     calls.push_back({step.target, step.arguments, step.range});
@@ -114,7 +114,7 @@ void CodeContents::addStep(const ast::SimpleStatement &step) {
     if (!label || step.kind == Kind::Label)
       addNode(child);
     else
-      isStore || label == step.place ? addPlace(*label) : addChildren(child);
+      isStore || label == step.place ? addAssignmentTarget(*label) : addChildren(child);
   });
 }
 
@@ -133,14 +133,14 @@ void CodeContents::addExpression(const ast::Expr &expression) {
       if (!step.index)
         fields.push_back(step.name.name);
   } else if (const auto *call = dyn_cast<ast::CallExpr>(&expression);
-             call && call->label && !namesDefinition(call->callee.name)) {
+             call && call->label && !isUppercaseName(call->callee.name)) {
     calls.push_back({call->label, call->arguments, call->range});
   }
   hasLabelConstant |= isa<ast::LabelConstantExpr>(expression);
   addChildren(&expression);
 }
 
-void CodeContents::addPlace(const ast::LabelElement &place) {
+void CodeContents::addAssignmentTarget(const ast::LabelElement &place) {
   names.push_back({place.parts.front().name, place.range.Start});
   for (const ast::LabelPart &part : place.parts.drop_front()) {
     if (!part.index.low)

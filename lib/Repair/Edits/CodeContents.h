@@ -8,10 +8,11 @@
 
 namespace tenon {
 
-/// The names, calls and statements below a node of the syntax tree, in source order. Unlike Effects, it does not follow calls.
+/// The names, calls and statements below a node of the syntax tree, in source order. Unlike Effects, it does not follow
+/// calls.
 struct CodeContents {
   /// A variable, constant or parameter that is read or written.
-  struct Name {
+  struct NameUse {
     llvm::StringRef name;
     llvm::SMLoc start;
     /// The indices that directly follow the name, each with the position after its closing bracket.
@@ -32,18 +33,19 @@ struct CodeContents {
       addNode(node);
   }
 
-  /// Returns the lowercase names that the code uses but does not declare as indices. These are variables or members of sets.
+  /// Returns the lowercase names that the code uses but does not declare as indices. These are variables or members of
+  /// sets.
   std::vector<llvm::StringRef> freeNames() const;
 
-  std::vector<Name> names;
+  std::vector<NameUse> names;
   std::vector<llvm::StringRef> fields;         ///< The names that follow a dot in an expression.
   std::vector<llvm::StringRef> boundVariables; ///< The variables that indices declare, such as `i` in `[i:0..N]`.
   std::vector<Call> calls;                     ///< The calls of functions and operations.
   std::vector<const ast::LabelPart *> actionNameParts;
   std::vector<const ast::Statement *> statements;
-  bool stores = false;
-  bool hasCompoundStore = false; ///< True if a store depends on the old value, as `++` and `+=` do.
-  bool communicates = false;
+  bool hasAssignment = false;
+  bool hasCompoundAssignment = false; ///< True if a store depends on the old value, as `++` and `+=` do.
+  bool hasSendOrReceive = false;
   bool hasSpawn = false;
   bool hasLabelConstant = false;
 
@@ -53,17 +55,18 @@ private:
   void addDefinition(const ast::Definition &definition);
   void addStep(const ast::SimpleStatement &step);
   void addExpression(const ast::Expr &expression);
-  void addPlace(const ast::LabelElement &place);
+  void addAssignmentTarget(const ast::LabelElement &place);
 };
 
 bool isComparisonOperator(ast::BinaryOperator op);
-llvm::StringRef signOf(ast::BinaryOperator op);
+llvm::StringRef operatorSpellingOf(ast::BinaryOperator op);
 bool isNumberLiteral(const ast::Expr &expression, int32_t value);
-bool isTruthLiteral(const ast::Expr &expression);
+bool isBooleanLiteral(const ast::Expr &expression);
 
 /// Returns the condition of an action of the form `[e]`, or null for any other.
-const ast::Expr *constraintIn(const ast::Action &action);
-/// Returns the last part of a label that is not an index, such as `put` in `buf.put[1]`, or the first part if all are indices.
+const ast::Expr *bracketedConditionOf(const ast::Action &action);
+/// Returns the last part of a label that is not an index, such as `put` in `buf.put[1]`, or the first part if all are
+/// indices.
 const ast::LabelPart &lastNamePartOf(const ast::LabelElement &label);
 
 } // namespace tenon

@@ -17,14 +17,14 @@ public:
   explicit CompositionEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {}
 
   void run() {
-    for (const Outline::Operand &operand : own.operands)
+    for (const Outline::Operand &operand : editedOutline.compositionOperands)
       if (!system.editContext.fixedDefinitions.contains(operand.instance->name.name))
         editOperand(operand);
-    for (const ast::RelabelClause *clause : own.relabelClauses)
+    for (const ast::RelabelClause *clause : editedOutline.relabelClauses)
       editRelabel(*clause);
-    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&own.definition))
+    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&editedOutline.definition))
       enlargeBuffer(*channel);
-    if (const auto *shared = dyn_cast<ast::SharedDefinition>(&own.definition); shared && !shared->isMutex)
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(&editedOutline.definition); shared && !shared->isMutex)
       enlargeChans(shared->declaration);
   }
 
@@ -34,45 +34,50 @@ private:
   void enlargeBuffer(const ast::ChannelDefinition &channel) {
     StringRef all = withoutSemicolon(spellingOf(channel.range));
     if (channel.capacity)
-      replace(EditKind::Sibling, spellingOf(channel.capacity->range), shiftedByOne(*channel.capacity, 1), all);
+      addReplacement(EditKind::UseRelatedConstruct, spellingOf(channel.capacity->range),
+                     shiftedByOne(*channel.capacity, 1), all);
     else
-      replace(EditKind::Sibling, all.take_back(0), " buffer 1", all);
-    edits.back().claim = RepairKind::Synchronization;
+      addReplacement(EditKind::UseRelatedConstruct, all.take_back(0), " buffer 1", all);
+    edits.back().claimedKind = RepairKind::Synchronization;
   }
 
-  /// Adds edits that enlarge each library `Chan` in the declaration by one. The capacity is the argument of the call that initializes the `Chan`.
+  /// Adds edits that enlarge each library `Chan` in the declaration by one. The capacity is the argument of the call
+  /// that initializes the `Chan`.
   void enlargeChans(const ast::Declaration &declaration) {
     DataType type = system.meanings.typeOf(declaration.type).type;
-    if (!isPrimitive(type) || type.name() != primitiveName("sync", "Chan"))
+    if (!isLibraryPrimitive(type) || type.name() != primitiveTypeName("sync", "Chan"))
       return;
     for (const ast::Declarator &item : declaration.items)
       if (const auto *call = dyn_cast_or_null<ast::CallExpr>(item.initial); call && call->arguments.size() == 1) {
         const ast::Expr &capacity = *call->arguments.front();
-        replace(EditKind::Sibling, spellingOf(capacity.range), shiftedByOne(capacity, 1), spellingOf(call->range))
-            .claim = RepairKind::Synchronization;
+        addReplacement(EditKind::UseRelatedConstruct, spellingOf(capacity.range), shiftedByOne(capacity, 1),
+                       spellingOf(call->range))
+            .claimedKind = RepairKind::Synchronization;
       }
   }
 
   void editRelabel(const ast::RelabelClause &clause) {
     StringRef renamed = spellingOf(clause.newLabel->range), old = spellingOf(clause.oldLabel->range);
-    StringRef both = between(renamed.begin(), old.end());
-    add(EditKind::Relabel, {edit(renamed, old.str()), edit(old, renamed.str())}, cat(quote(both), " is turned around"));
+    StringRef both = textBetween(renamed.begin(), old.end());
+    addEdit(EditKind::ChangeRelabeling, {edit(renamed, old.str()), edit(old, renamed.str())},
+            cat(quote(both), " is turned around"));
     SetVector<StringRef> known;
     for (const Outline &other : system.outlines)
       for (const Outline::Step *step : other.simpleSteps())
-        if (!system[*step].word.empty())
-          known.insert(system[*step].word);
+        if (!system[*step].baseName.empty())
+          known.insert(system[*step].baseName);
     for (const ast::LabelElement *label : {clause.newLabel, clause.oldLabel})
       if (const ast::LabelPart &last = lastNamePartOf(*label); known.contains(last.name))
         for (StringRef word : known)
-          replace(EditKind::Relabel, spellingOf(last.range), word, both);
+          addReplacement(EditKind::ChangeRelabeling, spellingOf(last.range), word, both);
   }
 
-  /// Splits a replicated operand, such as `p[0..N]:P`, into its first copy and the rest, and replaces the text `part` with `changed` in the first. Returns the new text, or an empty string if there is only one copy.
-  std::string singledOut(const Outline::Operand &operand, StringRef part, StringRef changed) const {
+  /// Splits a replicated operand, such as `p[0..N]:P`, into its first copy and the rest, and replaces the text `part`
+  /// with `changed` in the first. Returns the new text, or an empty string if there is only one copy.
+  std::string textWithFirstCopyChanged(const Outline::Operand &operand, StringRef part, StringRef changed) const {
     StringRef all = spellingOf(operand.instance->range);
     auto two = [&](StringRef several, StringRef first, StringRef rest) {
-      StringRef head = between(all.begin(), several.begin()), tail = between(several.end(), all.end());
+      StringRef head = textBetween(all.begin(), several.begin()), tail = textBetween(several.end(), all.end());
       std::string both = cat(head, first, withPartReplaced(tail, part, changed), " || ", head, rest, tail);
       return operand.isInParallel ? both : cat("(", both, ")");
     };
@@ -99,70 +104,73 @@ private:
   }
 
   /// Returns a key for each set or range in a prefix. Two prefixes with equal keys create the same number of copies.
-  std::vector<std::string> factorsOf(const ast::LabelElement *prefix) const {
+  std::vector<std::string> replicationKeysOf(const ast::LabelElement *prefix) const {
     std::vector<std::string> factors;
     for (const ast::LabelPart &part : prefix ? prefix->parts : ArrayRef<ast::LabelPart>()) {
       SourceType type = system.meanings.typeOf(part.index);
       if (const ast::LabelSet *set = part.set ? part.set : type.labels)
-        factors.push_back(set->elements.empty() ? keyOf(spellingOf(set->range)) : std::to_string(set->elements.size()));
+        factors.push_back(set->elements.empty() ? normalizedCodeOf(spellingOf(set->range))
+                                                : std::to_string(set->elements.size()));
       else if (type.low)
-        factors.push_back(keyOf(cat(spellingOf(type.low->range), "..", spellingOf(type.high->range))));
+        factors.push_back(normalizedCodeOf(cat(spellingOf(type.low->range), "..", spellingOf(type.high->range))));
     }
     return factors;
   }
 
   /// Adds the edits that give `instance` the label prefix of the operand `other`.
-  void takePrefix(const ast::CompositeInstance &instance, const ast::CompositeInstance &other) {
+  void copyLabelPrefix(const ast::CompositeInstance &instance, const ast::CompositeInstance &other) {
     StringRef all = spellingOf(instance.range), old = spellingOf({instance.range.Start, instance.name.range.Start});
     const ast::LabelElement *last = other.decoration.prefix ? other.decoration.prefix : other.decoration.share;
     if (!last) {
-      replace(EditKind::Recast, old, "", all);
+      addReplacement(EditKind::ChangeParticipants, old, "", all);
       return;
     }
     StringRef theirs = spellingOf({other.range.Start, last->range.End});
-    // An operand with a sharing prefix (`::`) keeps that form. One with a labeling prefix (`:`) may change to `::` only if `other` has no sharing prefix.
+    // An operand with a sharing prefix (`::`) keeps that form. One with a labeling prefix (`:`) may change to `::` only
+    // if `other` has no sharing prefix.
     if (instance.decoration.share) {
-      replace(EditKind::Reshape, old, cat(theirs, "::"), all);
+      addReplacement(EditKind::Restructure, old, cat(theirs, "::"), all);
       return;
     }
-    bool keepsCopies = factorsOf(instance.decoration.prefix) == factorsOf(last);
-    replace(keepsCopies ? EditKind::Reshape : EditKind::Recast, old, cat(theirs, ":"), all);
+    bool keepsCopies = replicationKeysOf(instance.decoration.prefix) == replicationKeysOf(last);
+    addReplacement(keepsCopies ? EditKind::Restructure : EditKind::ChangeParticipants, old, cat(theirs, ":"), all);
     if (&other != &instance && !other.decoration.share)
-      replace(EditKind::Recast, old, cat(theirs, "::"), all);
+      addReplacement(EditKind::ChangeParticipants, old, cat(theirs, "::"), all);
   }
 
   void editOperand(const Outline::Operand &operand) {
     const ast::CompositeInstance &instance = *operand.instance;
     StringRef all = spellingOf(instance.range), callee = spellingOf(instance.name.range);
-    for (const ast::Definition *other : system.editContext.system)
+    for (const ast::Definition *other : system.editContext.systemDefinitions)
       if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(other) &&
           !system.editContext.fixedDefinitions.contains(other->name.name))
-        replace(EditKind::Recast, callee, other->name.name, all);
-    for (const Outline::Operand &other : own.operands)
-      takePrefix(instance, *other.instance);
-    if (singledOut(operand, callee, callee).empty())
+        addReplacement(EditKind::ChangeParticipants, callee, other->name.name, all);
+    for (const Outline::Operand &other : editedOutline.compositionOperands)
+      copyLabelPrefix(instance, *other.instance);
+    if (textWithFirstCopyChanged(operand, callee, callee).empty())
       return;
     if (const ast::LabelElement *prefix = instance.decoration.prefix; prefix && !instance.decoration.share) {
       StringRef colon = codeTokensOf(spellingOf({prefix->range.End, instance.name.range.Start})).front().text;
-      replace(EditKind::Recast, colon, "::", all);
+      addReplacement(EditKind::ChangeParticipants, colon, "::", all);
     }
     for (const ast::Expr *argument : instance.arguments)
       for (int by : {-1, 1})
-        replace(EditKind::Number, all, singledOut(operand, spellingOf(argument->range), shiftedByOne(*argument, by)));
+        addReplacement(EditKind::OffByOne, all,
+                       textWithFirstCopyChanged(operand, spellingOf(argument->range), shiftedByOne(*argument, by)));
     std::vector<ModelEdit> exchanges;
     copy_if(edits, std::back_inserter(exchanges), [&](const ModelEdit &made) {
-      return made.kind == EditKind::Exchange && made.definition == instance.name.name;
+      return made.kind == EditKind::SwapSteps && made.definition == instance.name.name;
     });
     for (const ModelEdit &exchange : exchanges)
-      mirror(operand, exchange);
+      swapStepsInOneCopy(operand, exchange);
   }
 
   /// Adds an edit that applies the swap `exchange` to only one copy of a replicated process. Breaking the symmetry like
   /// this can remove a circular wait.
-  void mirror(const Outline::Operand &operand, const ModelEdit &exchange) {
+  void swapStepsInOneCopy(const Outline::Operand &operand, const ModelEdit &exchange) {
     StringRef callee = spellingOf(operand.instance->name.range);
     StringRef original =
-        spellingOf(definitionNamed<ast::Definition>(exchange.definition, system.editContext.system)->range);
+        spellingOf(definitionNamed<ast::Definition>(exchange.definition, system.editContext.systemDefinitions)->range);
     std::string fresh = system.freshName(callee);
     std::vector<SourceEdit> changes = exchange.changes;
     for (const TextToken &token : codeTokensOf(original))
@@ -170,11 +178,12 @@ private:
         changes.push_back(edit(token.text, fresh));
     for (SourceEdit &change : changes)
       change.offset -= original.begin() - system.editContext.text.begin();
-    ModelEdit &made = add(EditKind::Mirror,
-                          {edit(spellingOf(operand.instance->range), singledOut(operand, callee, fresh)),
-                           edit(original.take_back(0), "\n\n" + applyEdits(original, changes))},
-                          cat("one ", callee, " becomes a ", fresh, ", in which ", exchange.description));
-    made.actions = exchange.actions;
+    ModelEdit &made =
+        addEdit(EditKind::BreakSymmetry,
+                {edit(spellingOf(operand.instance->range), textWithFirstCopyChanged(operand, callee, fresh)),
+                 edit(original.take_back(0), "\n\n" + applyEdits(original, changes))},
+                cat("one ", callee, " becomes a ", fresh, ", in which ", exchange.description));
+    made.actionNames = exchange.actionNames;
   }
 };
 

@@ -3,7 +3,9 @@
 #include "tenon/Repair/Edits/ConditionSites.h"
 
 #include "ConditionTerms.h"
-#include "SparedTests.h"
+#include "ErrorCheckProtection.h"
+
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -12,27 +14,28 @@ namespace tenon {
 namespace {
 
 /// Finds the places in one definition where a condition can be changed or added.
-class SiteFinder : EditText {
+class ConditionSiteFinder : EditText {
 public:
-  SiteFinder(const EditContext &editContext, const ast::Definition &own, std::vector<ConditionSite> &sites)
-      : EditText(editContext.text), editContext(editContext), own(own), termFinder(editContext, own),
-        hasData(!isa<ast::ProcessDefinition>(own)), sites(sites) {}
+  ConditionSiteFinder(const EditContext &editContext, const ast::Definition &own, std::vector<ConditionSite> &sites)
+      : EditText(editContext.text), editContext(editContext), editedDefinition(own), termFinder(editContext, own),
+        isComponentCode(!isa<ast::ProcessDefinition>(own)), sites(sites) {}
 
   void run() {
     const Scope scope;
     auto visitAll = [&](const auto &definition, ArrayRef<const ast::Statement *> items) {
-      visitRow(items, scope, Row::Plain);
-      for (const ast::LocalProcess &local : definition.locals)
+      visitSequence(items, scope, SequenceKind::OrdinaryBlock);
+      for (const ast::LocalProcess &local : definition.localProcesses)
         visit(local.body, scope);
     };
-    if (const auto *process = dyn_cast<ast::ProcessDefinition>(&own)) {
+    if (const auto *process = dyn_cast<ast::ProcessDefinition>(&editedDefinition)) {
       visitAll(*process, {});
-    } else if (const auto *component = dyn_cast<ast::ComponentDefinition>(&own)) {
-      head = spellingOf(component->braces).substr(1, 0);
-      isProvider = !operationsOf(*component).empty();
+    } else if (const auto *component = dyn_cast<ast::ComponentDefinition>(&editedDefinition)) {
+      probeDeclarationPosition = spellingOf(component->braces).substr(1, 0);
+      definesOperations = !operationsOf(*component).empty();
       visitAll(*component, component->items);
-    } else if (const auto *function = dyn_cast<ast::FunctionDefinition>(&own); function && function->function->body) {
-      head = spellingOf(function->function->body->range).substr(1, 0);
+    } else if (const auto *function = dyn_cast<ast::FunctionDefinition>(&editedDefinition);
+               function && function->function->body) {
+      probeDeclarationPosition = spellingOf(function->function->body->range).substr(1, 0);
       visit(*function->function, scope, /*mayWait=*/false);
     }
   }
@@ -40,78 +43,90 @@ public:
 private:
   using Form = ConditionSite::Form;
   using Scope = SiteScope;
-  using Source = SiteTerm::Source;
+  using Source = SiteTerm::Origin;
   /// The context of a statement sequence: an ordinary block, a branch of a `select`, or the body of an `if` without
   /// `else`.
-  enum class Row { Plain, Branch, OnlyWay };
+  enum class SequenceKind { OrdinaryBlock, SelectBranch, BodyOfIfWithoutElse };
 
-  SourceEdit before(StringRef place, std::string text) const { return edit(place.take_front(0), std::move(text)); }
-  SourceEdit after(StringRef place, std::string text) const { return edit(place.take_back(0), std::move(text)); }
+  SourceEdit insertionBefore(StringRef place, std::string text) const {
+    return edit(place.take_front(0), std::move(text));
+  }
+  SourceEdit insertionAfter(StringRef place, std::string text) const {
+    return edit(place.take_back(0), std::move(text));
+  }
 
   /// Appends a new site, and collects the terms that are available there.
-  ConditionSite &open(Form form, StringRef text, const Scope &scope, bool hasElseBranch) {
+  ConditionSite &addSite(Form form, StringRef text, const Scope &scope, bool hasElseBranch) {
     ConditionSite &site = sites.emplace_back();
     site.form = form;
-    site.definition = own.name.name;
+    site.definition = editedDefinition.name.name;
     site.function = scope.function;
-    site.text = site.name = text;
+    site.text = site.guardedStepName = text;
     site.hasElseBranch = hasElseBranch;
-    terms = termFinder.termsIn(SMLoc::getFromPointer(text.begin()), scope,
-                               /*mayCall=*/hasData && hasElseBranch && !scope.isAtomic);
-    site.terms.assign(terms.begin(), terms.end());
+    termsOfCurrentSite = termFinder.termsIn(SMLoc::getFromPointer(text.begin()), scope,
+                                            /*mayCall=*/isComponentCode && hasElseBranch && !scope.isAtomic);
+    site.terms.assign(termsOfCurrentSite.begin(), termsOfCurrentSite.end());
     return site;
   }
 
-  static StringRef conditionOf(const ast::Expr &e) { return spellingOf(withoutParentheses(e).range); }
-  StringRef written() const { return sites.back().form == Form::Written ? sites.back().text : hasData ? "true" : "1"; }
+  static StringRef textWithoutParentheses(const ast::Expr &e) { return spellingOf(withoutParentheses(e).range); }
+  StringRef originalConditionText() const {
+    return sites.back().form == Form::ExistingCondition ? sites.back().text : isComponentCode ? "true" : "1";
+  }
 
   //===--------------------------------------------------------------------===//
   // Probes of the most recent site
   //===--------------------------------------------------------------------===//
 
   std::string probeAction(StringRef choice) const {
-    std::string label = cat(SiteProbe, "[", choice, "].", SiteProbeGap, "[!(", written(), ")]");
+    std::string label =
+        cat(ConditionProbePrefix, "[", choice, "].", ProbeValueSeparator, "[!(", originalConditionText(), ")]");
     for (const ConditionTerm &term : sites.back().terms)
-      label += cat(".", SiteProbeGap, "[", term.text, "]");
+      label += cat(".", ProbeValueSeparator, "[", term.text, "]");
     return label;
   }
 
-  /// Returns the statements that store the terms with the given origin in the instrumentation variables `probe_1`, `probe_2` and so on.
-  std::string stores(Source source) const {
+  /// Returns the statements that store the terms with the given origin in the instrumentation variables `probe_1`,
+  /// `probe_2` and so on.
+  std::string probeAssignments(Source source) const {
     std::string text;
-    for (auto [i, term] : enumerate(terms))
-      if (term.source == source)
-        text += cat(SiteProbe, std::to_string(i + 1), " = ", term.value, "; ");
+    for (auto [i, term] : enumerate(termsOfCurrentSite))
+      if (term.origin == source)
+        text += cat(ConditionProbePrefix, std::to_string(i + 1), " = ", term.intValueText, "; ");
     return text;
   }
 
   std::string probeStatements() const {
-    return cat(" probe_0 = (", written(), ") ? 2 : 1; atomic { ", stores(Source::Data), "} ", stores(Source::Call),
-               stores(Source::BorrowedCall));
+    return cat(" probe_0 = (", originalConditionText(), ") ? 2 : 1; atomic { ", probeAssignments(Source::Variables),
+               "} ", probeAssignments(Source::Call), probeAssignments(Source::CopiedCall));
   }
 
   void addProbe(std::vector<SourceEdit> changes) {
-    // Initialize the instrumentation variables only in a component. In a top-level function, an initializer would add a step.
-    bool isInitialized = isa<ast::ComponentDefinition>(own);
+    // Initialize the instrumentation variables only in a component. In a top-level function, an initializer would add a
+    // step.
+    bool isInitialized = isa<ast::ComponentDefinition>(editedDefinition);
     std::string declarations = cat(" bool probe_free", isInitialized ? " = false" : "", "; ");
-    for (size_t i = 0; i <= terms.size(); ++i)
-      declarations += cat(i == 0 ? "0..2 " : "int ", SiteProbe, std::to_string(i), isInitialized ? " = 0; " : "; ");
-    if (const auto *process = dyn_cast<ast::ProcessDefinition>(&own); !process)
-      changes.insert(changes.begin(), before(head, declarations));
+    for (size_t i = 0; i <= termsOfCurrentSite.size(); ++i)
+      declarations +=
+          cat(i == 0 ? "0..2 " : "int ", ConditionProbePrefix, std::to_string(i), isInitialized ? " = 0; " : "; ");
+    if (const auto *process = dyn_cast<ast::ProcessDefinition>(&editedDefinition); !process)
+      changes.insert(changes.begin(), insertionBefore(probeDeclarationPosition, declarations));
     else if (StringRef shown =
                  process->hiding && process->hiding->expose ? spellingOf(process->hiding->set->range) : "";
              !shown.empty())
-      changes.push_back(edit(shown, cat("{", shown, ", ", SiteProbe, "}")));
+      changes.push_back(edit(shown, cat("{", shown, ", ", ConditionProbePrefix, "}")));
     sites.back().probes.push_back(changes);
-    // A call copied from another definition may not compile here, if no component provides the operation to this one. So add a fallback instrumentation without those calls, whose terms then stay 0.
-    if (std::string borrowed = stores(Source::BorrowedCall); !borrowed.empty())
+    // A call copied from another definition may not compile here, if no component provides the operation to this one.
+    // So add a fallback instrumentation without those calls, whose terms then stay 0.
+    if (std::string borrowed = probeAssignments(Source::CopiedCall); !borrowed.empty())
       for (SourceEdit &change : sites.back().probes.emplace_back(std::move(changes)))
         if (size_t at = change.text.find(borrowed); at != std::string::npos)
           change.text.erase(at, borrowed.size());
   }
 
-  /// Adds two instrumentations, each of which replaces `whole` with `step` under a nondeterministic guard. The second is a non-atomic fallback, because one atomic step with an action can expose only a limited number of values.
-  void probeGuarded(StringRef whole, StringRef step) {
+  /// Adds two instrumentations, each of which replaces `whole` with `step` under a nondeterministic guard. The second
+  /// is a non-atomic fallback, because one atomic step with an action can expose only a limited number of values.
+  void addProbesForGuard(StringRef whole, StringRef step) {
     addProbe({edit(whole, cat("atomic {", probeStatements(), "assume(probe_free); ", step, " }"))});
     addProbe({edit(whole, cat("{", probeStatements(), "when (probe_free) ", step, " }"))});
   }
@@ -128,10 +143,10 @@ private:
         StringRef condition = spellingOf(branch.condition->range);
         StringRef keyword = codeTokensOf(spellingOf({body->range.Start, branch.condition->range.Start})).back().text;
         if (!isTest)
-          open(Form::Written, conditionOf(*branch.condition), scope, /*hasElseBranch=*/true);
-        if (!isTest && !hasData)
-          addProbe({before(keyword, cat("(", probeAction("probe_free:0..1"), " -> ")), edit(condition, "probe_free"),
-                    after(spellingOf(body->range), ")")});
+          addSite(Form::ExistingCondition, textWithoutParentheses(*branch.condition), scope, /*hasElseBranch=*/true);
+        if (!isTest && !isComponentCode)
+          addProbe({insertionBefore(keyword, cat("(", probeAction("probe_free:0..1"), " -> ")),
+                    edit(condition, "probe_free"), insertionAfter(spellingOf(body->range), ")")});
         visit(branch.body, scope);
       }
       visit(conditional->otherwise, scope);
@@ -149,18 +164,21 @@ private:
       const ast::Expr *guard = isFirst ? alternative.guard : nullptr;
       StringRef text = spellingOf(action->range),
                 whole = isFirst ? spellingOf({alternative.range.Start, action->range.End}) : text;
-      if (hasData && constraintIn(*action)) {
-        open(Form::Written, conditionOf(*constraintIn(*action)), scope, /*hasElseBranch=*/false);
+      if (isComponentCode && bracketedConditionOf(*action)) {
+        addSite(Form::ExistingCondition, textWithoutParentheses(*bracketedConditionOf(*action)), scope,
+                /*hasElseBranch=*/false);
         if (!isFirst || !hasElse)
           addProbe({edit(text, cat("atomic {", probeStatements(), "assume(probe_free); }"))});
       } else if (isFirst && action->kind != ast::Action::Kind::Else) {
-        open(guard ? Form::Written : Form::NewGuard, guard ? conditionOf(*guard) : text, within(scope, action, guard),
-             /*hasElseBranch=*/false);
-        if (hasData && !hasElse)
+        addSite(guard ? Form::ExistingCondition : Form::NewGuard, guard ? textWithoutParentheses(*guard) : text,
+                scopeInsideStep(scope, action, guard),
+                /*hasElseBranch=*/false);
+        if (isComponentCode && !hasElse)
           addProbe({edit(whole, cat("atomic {", probeStatements(), "assume(probe_free); ", text, "; }"))});
-        // Without its guard, an alternative may have an empty index range and fail to compile. So a fallback instrumentation keeps the guard, which a repair can then only strengthen.
+        // Without its guard, an alternative may have an empty index range and fail to compile. So a fallback
+        // instrumentation keeps the guard, which a repair can then only strengthen.
         for (StringRef step : {text, whole})
-          if (!hasData)
+          if (!isComponentCode)
             addProbe({edit(whole, cat(step, " -> ", probeAction("1")))});
       }
       if (action->statement)
@@ -173,31 +191,36 @@ private:
   // Statements
   //===--------------------------------------------------------------------===//
 
-  template <typename Code> bool namesShared(const Code *code) const {
-    return any_of(CodeContents(code).names, [&](const CodeContents::Name &use) {
+  template <typename Code> bool mentionsSharedVariable(const Code *code) const {
+    return any_of(CodeContents(code).names, [&](const CodeContents::NameUse &use) {
       const Symbol *symbol = editContext.meanings->symbolAt({use.start, use.start});
       return symbol && symbol->kind == SymbolKind::SharedVariable;
     });
   }
 
-  template <typename Step> Scope within(Scope scope, const Step *step, const ast::Expr *guard = nullptr) const {
+  template <typename Step>
+  Scope scopeInsideStep(Scope scope, const Step *step, const ast::Expr *guard = nullptr) const {
     CodeContents contents(step);
     scope.isAtomic = true;
-    scope.seesShared &= (contents.calls.empty() && !contents.communicates) || namesShared(guard) ||
-                        (ast::Node(step).is<ast::AtomicStatement>() && namesShared(step));
+    scope.mayReadSharedVariables &= (contents.calls.empty() && !contents.hasSendOrReceive) ||
+                                    mentionsSharedVariable(guard) ||
+                                    (ast::Node(step).is<ast::AtomicStatement>() && mentionsSharedVariable(step));
     return scope;
   }
 
-  void visitBody(const ast::Statement *body, const Scope &scope, Row row = Row::Plain) {
+  void visitBody(const ast::Statement *body, const Scope &scope,
+                 SequenceKind sequenceKind = SequenceKind::OrdinaryBlock) {
     if (const auto *block = dyn_cast_or_null<ast::BlockStatement>(body))
-      visitRow(block->items, scope, row);
+      visitSequence(block->items, scope, sequenceKind);
     else if (body)
-      visitRow(body, scope, row, /*lacksBraces=*/true);
+      visitSequence(body, scope, sequenceKind, /*lacksBraces=*/true);
   }
 
-  /// Adds the sites for a new `if` around each short prefix of the statements, and around all of them. The site around all is omitted if they are the whole body of an existing `if` (`isAllOfIf`), whose condition can be strengthened instead.
-  void addSkips(ArrayRef<const ast::Statement *> statements, const Scope &scope, bool isAllOfIf, bool lacksBraces) {
-    constexpr size_t ShortRun = 3;
+  /// Adds the sites for a new `if` around each short prefix of the statements, and around all of them. The site around
+  /// all is omitted if they are the whole body of an existing `if` (`isAllOfIf`), whose condition can be strengthened
+  /// instead.
+  void addSitesForNewIf(ArrayRef<const ast::Statement *> statements, const Scope &scope, bool isAllOfIf,
+                        bool lacksBraces) {
     CodeContents skipped;
     for (auto [i, last] : enumerate(statements)) {
       // A new `if` never spans two statements with calls, because a lock may be released between them.
@@ -207,42 +230,47 @@ private:
           hasAssertOrAccept(*last) || callsAgain || CodeContents(last).hasSpawn)
         return;
       skipped.add(last);
-      if (i + 1 == statements.size() ? isAllOfIf : i >= ShortRun)
+      if (i + 1 == statements.size() ? isAllOfIf : i >= tuning::MaxStatementsUnderNewIf)
         continue;
       StringRef run = spellingOf({statements.front()->range.Start, last->range.End});
-      ConditionSite &site = open(Form::NewIf, run, scope, /*hasElseBranch=*/true);
+      ConditionSite &site = addSite(Form::NewIf, run, scope, /*hasElseBranch=*/true);
       site.hasSeveralStatements = i > 0;
-      site.lacksBraces = lacksBraces;
-      site.transfersValues = skipped.stores || skipped.communicates;
+      site.needsBraces = lacksBraces;
+      site.assignsOrCommunicates = skipped.hasAssignment || skipped.hasSendOrReceive;
       addProbe({edit(run, cat("{", probeStatements(), "if (probe_free) { ", run, " } }"))});
     }
   }
 
-  void visitRow(ArrayRef<const ast::Statement *> statements, const Scope &scope, Row row, bool lacksBraces = false) {
+  void visitSequence(ArrayRef<const ast::Statement *> statements, const Scope &scope, SequenceKind sequenceKind,
+                     bool lacksBraces = false) {
     auto isShared = [](const Symbol *variable) { return variable->kind == SymbolKind::SharedVariable; };
     for (auto [at, statement] : enumerate(statements)) {
       if (onlyAsserts(statement))
         continue;
-      bool isOffer = row == Row::Branch && at == 0;
+      bool isOffer = sequenceKind == SequenceKind::SelectBranch && at == 0;
       if (!isOffer)
-        addSkips(statements.drop_front(at), scope, row == Row::OnlyWay && at == 0, lacksBraces);
-      // Allow a new guard only where it can become true later: the thread has other branches or operations that may change its state, or a shared variable is in scope.
+        addSitesForNewIf(statements.drop_front(at), scope, sequenceKind == SequenceKind::BodyOfIfWithoutElse && at == 0,
+                         lacksBraces);
+      // Allow a new guard only where it can become true later: the thread has other branches or operations that may
+      // change its state, or a shared variable is in scope.
       visit(*statement, scope,
-            !scope.isAtomic && (isOffer || isProvider ||
-                                any_of(editContext.meanings->variablesAt(statement->range.Start, own), isShared)));
+            !scope.isAtomic &&
+                (isOffer || definesOperations ||
+                 any_of(editContext.meanings->variablesAt(statement->range.Start, editedDefinition), isShared)));
     }
   }
 
   void visit(const ast::FunctionStatement &function, Scope scope) {
     scope.function = function.name.name;
     scope.isAtomic = function.isOperation;
-    scope.seesShared = !function.isOperation || namesShared(&function);
+    scope.mayReadSharedVariables = !function.isOperation || mentionsSharedVariable(&function);
     if (function.body && function.isOperation) {
-      StringRef body = spellingOf(function.body->range), guard = function.guard ? conditionOf(*function.guard) : body;
-      open(function.guard ? Form::Written : Form::NewGuard, guard, scope, /*hasElseBranch=*/false).name =
-          scope.function;
+      StringRef body = spellingOf(function.body->range),
+                guard = function.guard ? textWithoutParentheses(*function.guard) : body;
+      addSite(function.guard ? Form::ExistingCondition : Form::NewGuard, guard, scope, /*hasElseBranch=*/false)
+          .guardedStepName = scope.function;
       addProbe({edit(guard.take_front(function.guard ? guard.size() : 0), function.guard ? "true" : ""),
-                after(body.take_front(), cat(probeStatements(), "assume(probe_free); "))});
+                insertionAfter(body.take_front(), cat(probeStatements(), "assume(probe_free); "))});
     }
     visitBody(function.body, scope);
   }
@@ -252,12 +280,13 @@ private:
       bool decidesOnTest =
           onlyAsserts(branch.body) || (&branch == &conditional.branches.back() && onlyAsserts(conditional.otherwise));
       if (!decidesOnTest) {
-        open(Form::Written, conditionOf(*branch.condition), scope, /*hasElseBranch=*/true);
+        addSite(Form::ExistingCondition, textWithoutParentheses(*branch.condition), scope, /*hasElseBranch=*/true);
         addProbe({edit(spellingOf(branch.head), cat("{", probeStatements(), "if (probe_free)")),
-                  after(spellingOf(conditional.range), "}")});
+                  insertionAfter(spellingOf(conditional.range), "}")});
       }
       visitBody(branch.body, scope,
-                conditional.branches.size() == 1 && !conditional.otherwise ? Row::OnlyWay : Row::Plain);
+                conditional.branches.size() == 1 && !conditional.otherwise ? SequenceKind::BodyOfIfWithoutElse
+                                                                           : SequenceKind::OrdinaryBlock);
     }
     visitBody(conditional.otherwise, scope);
   }
@@ -265,8 +294,8 @@ private:
   void visit(const ast::LoopStatement &loop, const Scope &scope) {
     // A `for` loop that spawns threads has no site, because the number of threads is part of the specification.
     if (!isEndlessLoop(loop) && !(loop.form == ast::LoopStatement::Form::For && CodeContents(loop.body).hasSpawn)) {
-      StringRef condition = conditionOf(*loop.condition);
-      open(Form::Written, condition, scope, /*hasElseBranch=*/true);
+      StringRef condition = textWithoutParentheses(*loop.condition);
+      addSite(Form::ExistingCondition, condition, scope, /*hasElseBranch=*/true);
       std::string test = cat(probeStatements(), "if (!probe_free) break; ");
       StringRef body = spellingOf(loop.body->range);
       bool isLast = loop.form == ast::LoopStatement::Form::DoWhile;
@@ -278,8 +307,9 @@ private:
   void visit(const ast::Statement &statement, const Scope &scope, bool mayWait) {
     StringRef text = spellingOf(statement.range);
     if (mayWait && isa<ast::StepStatement, ast::AtomicStatement>(statement) && !CodeContents(&statement).hasSpawn) {
-      open(Form::NewGuard, text, within(scope, &statement), /*hasElseBranch=*/false).name = withoutSemicolon(text);
-      probeGuarded(text, text);
+      addSite(Form::NewGuard, text, scopeInsideStep(scope, &statement), /*hasElseBranch=*/false).guardedStepName =
+          withoutSemicolon(text);
+      addProbesForGuard(text, text);
     }
     if (const auto *function = dyn_cast<ast::FunctionStatement>(&statement)) {
       visit(*function, scope);
@@ -289,7 +319,7 @@ private:
       visit(*loop, scope);
     } else if (const auto *select = dyn_cast<ast::SelectStatement>(&statement)) {
       for (ArrayRef<const ast::Statement *> branch : select->branches)
-        visitRow(branch, scope, Row::Branch);
+        visitSequence(branch, scope, SequenceKind::SelectBranch);
     } else if (const auto *dispatch = dyn_cast<ast::SwitchStatement>(&statement)) {
       for (const ast::SwitchStatement::Case &one : dispatch->cases)
         visitBody(one.body, scope);
@@ -297,13 +327,14 @@ private:
       visitBody(each->body, scope);
     } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(&statement)) {
       StringRef step = spellingOf(guarded->step->range);
-      open(Form::Written, conditionOf(*guarded->condition), within(scope, guarded->step, guarded->condition),
-           /*hasElseBranch=*/false);
-      probeGuarded(text, step);
+      addSite(Form::ExistingCondition, textWithoutParentheses(*guarded->condition),
+              scopeInsideStep(scope, guarded->step, guarded->condition),
+              /*hasElseBranch=*/false);
+      addProbesForGuard(text, step);
       visit(*guarded->step, scope, /*mayWait=*/false);
     } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {
-      open(Form::Written, conditionOf(*claim->condition), scope, /*hasElseBranch=*/false);
-      probeGuarded(text, ";");
+      addSite(Form::ExistingCondition, textWithoutParentheses(*claim->condition), scope, /*hasElseBranch=*/false);
+      addProbesForGuard(text, ";");
     } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
       visit(*choice->body, scope, mayWait);
     } else if (const auto *fair = dyn_cast<ast::FairStatement>(&statement)) {
@@ -313,7 +344,7 @@ private:
     } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {
       visit(*idle->marked, scope, mayWait);
     } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(&statement)) {
-      visitBody(atomic->body, within(scope, &statement));
+      visitBody(atomic->body, scopeInsideStep(scope, &statement));
     } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&statement)) {
       visitBody(locked->body, scope);
     } else if (isa<ast::BlockStatement>(statement)) {
@@ -322,26 +353,26 @@ private:
   }
 
   const EditContext &editContext;
-  const ast::Definition &own;
+  const ast::Definition &editedDefinition;
   SiteTermFinder termFinder;
-  bool hasData, isProvider = false;
+  bool isComponentCode, definesOperations = false;
   std::vector<ConditionSite> &sites;
-  StringRef head; ///< The position at which the instrumentation variables are declared.
-  std::vector<SiteTerm> terms; ///< The terms available at the most recently added site.
+  StringRef probeDeclarationPosition;       ///< The position at which the instrumentation variables are declared.
+  std::vector<SiteTerm> termsOfCurrentSite; ///< The terms available at the most recently added site.
 };
 
 } // namespace
 
-ModelEdit ConditionSite::editWith(const std::string &condition, Use use, StringRef file) const {
+ModelEdit ConditionSite::editWithCondition(const std::string &condition, Combination use, StringRef file) const {
   EditText source(file);
   ModelEdit edit;
   edit.definition = definition;
   edit.function = function;
   edit.condition = condition;
   if (form == Form::NewGuard) {
-    edit.kind = EditKind::Guard;
+    edit.kind = EditKind::AddGuard;
     edit.changes = {source.edit(text.take_front(0), cat("when (", condition, ") "))};
-    edit.description = cat(quote(name), " gets the guard ", quote(condition));
+    edit.description = cat(quote(guardedStepName), " gets the guard ", quote(condition));
   } else if (form == Form::NewIf) {
     StringRef line = file.take_front(text.data() - file.data()).rsplit('\n').second;
     std::string gap = cat("\n", line.take_while(isSpace)), body = text.str();
@@ -349,31 +380,31 @@ ModelEdit ConditionSite::editWith(const std::string &condition, Use use, StringR
       body = cat("{", gap, "  ", join(split(text, '\n'), "\n  "), gap, "}");
     else if (hasSeveralStatements)
       body = cat("{ ", text, " }");
-    edit.kind = EditKind::Skip;
-    edit.changesValues = transfersValues;
+    edit.kind = EditKind::WrapInCondition;
+    edit.changesValues = assignsOrCommunicates;
     edit.changes = {
-        source.edit(text, cat(lacksBraces ? "{ " : "", "if (", condition, ") ", body, lacksBraces ? " }" : ""))};
+        source.edit(text, cat(needsBraces ? "{ " : "", "if (", condition, ") ", body, needsBraces ? " }" : ""))};
     edit.description = cat(quote(withoutSemicolon(text)), " is done only if ", quote(condition));
   } else {
     std::string whole = condition;
-    if (use == Use::Narrowing)
+    if (use == Combination::Conjoin)
       whole = cat(parenthesizedIfHas(text, "||"), " && ", parenthesizedIfHas(condition, "||"));
-    else if (use == Use::Widening)
+    else if (use == Combination::Disjoin)
       whole = cat(parenthesizedIfHas(text, "&&"), " || ", parenthesizedIfHas(condition, "&&"));
-    edit.kind = use == Use::Alone                       ? EditKind::Operand
-                : use == Use::Widening || hasElseBranch ? EditKind::Widen
-                                                        : EditKind::Narrow;
+    edit.kind = use == Combination::Replace                    ? EditKind::ReplaceOperand
+                : use == Combination::Disjoin || hasElseBranch ? EditKind::ExtendCondition
+                                                               : EditKind::StrengthenGuard;
     edit.changes = {source.edit(text, whole)};
     edit.description = describeReplacement(text, whole);
-    edit.condition = use == Use::Narrowing ? condition : whole;
+    edit.condition = use == Combination::Conjoin ? condition : whole;
   }
   return edit;
 }
 
 std::vector<ConditionSite> conditionSitesOf(const EditContext &editContext) {
   std::vector<ConditionSite> sites;
-  for (const ast::Definition *definition : editContext.editable)
-    SiteFinder(editContext, *definition, sites).run();
+  for (const ast::Definition *definition : editContext.editableDefinitions)
+    ConditionSiteFinder(editContext, *definition, sites).run();
   erase_if(sites, [](const ConditionSite &site) {
     return all_of(site.terms, [](const ConditionTerm &term) { return term.role == ConditionTerm::Role::Constant; });
   });

@@ -4,45 +4,46 @@
 
 #include "SystemCode.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
 
 SiteTermFinder::SiteTermFinder(const EditContext &editContext, const ast::Definition &own)
-    : editContext(editContext), own(own), hasData(!isa<ast::ProcessDefinition>(own)), contents(&own) {
+    : editContext(editContext), editedDefinition(own), isComponentCode(!isa<ast::ProcessDefinition>(own)),
+      contents(&own) {
   for (Outline outline(own, editContext); const Outline::Expression &expression : outline.expressions)
     collectArithmetic(*expression.root);
-  for (const ast::Definition *other : editContext.system)
+  for (const ast::Definition *other : editContext.systemDefinitions)
     if (other != &own && isa<ast::ComponentDefinition, ast::FunctionDefinition>(other))
       otherContents.add(other);
 }
 
 std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scope, bool mayCall) {
-  constexpr size_t MaxFormulas = 4;
-  constexpr size_t MaxTerms = 16; // Calls from other definitions are added only up to this many terms.
-  variables = meanings.variablesAt(place, own);
-  erase_if(variables, [&](const Symbol *variable) {
-    return (variable->kind == SymbolKind::SharedVariable && !scope.seesShared) ||
+  visibleVariables = meanings.variablesAt(place, editedDefinition);
+  erase_if(visibleVariables, [&](const Symbol *variable) {
+    return (variable->kind == SymbolKind::SharedVariable && !scope.mayReadSharedVariables) ||
            (variable->kind == SymbolKind::Parameter && !meanings.typeOf(*variable).isNumber());
   });
-  for (const Symbol *variable : reverse(variables))
+  for (const Symbol *variable : reverse(visibleVariables))
     if (variable->sizes.empty())
       addTerm(variable->name, meanings.typeOf(*variable),
               variable->kind == SymbolKind::Parameter ? Role::Parameter : Role::Variable);
     else
-      addElements(*variable);
-  addMemberships();
+      addArrayElementTerms(*variable);
+  addSetMembershipTerms();
   if (mayCall) {
-    source = SiteTerm::Source::Call;
+    currentOrigin = SiteTerm::Origin::Call;
     for (const CodeContents::Call &call : contents.calls)
       addReadOnlyCalls(call);
-    source = SiteTerm::Source::BorrowedCall;
+    currentOrigin = SiteTerm::Origin::CopiedCall;
     for (const CodeContents::Call &call : otherContents.calls)
-      if (terms.size() < MaxTerms)
+      if (terms.size() < tuning::MaxTermsBeforeCopiedCalls)
         addReadOnlyCalls(call);
-    source = SiteTerm::Source::Data;
+    currentOrigin = SiteTerm::Origin::Variables;
   }
-  for (size_t most = terms.size() + MaxFormulas; const ast::Expr *formula : arithmeticExprs)
+  for (size_t most = terms.size() + tuning::MaxArithmeticConditionTerms; const ast::Expr *formula : arithmeticExprs)
     if (terms.size() < most)
       addArithmeticTerm(*formula);
   addConstants();
@@ -52,10 +53,10 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scop
 /// Returns the thread-local variables of type `member`, which is the element type of a set or an option.
 std::vector<StringRef> SiteTermFinder::variablesOfType(const SourceType &member) {
   auto areSame = [&](const ast::Expr *one, const ast::Expr *other) {
-    return one && other ? keys.areSame(spellingOf(one->range), spellingOf(other->range)) : one == other;
+    return one && other ? normalizedCode.isSameCode(spellingOf(one->range), spellingOf(other->range)) : one == other;
   };
   std::vector<StringRef> names;
-  for (const Symbol *variable : variables)
+  for (const Symbol *variable : visibleVariables)
     if (SourceType type = meanings.typeOf(*variable); variable->kind != SymbolKind::SharedVariable &&
                                                       areInterchangeable(member, type) &&
                                                       areSame(member.low, type.low) && areSame(member.high, type.high))
@@ -63,7 +64,7 @@ std::vector<StringRef> SiteTermFinder::variablesOfType(const SourceType &member)
   return names;
 }
 
-void SiteTermFinder::addRelation(StringRef text, StringRef negatedText, StringRef isDefined) {
+void SiteTermFinder::addBooleanTerm(StringRef text, StringRef negatedText, StringRef isDefined) {
   size_t known = terms.size();
   addTerm(text, {DataType::boolean()}, Role::Variable, isDefined);
   if (terms.size() > known)
@@ -71,21 +72,22 @@ void SiteTermFinder::addRelation(StringRef text, StringRef negatedText, StringRe
 }
 
 /// Adds the term `x in s` for each set `s` and each thread-local variable `x` of its element type.
-void SiteTermFinder::addMemberships() {
-  for (const Symbol *set : variables)
+void SiteTermFinder::addSetMembershipTerms() {
+  for (const Symbol *set : visibleVariables)
     if (SourceType type = meanings.typeOf(*set); type.type.isSet())
       for (StringRef name : variablesOfType(type.element()))
-        addRelation(cat(name, " in ", set->name), cat("!(", name, " in ", set->name, ")"));
+        addBooleanTerm(cat(name, " in ", set->name), cat("!(", name, " in ", set->name, ")"));
 }
 
-/// Returns true if the type is Boolean. FSP processes have no `bool`, so in them a range such as `False..True`, between named constants 0 and 1, counts as Boolean.
+/// Returns true if the type is Boolean. FSP processes have no `bool`, so in them a range such as `False..True`, between
+/// named constants 0 and 1, counts as Boolean.
 bool SiteTermFinder::isBooleanType(const SourceType &type) const {
   auto isConstant = [&](const ast::Expr *bound, int32_t value) {
     const Symbol *name = isa_and_nonnull<ast::NameExpr>(bound) ? meanings.symbolAt(bound->range) : nullptr;
     const ast::ConstDefinition *constant = name ? name->as<ast::ConstDefinition>() : nullptr;
     return constant && isNumberLiteral(*constant->value, value);
   };
-  return hasData ? type.isTruth() : isConstant(type.low, 0) && isConstant(type.high, 1);
+  return isComponentCode ? type.isBool() : isConstant(type.low, 0) && isConstant(type.high, 1);
 }
 
 /// Adds a scalar term, or the scalar terms derived from a set, option or record. `isDefined`, unless empty, is the
@@ -93,49 +95,49 @@ bool SiteTermFinder::isBooleanType(const SourceType &type) const {
 void SiteTermFinder::addTerm(StringRef text, const SourceType &type, Role role, StringRef isDefined) {
   if (type.type.isSet())
     return addTerm(cat("#", text), {}, role, isDefined);
-  if (type.type.isOption() && source == SiteTerm::Source::Data) {
+  if (type.type.isOption() && currentOrigin == SiteTerm::Origin::Variables) {
     std::vector<StringRef> values =
         type.element().type.isScalar() ? variablesOfType(type.element()) : std::vector<StringRef>();
     values.insert(values.begin(), "none");
     for (StringRef value : values)
-      addRelation(cat(text, " == ", value), cat(text, " != ", value), isDefined);
+      addBooleanTerm(cat(text, " == ", value), cat(text, " != ", value), isDefined);
   }
   for (const Symbol *member : meanings.membersOf(type))
-    if (source == SiteTerm::Source::Data)
+    if (currentOrigin == SiteTerm::Origin::Variables)
       addTerm(cat(text, ".", member->name), meanings.typeOf(*member), role, isDefined);
   if (!type.type.isScalar() || type.type == DataType::real() ||
-      any_of(terms, [&](const SiteTerm &term) { return keys.areSame(term.text, text); }))
+      any_of(terms, [&](const SiteTerm &term) { return normalizedCode.isSameCode(term.text, text); }))
     return;
-  SiteTerm &term = terms.emplace_back(SiteTerm{{oneLineOf(text), role, isBooleanType(type)}, source});
+  SiteTerm &term = terms.emplace_back(SiteTerm{{oneLineOf(text), role, isBooleanType(type)}, currentOrigin});
   auto isOneLabel = [](const ast::LabelElement *member) {
     return all_of(member->parts, [](const ast::LabelPart &part) { return part.kind == ast::LabelPart::Kind::Name; });
   };
   if (type.labels && all_of(type.labels->elements, isOneLabel))
     for (const ast::LabelElement *member : type.labels->elements) {
       auto names = map_range(member->parts, std::mem_fn(&ast::LabelPart::name));
-      term.members.push_back(cat(hasData ? "" : "'", join(names, ".")));
+      term.enumMembers.push_back(cat(isComponentCode ? "" : "'", join(names, ".")));
     }
-  term.value = term.isTruth ? cat("(", term.text, " ? 1 : 0)") : cat("int(", term.text, ")");
+  term.intValueText = term.isBoolean ? cat("(", term.text, " ? 1 : 0)") : cat("int(", term.text, ")");
   if (!isDefined.empty())
-    term.value = cat(isDefined, " ? ", term.value, " : 0");
+    term.intValueText = cat(isDefined, " ? ", term.intValueText, " : 0");
   for (const ast::Expr *bound : {type.low, type.high})
     if (bound && !isa<ast::IntegerExpr>(bound) && CodeContents(bound).freeNames().empty())
-      bounds.push_back(bound);
+      rangeBounds.push_back(bound);
 }
 
 /// Returns true if the indices or arguments in `used` have no calls, and use only visible variables that are neither
 /// shared nor arrays.
-bool SiteTermFinder::usesOnlyPlainVariables(const CodeContents &used) const {
+bool SiteTermFinder::usesOnlyLocalScalars(const CodeContents &used) const {
   return used.calls.empty() && all_of(used.freeNames(), [&](StringRef name) {
-           return any_of(variables, [&](const Symbol *variable) {
+           return any_of(visibleVariables, [&](const Symbol *variable) {
              return variable->name == name && variable->sizes.empty() && variable->kind != SymbolKind::SharedVariable;
            });
          });
 }
 
 /// Adds a term for each element of `array` that the definition mentions.
-void SiteTermFinder::addElements(const Symbol &array) {
-  for (const CodeContents::Name &use : contents.names) {
+void SiteTermFinder::addArrayElementTerms(const Symbol &array) {
+  for (const CodeContents::NameUse &use : contents.names) {
     if (use.name != array.name || use.indices.size() < array.sizes.size())
       continue;
     std::string isDefined = "true";
@@ -153,41 +155,42 @@ void SiteTermFinder::addElements(const Symbol &array) {
         text = cat("int(", text, ")");
       isDefined += cat(" && (", text, ") >= 0 && (", text, ") < (", spellingOf(size->range), ")");
     }
-    if (usesOnlyPlainVariables(indices))
+    if (usesOnlyLocalScalars(indices))
       addTerm(spellingOf({use.start, use.indices[array.sizes.size() - 1].second}), meanings.typeOf(*array.type),
               Role::Variable, isDefined);
   }
 }
 
-bool SiteTermFinder::onlyReads(const ast::FunctionStatement &operation) const {
+bool SiteTermFinder::isReadOnlyOperation(const ast::FunctionStatement &operation) const {
   if (operation.guard || operation.result.kind == ast::TypeName::Kind::Void)
     return false;
   CodeContents body(operation.body);
-  return EffectFinder(meanings, editContext.system).of(operation.body).writes.empty() && body.calls.empty() &&
-         none_of(body.statements, IsaPred<ast::ClaimStatement, ast::WhenStatement>);
+  return EffectFinder(meanings, editContext.systemDefinitions).effectsOf(operation.body).writes.empty() &&
+         body.calls.empty() && none_of(body.statements, IsaPred<ast::ClaimStatement, ast::WhenStatement>);
 }
 
-/// Adds terms that call read-only operations of the component that `call` targets: those without arguments, and `call` itself.
+/// Adds terms that call read-only operations of the component that `call` targets: those without arguments, and `call`
+/// itself.
 void SiteTermFinder::addReadOnlyCalls(const CodeContents::Call &call) {
   CodeContents used(call.callee);
-  if (!usesOnlyPlainVariables(used))
+  if (!usesOnlyLocalScalars(used))
     return;
   for (const ast::Expr *argument : call.arguments)
     used.add(argument);
   auto isCalled = [&](const ast::FunctionStatement *one) {
     return one->name.name == lastNamePartOf(*call.callee).name;
   };
-  for (const ast::Definition *definition : editContext.system) {
+  for (const ast::Definition *definition : editContext.systemDefinitions) {
     const auto *provider = dyn_cast<ast::ComponentDefinition>(definition);
-    if (!provider || provider == &own || none_of(operationsOf(*provider), isCalled))
+    if (!provider || provider == &editedDefinition || none_of(operationsOf(*provider), isCalled))
       continue;
     for (const ast::FunctionStatement *operation : operationsOf(*provider)) {
-      if (!onlyReads(*operation))
+      if (!isReadOnlyOperation(*operation))
         continue;
       SourceType type = meanings.typeOf(operation->result);
       if (operation->formals.empty())
         addTerm(cat(labelPrefixOf(*call.callee), operation->name.name, "()"), type, Role::Variable);
-      else if (isCalled(operation) && usesOnlyPlainVariables(used))
+      else if (isCalled(operation) && usesOnlyLocalScalars(used))
         addTerm(spellingOf(call.range), type, Role::Variable);
     }
   }
@@ -205,7 +208,8 @@ void SiteTermFinder::collectArithmetic(const ast::Expr &expression) {
     arithmeticExprs.push_back(&expression);
 }
 
-/// Adds an arithmetic expression as a term if it uses only existing terms and constants, and does not divide by a variable.
+/// Adds an arithmetic expression as a term if it uses only existing terms and constants, and does not divide by a
+/// variable.
 void SiteTermFinder::addArithmeticTerm(const ast::Expr &formula) {
   Role role = Role::Constant;
   bool divides = false;
@@ -228,23 +232,23 @@ void SiteTermFinder::addArithmeticTerm(const ast::Expr &formula) {
       return;
     }
   }
-  // A quotient or remainder of parameters, such as `(Me+1)%N`, is not a mere limit to compare with, so it counts as a variable.
+  // A quotient or remainder of parameters, such as `(Me+1)%N`, is not a mere limit to compare with, so it counts as a
+  // variable.
   addTerm(spellingOf(formula.range), {}, role == Role::Parameter && divides ? Role::Variable : role);
 }
 
 /// Adds constant terms: the bounds of the terms' types, the constants that the definition uses, and a few other
 /// constants.
 void SiteTermFinder::addConstants() {
-  constexpr size_t MaxConstants = 6;
-  size_t most = terms.size() + MaxConstants;
-  for (const ast::Expr *bound : std::exchange(bounds, {}))
+  size_t most = terms.size() + tuning::MaxConditionConstantTerms;
+  for (const ast::Expr *bound : std::exchange(rangeBounds, {}))
     addTerm(spellingOf(bound->range), {}, Role::Constant);
   for (bool mustBeUsed : {true, false})
-    for (const ast::Definition *other : editContext.system) {
+    for (const ast::Definition *other : editContext.systemDefinitions) {
       const auto *constant = dyn_cast<ast::ConstDefinition>(other);
       if (!constant || CodeContents(constant->value).hasLabelConstant)
         continue;
-      auto isUse = [&](const CodeContents::Name &use) { return use.name == constant->name.name; };
+      auto isUse = [&](const CodeContents::NameUse &use) { return use.name == constant->name.name; };
       if (mustBeUsed ? any_of(contents.names, isUse) : terms.size() < most)
         addTerm(constant->name.name, {}, Role::Constant);
     }

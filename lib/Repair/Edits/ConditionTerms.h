@@ -14,15 +14,18 @@ namespace tenon {
 struct SiteScope {
   llvm::StringRef function;
   bool isAtomic = false;
-  /// True if a condition may read shared variables here. That is false for a step that synchronizes with another thread and does not already use them.
-  bool seesShared = true;
+  /// True if a condition may read shared variables here. That is false for a step that synchronizes with another thread
+  /// and does not already use them.
+  bool mayReadSharedVariables = true;
 };
 
 struct SiteTerm : ConditionTerm {
-  /// Where the term comes from. A CopiedCall is a call from another definition, whose operation may be unavailable in this one.
-  enum class Source { Data, Call, BorrowedCall };
-  Source source = Source::Data;
-  std::string value = {}; ///< An expression of type `int` for the term's value, used to instrument the condition.
+  /// Where the term comes from. A CopiedCall is a call from another definition, whose operation may be unavailable in
+  /// this one.
+  enum class Origin { Variables, Call, CopiedCall };
+  Origin origin = Origin::Variables;
+  std::string intValueText =
+      {}; ///< An expression of type `int` for the term's value, used to instrument the condition.
 };
 
 /// Finds the expressions that a synthesized condition can use at each place in one definition.
@@ -37,11 +40,11 @@ private:
   void addTerm(llvm::StringRef text, const SourceType &type, Role role, llvm::StringRef isDefined = {});
   bool isBooleanType(const SourceType &type) const;
   std::vector<llvm::StringRef> variablesOfType(const SourceType &member);
-  void addRelation(llvm::StringRef text, llvm::StringRef negatedText, llvm::StringRef isDefined = {});
-  void addMemberships();
-  bool usesOnlyPlainVariables(const CodeContents &used) const;
-  void addElements(const Symbol &array);
-  bool onlyReads(const ast::FunctionStatement &operation) const;
+  void addBooleanTerm(llvm::StringRef text, llvm::StringRef negatedText, llvm::StringRef isDefined = {});
+  void addSetMembershipTerms();
+  bool usesOnlyLocalScalars(const CodeContents &used) const;
+  void addArrayElementTerms(const Symbol &array);
+  bool isReadOnlyOperation(const ast::FunctionStatement &operation) const;
   void addReadOnlyCalls(const CodeContents::Call &call);
   void collectArithmetic(const ast::Expr &expression);
   void addArithmeticTerm(const ast::Expr &formula);
@@ -49,17 +52,17 @@ private:
 
   const EditContext &editContext;
   const Meanings &meanings = *editContext.meanings;
-  const ast::Definition &own;
-  bool hasData;
+  const ast::Definition &editedDefinition;
+  bool isComponentCode;
   /// The names and calls in this definition, and those in all other components and functions.
   CodeContents contents, otherContents;
   std::vector<const ast::Expr *> arithmeticExprs;
-  CodeKeys keys;
+  NormalizedCodeCache normalizedCode;
   // The remaining members describe the place whose terms are being collected.
-  std::vector<const Symbol *> variables;
+  std::vector<const Symbol *> visibleVariables;
   std::vector<SiteTerm> terms;
-  std::vector<const ast::Expr *> bounds; ///< The range bounds of the terms' types, such as `N` in `0..N`.
-  SiteTerm::Source source = SiteTerm::Source::Data;
+  std::vector<const ast::Expr *> rangeBounds; ///< The range bounds of the terms' types, such as `N` in `0..N`.
+  SiteTerm::Origin currentOrigin = SiteTerm::Origin::Variables;
 };
 
 } // namespace tenon

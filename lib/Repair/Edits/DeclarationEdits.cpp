@@ -10,11 +10,11 @@ namespace {
 
 struct DeclaredRange {
   const ast::TypeName *type;
-  ArrayRef<ast::Declarator> items; ///< The declared variables. Empty for a channel.
+  ArrayRef<ast::Declarator> declarators; ///< The declared variables. Empty for a channel.
 
   bool sharesNameWith(const DeclaredRange &other) const {
     auto nameOfItem = [](const ast::Declarator &item) { return item.name.name; };
-    return std::ranges::find_first_of(items, other.items, {}, nameOfItem, nameOfItem) != items.end();
+    return std::ranges::find_first_of(declarators, other.declarators, {}, nameOfItem, nameOfItem) != declarators.end();
   }
 };
 
@@ -36,21 +36,24 @@ static std::vector<DeclaredRange> rangesDeclaredIn(const ast::Definition &defini
   return ranges;
 }
 
-/// Adds the edits that widen a range by one. A narrow range may be meant to detect a fault, so it is widened only if it looks like a typo: no other declaration has that range, and the wider range is used by several declarations or by a variable of the same name.
+/// Adds the edits that widen a range by one. A narrow range may be meant to detect a fault, so it is widened only if it
+/// looks like a typo: no other declaration has that range, and the wider range is used by several declarations or by a
+/// variable of the same name.
 static void widenRanges(DefinitionEditor &editor) {
   std::map<StringRef, std::vector<DeclaredRange>> declared;
-  for (const ast::Definition *definition : editor.system.editContext.system)
+  for (const ast::Definition *definition : editor.system.editContext.systemDefinitions)
     for (const DeclaredRange &range : rangesDeclaredIn(*definition))
-      declared[editor.system.keys.of(spellingOf(range.type->range))].push_back(range);
-  for (const DeclaredRange &own : rangesDeclaredIn(editor.own.definition))
+      declared[editor.system.normalizedCode.keyOf(spellingOf(range.type->range))].push_back(range);
+  for (const DeclaredRange &own : rangesDeclaredIn(editor.editedOutline.definition))
     for (auto [bound, outwards] : {std::pair(own.type->low, -1), std::pair(own.type->high, 1)}) {
       StringRef whole = spellingOf(own.type->range), old = spellingOf(bound->range);
-      if (declared[editor.system.keys.of(whole)].size() != 1)
+      if (declared[editor.system.normalizedCode.keyOf(whole)].size() != 1)
         continue;
       std::string wider = shiftedByOne(*bound, outwards);
-      ArrayRef<DeclaredRange> others = declared[editor.system.keys.of(withPartReplaced(whole, old, wider))];
+      ArrayRef<DeclaredRange> others =
+          declared[editor.system.normalizedCode.keyOf(withPartReplaced(whole, old, wider))];
       if (others.size() > 1 || (!others.empty() && own.sharesNameWith(others.front())))
-        editor.replace(EditKind::Number, old, wider, whole);
+        editor.addReplacement(EditKind::OffByOne, old, wider, whole);
     }
 }
 
@@ -61,9 +64,9 @@ static void changeInitialValue(DefinitionEditor &editor, const ast::Declarator &
   if (!number || number->value == 0)
     return;
   for (int step : {-1, 1}) {
-    ModelEdit &made =
-        editor.replace(EditKind::Operand, spellingOf(part.range), std::to_string(int64_t(number->value) + step),
-                       spellingOf({item.name.range.Start, item.initial->range.End}));
+    ModelEdit &made = editor.addReplacement(EditKind::ReplaceOperand, spellingOf(part.range),
+                                            std::to_string(int64_t(number->value) + step),
+                                            spellingOf({item.name.range.Start, item.initial->range.End}));
     made.changesValues = true;
   }
 }
@@ -72,17 +75,17 @@ static void makeDurable(DefinitionEditor &editor, const ast::ComponentDefinition
   for (const ast::Statement *item : component.items.take_while(IsaPred<ast::DeclareStatement, ast::FunctionStatement>))
     if (const auto *declared = dyn_cast<ast::DeclareStatement>(item); declared && !declared->declaration.isDurable) {
       StringRef text = spellingOf(declared->declaration.range);
-      editor.replace(EditKind::Sibling, text, cat("durable ", text));
+      editor.addReplacement(EditKind::UseRelatedConstruct, text, cat("durable ", text));
     }
 }
 
 void addDeclarationEdits(const DefinitionEditor &given) {
   DefinitionEditor editor = given;
   widenRanges(editor);
-  if (const auto *component = dyn_cast<ast::ComponentDefinition>(&editor.own.definition);
+  if (const auto *component = dyn_cast<ast::ComponentDefinition>(&editor.editedOutline.definition);
       component && component->restarts)
     makeDurable(editor, *component);
-  if (const auto *shared = dyn_cast<ast::SharedDefinition>(&editor.own.definition))
+  if (const auto *shared = dyn_cast<ast::SharedDefinition>(&editor.editedOutline.definition))
     for (const ast::Declarator &item : shared->declaration.items)
       if (item.initial)
         changeInitialValue(editor, item, *item.initial);

@@ -15,30 +15,31 @@
 
 namespace tenon {
 
-/// Collects the candidate edits of one definition. editsOf() later drops the edits that change nothing, and those whose changes overlap.
+/// Collects the candidate edits of one definition. editsOf() later drops the edits that change nothing, and those whose
+/// changes overlap.
 class DefinitionEditor : public EditText {
 public:
   DefinitionEditor(const SystemCode &system, const Outline &own, Vocabulary &vocabulary, std::vector<ModelEdit> &edits)
-      : EditText(system.editContext.text), system(system), own(own), vocabulary(vocabulary), edits(edits) {}
+      : EditText(system.editContext.text), system(system), editedOutline(own), vocabulary(vocabulary), edits(edits) {}
 
   /// Adds an edit. The returned reference is valid until the next edit is added.
-  ModelEdit &add(EditKind kind, std::vector<SourceEdit> changes, std::string description) {
-    return edits.emplace_back(
-        ModelEdit{kind, nameOf(own.definition), function, std::move(changes), std::move(description), {}});
+  ModelEdit &addEdit(EditKind kind, std::vector<SourceEdit> changes, std::string description) {
+    return edits.emplace_back(ModelEdit{
+        kind, nameOf(editedOutline.definition), currentFunction, std::move(changes), std::move(description), {}});
   }
 
   /// Adds an edit that replaces `old` with `text`. `shown` is the source around `old` that the description quotes.
-  ModelEdit &replace(EditKind kind, llvm::StringRef old, llvm::StringRef text, llvm::StringRef shown = {}) {
+  ModelEdit &addReplacement(EditKind kind, llvm::StringRef old, llvm::StringRef text, llvm::StringRef shown = {}) {
     shown = shown.empty() ? old : shown;
-    return add(kind, {edit(old, text.str())}, describeReplacement(shown, withPartReplaced(shown, old, text)));
+    return addEdit(kind, {edit(old, text.str())}, describeReplacement(shown, withPartReplaced(shown, old, text)));
   }
 
   const SystemCode &system;
-  const Outline &own;
+  const Outline &editedOutline;
   Vocabulary &vocabulary;
   std::vector<ModelEdit>
       &edits; ///< The output list, which starts with EditContext::computedEdits and the edits of earlier definitions.
-  llvm::StringRef function; ///< The name of the function in which the next edits are made, or empty.
+  llvm::StringRef currentFunction; ///< The name of the function in which the next edits are made, or empty.
 };
 
 /// Changes operators, numbers and names, and replaces values with new expressions.
@@ -50,7 +51,7 @@ void addGuardEdits(const DefinitionEditor &editor);
 /// Inserts, copies, replaces, moves and removes steps.
 void addStepEdits(const DefinitionEditor &editor);
 /// Swaps adjacent steps. These edits are a subset of those of addStepEdits().
-void addExchangeEdits(const DefinitionEditor &editor);
+void addSwapEdits(const DefinitionEditor &editor);
 /// Wraps steps in a pair of other steps.
 void addEnclosingEdits(const DefinitionEditor &editor);
 /// Wraps steps in `atomic`.

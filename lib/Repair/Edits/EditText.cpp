@@ -25,12 +25,12 @@ std::string withoutComments(StringRef code) {
   const char *rest = code.begin();
   for (const TextToken &token : tokenize(code))
     if (token.kind == TextToken::Kind::Comment) {
-      text += between(rest, token.text.begin()).rtrim();
+      text += textBetween(rest, token.text.begin()).rtrim();
       rest = token.text.end();
       if (rest != code.end() && !isSpace(*rest))
         text += ' ';
     }
-  return cat(text, between(rest, code.end()));
+  return cat(text, textBetween(rest, code.end()));
 }
 
 std::string oneLineOf(StringRef code) {
@@ -43,7 +43,7 @@ std::string oneLineOf(StringRef code) {
 StringRef withoutSemicolon(StringRef statement) {
   if (!statement.consume_back(";") || !hasComments(statement))
     return statement.rtrim();
-  return between(statement.begin(), codeTokensOf(statement).back().text.end());
+  return textBetween(statement.begin(), codeTokensOf(statement).back().text.end());
 }
 
 std::string parenthesizedIfHas(StringRef condition, StringRef sign) {
@@ -66,7 +66,7 @@ std::string shiftedByOne(const ast::Expr &expression, int by) {
   return std::to_string(number + by);
 }
 
-std::string nextInRing(StringRef name, const ast::Expr &last) {
+std::string cyclicSuccessorText(StringRef name, const ast::Expr &last) {
   if (isNumberLiteral(last, 1))
     return cat("1-", name);
   std::string size = shiftedByOne(last, 1);
@@ -88,7 +88,7 @@ std::string quote(StringRef text) {
 }
 
 std::string describeReplacement(StringRef before, StringRef after) {
-  constexpr size_t Context = 3;
+  constexpr size_t ContextWordCount = 3;
   std::string oldCode = withoutComments(before), newCode = withoutComments(after);
   SmallVector<StringRef, 16> old, now;
   SplitString(oldCode, old);
@@ -98,25 +98,25 @@ std::string describeReplacement(StringRef before, StringRef after) {
     head = std::ranges::mismatch(old, now).in1 - old.begin();
     while (head + tail < std::min(old.size(), now.size()) && old[old.size() - 1 - tail] == now[now.size() - 1 - tail])
       ++tail;
-    head -= std::min(head, Context);
-    tail -= std::min(tail, Context);
+    head -= std::min(head, ContextWordCount);
+    tail -= std::min(tail, ContextWordCount);
   }
   return cat(quoteWords(old, head, tail), " becomes ", quoteWords(now, head, tail));
 }
 
-std::string keyOf(StringRef text) {
-  return CodeKeys().of(text).str();
+std::string normalizedCodeOf(StringRef text) {
+  return NormalizedCodeCache().keyOf(text).str();
 }
 
-const CodeKeys::Entry &CodeKeys::lookUp(StringRef text) {
-  auto [found, isNew] = known.try_emplace(text);
+const NormalizedCodeCache::Entry &NormalizedCodeCache::lookUp(StringRef text) {
+  auto [found, isNew] = entryOfText.try_emplace(text);
   Entry &entry = found->second;
   if (!isNew)
     return entry;
   for (const TextToken &token : codeTokensOf(text)) {
     bool isNumber = token.kind == TextToken::Kind::Number;
-    entry.key += token.text;
-    entry.key += ' ';
+    entry.normalizedCode += token.text;
+    entry.normalizedCode += ' ';
     ++entry.size.tokens;
     entry.size.symbolCharCount += isNumber || token.kind == TextToken::Kind::Operator ? std::ssize(token.text) : 0;
     entry.size.hasNumber |= isNumber && token.text != "0";
@@ -124,17 +124,17 @@ const CodeKeys::Entry &CodeKeys::lookUp(StringRef text) {
   return entry;
 }
 
-std::string CodeKeys::of(const ModelEdit &edit) {
+std::string NormalizedCodeCache::keyOf(const ModelEdit &edit) {
   std::string key;
   for (const SourceEdit &change : edit.changes)
-    key += cat(std::to_string(change.offset), "+", std::to_string(change.length), ":", of(change.text));
+    key += cat(std::to_string(change.offset), "+", std::to_string(change.length), ":", keyOf(change.text));
   return key;
 }
 
-std::string describePosition(const Outline::Row &row, size_t at) {
-  return row.steps.size() == 1       ? ""
-         : at + 1 < row.steps.size() ? " before " + quote(row.steps[at].text)
-                                     : " after " + quote(row.steps[at - 1].text);
+std::string describePosition(const Outline::StepSequence &sequence, size_t at) {
+  return sequence.steps.size() == 1       ? ""
+         : at + 1 < sequence.steps.size() ? " before " + quote(sequence.steps[at].text)
+                                          : " after " + quote(sequence.steps[at - 1].text);
 }
 
 SourceEdit EditText::edit(StringRef old, std::string text) const {
@@ -143,36 +143,38 @@ SourceEdit EditText::edit(StringRef old, std::string text) const {
     return !left.empty() && !right.empty() &&
            ((isOfWord(left.back()) && isOfWord(right.front())) || (left.back() == '/' && right.front() == '/'));
   };
-  StringRef before = between(file.begin(), old.begin()), after = between(old.end(), file.end());
+  StringRef before = textBetween(fileText.begin(), old.begin()), after = textBetween(old.end(), fileText.end());
   if (runTogether(before, text.empty() ? after : StringRef(text)))
     text.insert(0, " ");
   if (runTogether(text, after))
     text += ' ';
-  return {static_cast<size_t>(old.data() - file.data()), old.size(), std::move(text)};
+  return {static_cast<size_t>(old.data() - fileText.data()), old.size(), std::move(text)};
 }
 
-SourceEdit EditText::insertion(const Outline::Row &row, size_t at, StringRef step) const {
-  StringRef next = row.steps[at].text, end = step.ends_with("}") && is_contained(withoutComments(step), ';') ? "" : ";";
-  if (row.alternative)
+SourceEdit EditText::insertion(const Outline::StepSequence &sequence, size_t at, StringRef step) const {
+  StringRef next = sequence.steps[at].text,
+            end = step.ends_with("}") && is_contained(withoutComments(step), ';') ? "" : ";";
+  if (sequence.alternative)
     return edit(next.take_front(0), cat(step, " -> "));
   step = step.rtrim(';');
-  if (StringRef only = row.steps.front().text; row.lacksBraces)
+  if (StringRef only = sequence.steps.front().text; sequence.lacksBraces)
     return edit(only, at == 0 ? cat("{ ", step, end, " ", only, " }") : cat("{ ", only, " ", step, end, " }"));
-  return edit(next.take_front(0), next.empty() ? cat(separatorBefore(row.steps[at - (at > 0)].text), step, end)
+  return edit(next.take_front(0), next.empty() ? cat(separatorBefore(sequence.steps[at - (at > 0)].text), step, end)
                                                : cat(step, end, separatorBefore(next)));
 }
 
-SourceEdit EditText::removal(const Outline::Row &row, size_t at) const {
-  StringRef step = row.steps[at].text, after = between(step.end(), row.steps[at + 1].text.begin());
-  if (row.lacksBraces)
+SourceEdit EditText::removal(const Outline::StepSequence &sequence, size_t at) const {
+  StringRef step = sequence.steps[at].text, after = textBetween(step.end(), sequence.steps[at + 1].text.begin());
+  if (sequence.lacksBraces)
     return edit(step, "{}");
-  // For the last step of a sequence, also remove the white space before it. Keep that space if it ends a line comment, which would otherwise swallow the code after the step.
-  StringRef before = between(file.begin(), step.begin()).rtrim();
-  StringRef rest = between(step.end(), file.end()).split('\n').first.trim();
+  // For the last step of a sequence, also remove the white space before it. Keep that space if it ends a line comment,
+  // which would otherwise swallow the code after the step.
+  StringRef before = textBetween(fileText.begin(), step.begin()).rtrim();
+  StringRef rest = textBetween(step.end(), fileText.end()).split('\n').first.trim();
   bool endsComment = !rest.empty() && hasComments(before.substr(before.rfind('\n') + 1));
-  if (!row.alternative && at + 2 == row.steps.size() && !rest.starts_with("}") && !endsComment)
-    return edit(between(before.end(), step.end()), "");
-  return edit(between(step.begin(), row.alternative ? after.end() : after.ltrim().begin()), "");
+  if (!sequence.alternative && at + 2 == sequence.steps.size() && !rest.starts_with("}") && !endsComment)
+    return edit(textBetween(before.end(), step.end()), "");
+  return edit(textBetween(step.begin(), sequence.alternative ? after.end() : after.ltrim().begin()), "");
 }
 
 SourceEdit EditText::wrapInBlock(StringRef head, StringRef old, StringRef statements) const {
@@ -184,14 +186,14 @@ SourceEdit EditText::wrapInBlock(StringRef head, StringRef old, StringRef statem
 }
 
 std::string EditText::separatorBefore(StringRef statement) const {
-  StringRef before = between(file.begin(), statement.begin()), line = before.substr(before.rfind('\n') + 1);
+  StringRef before = textBetween(fileText.begin(), statement.begin()), line = before.substr(before.rfind('\n') + 1);
   return line.trim().empty() ? cat("\n", line) : " ";
 }
 
 std::string EditText::reindentedFor(StringRef text, StringRef place) const {
   auto marginOf = [&](StringRef part) {
-    StringRef before = between(file.begin(), part.begin());
-    return cat("\n", file.substr(before.rfind('\n') + 1).take_while([](char c) { return c == ' ' || c == '\t'; }));
+    StringRef before = textBetween(fileText.begin(), part.begin());
+    return cat("\n", fileText.substr(before.rfind('\n') + 1).take_while([](char c) { return c == ' ' || c == '\t'; }));
   };
   return join(split(text, marginOf(text)), marginOf(place));
 }

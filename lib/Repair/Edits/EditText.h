@@ -19,17 +19,17 @@ template <typename... Parts> std::string cat(const Parts &...parts) {
   return llvm::join_items("", parts...);
 }
 
-inline llvm::StringRef between(const char *begin, const char *end) {
+inline llvm::StringRef textBetween(const char *begin, const char *end) {
   return {begin, static_cast<size_t>(end - begin)};
 }
 
 /// Returns true if `part` is a slice of `whole`, judged by address.
-inline bool isPartOf(llvm::StringRef part, llvm::StringRef whole) {
+inline bool isSliceOf(llvm::StringRef part, llvm::StringRef whole) {
   return whole.begin() <= part.begin() && part.end() <= whole.end();
 }
 
 inline std::string withPartReplaced(llvm::StringRef whole, llvm::StringRef part, llvm::StringRef text) {
-  return cat(between(whole.begin(), part.begin()), text, between(part.end(), whole.end()));
+  return cat(textBetween(whole.begin(), part.begin()), text, textBetween(part.end(), whole.end()));
 }
 
 /// Returns the tokens of a text, without comments.
@@ -40,13 +40,14 @@ std::string withoutComments(llvm::StringRef code);
 std::string oneLineOf(llvm::StringRef code);
 /// Returns a statement up to the last token before its semicolon, or all of it if it has none.
 llvm::StringRef withoutSemicolon(llvm::StringRef statement);
-/// Parenthesizes a condition that contains the operator `sign` or a `?`, so that it can be combined with another condition.
+/// Parenthesizes a condition that contains the operator `sign` or a `?`, so that it can be combined with another
+/// condition.
 std::string parenthesizedIfHas(llvm::StringRef condition, llvm::StringRef sign);
 /// Returns the text of an expression plus `by`, which is 1 or -1.
 std::string shiftedByOne(const ast::Expr &expression, int by);
 /// Returns the cyclic successor of a variable: `(i+1)%N` if `i` ranges from 0 to `N-1`, and `1-i` if it ranges from 0
 /// to 1.
-std::string nextInRing(llvm::StringRef name, const ast::Expr &last);
+std::string cyclicSuccessorText(llvm::StringRef name, const ast::Expr &last);
 
 /// Returns a text in backquotes, on one line and shortened.
 std::string quote(llvm::StringRef text);
@@ -54,10 +55,10 @@ std::string quote(llvm::StringRef text);
 std::string describeReplacement(llvm::StringRef before, llvm::StringRef after);
 
 /// Returns the tokens of a text without white space and comments, so that equal code compares equal.
-std::string keyOf(llvm::StringRef text);
+std::string normalizedCodeOf(llvm::StringRef text);
 
 /// A cache for normalizedCodeOf(), which is slow. The returned strings are valid as long as this object.
-class CodeKeys {
+class NormalizedCodeCache {
 public:
   /// The size of some code, independent of its layout and the lengths of its names.
   struct Size {
@@ -66,48 +67,49 @@ public:
     bool hasNumber = false;        ///< True if the code has a number other than 0.
   };
 
-  llvm::StringRef of(llvm::StringRef text) { return lookUp(text).key; }
+  llvm::StringRef keyOf(llvm::StringRef text) { return lookUp(text).normalizedCode; }
   /// Returns a key that is equal for edits that write the same code to the same places.
-  std::string of(const ModelEdit &edit);
+  std::string keyOf(const ModelEdit &edit);
   Size sizeOf(llvm::StringRef text) { return lookUp(text).size; }
-  bool areSame(llvm::StringRef one, llvm::StringRef other) { return of(one) == of(other); }
+  bool isSameCode(llvm::StringRef one, llvm::StringRef other) { return keyOf(one) == keyOf(other); }
 
 private:
   struct Entry {
-    std::string key;
+    std::string normalizedCode;
     Size size;
   };
   const Entry &lookUp(llvm::StringRef text);
 
-  llvm::StringMap<Entry> known;
+  llvm::StringMap<Entry> entryOfText;
 };
 
 /// Describes the position before step `at`, as in " before `eat`".
-std::string describePosition(const Outline::Row &row, size_t at);
+std::string describePosition(const Outline::StepSequence &sequence, size_t at);
 
 /// Builds the SourceEdits of one file. Positions are passed as strings, which must be slices of that file's text.
 class EditText {
 public:
-  explicit EditText(llvm::StringRef file) : file(file) {}
+  explicit EditText(llvm::StringRef file) : fileText(file) {}
 
   /// Returns the edit that replaces `old` with `text`, adding a space where the text would touch an adjacent word.
   SourceEdit edit(llvm::StringRef old, std::string text) const;
   /// Returns the edit that inserts a step, given with or without its semicolon, before step `at`.
-  SourceEdit insertion(const Outline::Row &row, size_t at, llvm::StringRef step) const;
-  SourceEdit removal(const Outline::Row &row, size_t at) const;
+  SourceEdit insertion(const Outline::StepSequence &sequence, size_t at, llvm::StringRef step) const;
+  SourceEdit removal(const Outline::StepSequence &sequence, size_t at) const;
   /// Returns the change that puts `head { … }` around whole statements.
   SourceEdit wrapInBlock(llvm::StringRef head, llvm::StringRef statements) const {
     return wrapInBlock(head, statements, statements);
   }
   /// Returns the change that replaces the statements `old` with `head { statements }`.
   SourceEdit wrapInBlock(llvm::StringRef head, llvm::StringRef old, llvm::StringRef statements) const;
-  /// Returns the white space to put between a statement and a new one before it: a line break with the same indentation, or a space.
+  /// Returns the white space to put between a statement and a new one before it: a line break with the same
+  /// indentation, or a space.
   std::string separatorBefore(llvm::StringRef statement) const;
   /// Returns a text of several lines, indented as if it began where `place` does.
   std::string reindentedFor(llvm::StringRef text, llvm::StringRef place) const;
 
 private:
-  llvm::StringRef file;
+  llvm::StringRef fileText;
 };
 
 } // namespace tenon

@@ -2,6 +2,8 @@
 
 #include "tenon/Repair/Edits/Fillings.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 #include <bit>
@@ -11,9 +13,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-constexpr size_t FillingValuations = 1024;
-constexpr size_t MaxFillingsOfOperator = 1500, MaxFillingPairs = 8000; ///< The limits per operator and size.
 
 struct Fillings::Operator {
   StringRef text;
@@ -33,7 +32,7 @@ Fillings::Fillings(Hole given) : hole(std::move(given)) {
 std::vector<double> Fillings::sampleValuesOf(const HoleTerm &sampled, unsigned seed) const {
   DataType type = sampled.type;
   if (sampled.role >= HoleTerm::Role::Constant)
-    return std::vector<double>(FillingValuations, static_cast<double>(sampled.value));
+    return std::vector<double>(tuning::FillingSampleValuations, static_cast<double>(sampled.value));
   // Ignore a bound that lies beyond all 32-bit constants.
   auto bound = [&](const DynamicAPInt &number) {
     return type.isRangeOrEnum() && abs(number) < INT32_MAX ? std::optional<double>(int64_t(number)) : std::nullopt;
@@ -47,7 +46,7 @@ std::vector<double> Fillings::sampleValuesOf(const HoleTerm &sampled, unsigned s
       for (double value : {known - distance, known, known + distance})
         if (value >= low.value_or(value) && value <= high.value_or(value))
           values.insert(value);
-  std::vector<double> pool(values.begin(), values.end()), drawn(FillingValuations);
+  std::vector<double> pool(values.begin(), values.end()), drawn(tuning::FillingSampleValuations);
   std::mt19937 random(seed);
   for (double &value : drawn)
     value = pool[random() % pool.size()];
@@ -56,10 +55,10 @@ std::vector<double> Fillings::sampleValuesOf(const HoleTerm &sampled, unsigned s
 
 void Fillings::addIfDistinct(DataType sort, unsigned size, Expression expression) {
   uint64_t hash = 0;
-  for (double value : expression.values) // Adding zero makes a negative zero positive.
+  for (double value : expression.sampledValues) // Adding zero makes a negative zero positive.
     hash = std::rotl((hash + std::bit_cast<uint64_t>(value + 0.0) + 1) * 0x9e3779b97f4a7c15, 29);
   if (size + 2 > MaxSize)
-    expression.values = std::vector<double>();
+    expression.sampledValues = std::vector<double>();
   if (seenValueHashes.emplace(sort.name(), hash).second)
     expressionCache[{sort.name(), size}].push_back(std::move(expression));
 }
@@ -71,10 +70,10 @@ void Fillings::addTerms(DataType sort, unsigned size) {
       continue;
     bool hasSign = isNegated || term.text.starts_with("-");
     Expression expression{(isNegated ? "!" : "") + term.text,
-                          hasSign ? FillingPrecedence::Negation : FillingPrecedence::Word, term.role,
+                          hasSign ? FillingPrecedence::Negation : FillingPrecedence::Primary, term.role,
                           sampleValuesOf(term, number)};
     if (isNegated)
-      for (double &value : expression.values)
+      for (double &value : expression.sampledValues)
         value = 1 - value;
     addIfDistinct(sort, size, std::move(expression));
   }
@@ -82,9 +81,9 @@ void Fillings::addTerms(DataType sort, unsigned size) {
     return;
   for (bool value : {true, false}) {
     std::string text = isa<ast::ProcessDefinition>(hole.definition) ? utostr(value) : toStringRef(value).str();
-    addIfDistinct(
-        sort, size,
-        {text, FillingPrecedence::Word, HoleTerm::Role::Literal, std::vector<double>(FillingValuations, value)});
+    addIfDistinct(sort, size,
+                  {text, FillingPrecedence::Primary, HoleTerm::Role::Literal,
+                   std::vector<double>(tuning::FillingSampleValuations, value)});
   }
 }
 
@@ -93,26 +92,28 @@ void Fillings::addTerms(DataType sort, unsigned size) {
 void Fillings::addBinaryExpressions(const Operator &op, DataType operands, DataType sort, unsigned size) {
   using Role = HoleTerm::Role;
   const std::vector<Expression> &results = expressionCache[{sort.name(), size}];
-  size_t most = results.size() + MaxFillingsOfOperator, pairs = 0;
+  size_t most = results.size() + tuning::MaxFillingsPerOperator, pairs = 0;
   auto tighter = static_cast<FillingPrecedence>(static_cast<int>(op.precedence) + 1);
   auto fits = [&](const Expression &left, const Expression &right) {
     if (sort == DataType::boolean())
       return left.role < Role::Constant;
-    bool isFactor = right.role == Role::Parameter || (right.role > Role::Parameter && right.values.front() > 1);
+    bool isFactor = right.role == Role::Parameter || (right.role > Role::Parameter && right.sampledValues.front() > 1);
     return std::min(left.role, right.role) != Role::Literal &&
            (op.precedence != FillingPrecedence::Product || isFactor);
   };
-  // Start with operands of equal size, because the limits on the number of candidates may cut off the later combinations.
+  // Start with operands of equal size, because the limits on the number of candidates may cut off the later
+  // combinations.
   for (unsigned larger = size / 2; larger + 2 <= size; ++larger)
     for (unsigned leftSize : std::set{larger, size - 1 - larger})
-      for (const Expression &left : expressions(operands, leftSize))
-        for (const Expression &right : expressions(operands, size - 1 - leftSize)) {
+      for (const Expression &left : expressionsOfSize(operands, leftSize))
+        for (const Expression &right : expressionsOfSize(operands, size - 1 - leftSize)) {
           if (!fits(left, right))
             continue;
-          if (results.size() >= most || ++pairs > MaxFillingPairs)
+          if (results.size() >= most || ++pairs > tuning::MaxFillingOperandPairs)
             return;
-          std::vector<double> values(FillingValuations);
-          std::transform(left.values.begin(), left.values.end(), right.values.begin(), values.begin(), op.apply);
+          std::vector<double> values(tuning::FillingSampleValuations);
+          std::transform(left.sampledValues.begin(), left.sampledValues.end(), right.sampledValues.begin(),
+                         values.begin(), op.apply);
           addIfDistinct(
               sort, size,
               {join_items(" ", left.parenthesizedFor(op.precedence), op.text, right.parenthesizedFor(tighter)),
@@ -120,7 +121,7 @@ void Fillings::addBinaryExpressions(const Operator &op, DataType operands, DataT
         }
 }
 
-const std::vector<Fillings::Expression> &Fillings::expressions(DataType sort, unsigned size) {
+const std::vector<Fillings::Expression> &Fillings::expressionsOfSize(DataType sort, unsigned size) {
   using enum FillingPrecedence;
   static constexpr Operator Operators[] = {
       {"&&", And, [](double a, double b) { return std::min(a, b); }},
@@ -140,7 +141,7 @@ const std::vector<Fillings::Expression> &Fillings::expressions(DataType sort, un
   auto [entry, isNew] = expressionCache.try_emplace({sort.name(), size});
   if (!isNew || size == 0)
     return entry->second;
-  expressions(sort, size - 1); // Build the smaller sizes first, so that the shortest equivalent is kept.
+  expressionsOfSize(sort, size - 1); // Build the smaller sizes first, so that the shortest equivalent is kept.
   addTerms(sort, size);
   for (const Operator &op : Operators) {
     if (sort != (op.precedence <= Comparison ? DataType::boolean() : DataType()))
@@ -154,17 +155,17 @@ const std::vector<Fillings::Expression> &Fillings::expressions(DataType sort, un
   return entry->second;
 }
 
-void Fillings::addValues(unsigned size) {
+void Fillings::addExpressionCandidates(unsigned size) {
   for (DataType sort : hole.type ? std::vector{fillingSortOf(*hole.type)} : sorts)
-    for (const Expression &expression : expressions(sort, size)) {
+    for (const Expression &expression : expressionsOfSize(sort, size)) {
       // A constraint `[e]` needs a variable, or it would be parsed as a label.
       if (hole.role == Hole::Role::Constraint && expression.role >= HoleTerm::Role::Parameter)
         continue;
       // Skip enumeration constants as array indices, where the number is clearer.
       if (sort.isEnum() && expression.role == HoleTerm::Role::Constant &&
-          hole.around.end()[-2].is<ast::PathExpr, ast::PartExpr>())
+          hole.enclosingNodes.end()[-2].is<ast::PathExpr, ast::PartExpr>())
         continue;
-      texts[size].push_back(
+      candidatesBySize[size].push_back(
           {.text = expression.parenthesizedFor(hole.precedence),
            .isTrivial = hole.role != Hole::Role::Value && expression.role >= HoleTerm::Role::Constant});
     }
@@ -177,56 +178,57 @@ void Fillings::addAssignments(unsigned size) {
       continue;
     if (isStatement && place.sort() == DataType() && place.size + 1 == size)
       for (const char *op : {"++", "--"})
-        texts[size].push_back({place.text + op});
-    for (const Expression &value : expressions(place.sort(), size - 1 - place.size))
+        candidatesBySize[size].push_back({place.text + op});
+    for (const Expression &value : expressionsOfSize(place.sort(), size - 1 - place.size))
       if (value.text != place.text)
-        texts[size].push_back({place.text + (isStatement ? " = " : " := ") + value.text});
+        candidatesBySize[size].push_back({place.text + (isStatement ? " = " : " := ") + value.text});
   }
 }
 
-/// Adds the calls whose text starts with `head` and continues with arguments of the types `operands`, whose sizes add up to `rest`.
+/// Adds the calls whose text starts with `head` and continues with arguments of the types `operands`, whose sizes add
+/// up to `rest`.
 void Fillings::addCalls(const std::string &head, ArrayRef<DataType> operands, unsigned rest, unsigned size) {
   if (operands.empty()) {
     if (rest == 0)
-      texts[size].push_back({head + ")"});
+      candidatesBySize[size].push_back({head + ")"});
     return;
   }
-  size_t most = texts[size].size() + MaxFillingsOfOperator;
+  size_t most = candidatesBySize[size].size() + tuning::MaxFillingsPerOperator;
   for (unsigned own = operands.size() == 1 ? rest : 1; own + operands.size() - 1 <= rest; ++own)
-    for (const Expression &argument : expressions(operands.front(), own))
-      if (texts[size].size() < most)
+    for (const Expression &argument : expressionsOfSize(operands.front(), own))
+      if (candidatesBySize[size].size() < most)
         addCalls(head + argument.text + (operands.size() > 1 ? ", " : ""), operands.drop_front(), rest - own, size);
 }
 
-void Fillings::addSteps(unsigned size) {
+void Fillings::addStatementCandidates(unsigned size) {
   for (const HoleStep &step : hole.steps) {
     if (step.form <= HoleStep::Form::Jump && size == 1) {
-      texts[size].push_back({step.name, step.form == HoleStep::Form::Jump});
+      candidatesBySize[size].push_back({step.name, step.form == HoleStep::Form::Jump});
     } else if (step.form == HoleStep::Form::Call) {
-      addCalls(step.name + "(", step.operands, size - 1, size);
-    } else if (step.form == HoleStep::Form::Member && size > 2) {
-      for (const Expression &value : expressions(step.operands.front(), size - 2))
+      addCalls(step.name + "(", step.operandTypes, size - 1, size);
+    } else if (step.form == HoleStep::Form::SetUpdate && size > 2) {
+      for (const Expression &value : expressionsOfSize(step.operandTypes.front(), size - 2))
         for (const char *op : {" += ", " -= "})
-          texts[size].push_back({step.name + op + value.text});
-    } else if (step.form == HoleStep::Form::Channel && size > 2) {
-      for (const Expression &value : expressions(step.operands.front(), size - 2)) {
-        texts[size].push_back({step.name + "!" + value.parenthesizedFor(FillingPrecedence::Word)});
-        if (value.role == HoleTerm::Role::Variable && value.precedence == FillingPrecedence::Word)
-          texts[size].push_back({step.name + "?" + value.text});
+          candidatesBySize[size].push_back({step.name + op + value.text});
+    } else if (step.form == HoleStep::Form::SendOrReceive && size > 2) {
+      for (const Expression &value : expressionsOfSize(step.operandTypes.front(), size - 2)) {
+        candidatesBySize[size].push_back({step.name + "!" + value.parenthesizedFor(FillingPrecedence::Primary)});
+        if (value.role == HoleTerm::Role::Variable && value.precedence == FillingPrecedence::Primary)
+          candidatesBySize[size].push_back({step.name + "?" + value.text});
       }
     }
   }
 }
 
-ArrayRef<Fillings::Text> Fillings::ofSize(unsigned size) {
-  auto [entry, isNew] = texts.try_emplace(size);
+ArrayRef<Fillings::Candidate> Fillings::candidatesOfSize(unsigned size) {
+  auto [entry, isNew] = candidatesBySize.try_emplace(size);
   if (!isNew || size > MaxSize)
     return entry->second;
-  if (!hole.isStep()) {
-    addValues(size);
+  if (!hole.isStatementOrAction()) {
+    addExpressionCandidates(size);
   } else if (size > 0) {
     addAssignments(size);
-    addSteps(size);
+    addStatementCandidates(size);
   } else if (hole.role == Hole::Role::Statement) {
     entry->second.push_back({.text = "", .isTrivial = true});
   }

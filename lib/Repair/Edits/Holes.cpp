@@ -6,6 +6,7 @@
 
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Repair/Edits/ModelEdits.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -14,34 +15,36 @@ using namespace llvm;
 
 namespace tenon {
 
-static FillingPrecedence precedenceWithin(ast::Node user) {
+static FillingPrecedence requiredPrecedenceIn(ast::Node user) {
   using enum ast::BinaryOperator;
   if (const auto *binary = user.as<ast::BinaryExpr>())
     return binary->op == Or                                       ? FillingPrecedence::Or
            : binary->op == And                                    ? FillingPrecedence::And
            : binary->op == In || isComparisonOperator(binary->op) ? FillingPrecedence::Sum
-                                                                  : FillingPrecedence::Word;
-  return user.is<ast::UnaryExpr, ast::QuantifierExpr, ast::Alternative>() ? FillingPrecedence::Word
+                                                                  : FillingPrecedence::Primary;
+  return user.is<ast::UnaryExpr, ast::QuantifierExpr, ast::Alternative>() ? FillingPrecedence::Primary
                                                                           : FillingPrecedence::Or;
 }
 
 /// Returns true if another statement directly follows the hole's statement. A jump in the hole would make it dead code.
-static bool isFollowed(const Hole &hole) {
-  const auto *own = hole.around.end()[-3].as<ast::StepStatement>();
-  ast::Node outer = hole.around.end()[-4];
-  auto goesOn = [&](ArrayRef<const ast::Statement *> row) { return is_contained(row, own) && row.back() != own; };
+static bool isFollowedByStatement(const Hole &hole) {
+  const auto *own = hole.enclosingNodes.end()[-3].as<ast::StepStatement>();
+  ast::Node outer = hole.enclosingNodes.end()[-4];
+  auto hasLaterStatement = [&](ArrayRef<const ast::Statement *> sequence) {
+    return is_contained(sequence, own) && sequence.back() != own;
+  };
   if (const auto *select = outer.as<ast::SelectStatement>())
-    return any_of(select->branches, goesOn);
+    return any_of(select->branches, hasLaterStatement);
   if (const auto *component = outer.as<ast::ComponentDefinition>())
-    return goesOn(component->items);
-  return outer.is<ast::BlockStatement>() && goesOn(outer.as<ast::BlockStatement>()->items);
+    return hasLaterStatement(component->items);
+  return outer.is<ast::BlockStatement>() && hasLaterStatement(outer.as<ast::BlockStatement>()->items);
 }
 
 namespace {
 
 /// The actions, channels, callees and expressions that a model uses outside assertions. A filling may reuse them.
-struct HoleUsage {
-  explicit HoleUsage(const Meanings &meanings) {
+struct ReusableCode {
+  explicit ReusableCode(const Meanings &meanings) {
     for (const ast::Definition *definition : meanings.definitions())
       if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition))
         append_range(channels, channel->names);
@@ -53,12 +56,12 @@ struct HoleUsage {
     if (const auto *step = node.as<ast::SimpleStatement>())
       add(*step);
     if (const auto *action = node.as<ast::Action>();
-        action && action->label && (isa<ast::ProcessDefinition>(owner) || !constraintIn(*action)))
+        action && action->label && (isa<ast::ProcessDefinition>(owner) || !bracketedConditionOf(*action)))
       add(asSimpleStatement(*action));
     if (const auto *call = node.as<ast::CallExpr>(); call && call->label)
       callees.push_back(call->label);
     if (node.is<ast::PathExpr, ast::CallExpr>())
-      readings.push_back(node.as<ast::Expr>());
+      readExpressions.push_back(node.as<ast::Expr>());
     return !node.is<ast::ClaimStatement>() || !node.as<ast::ClaimStatement>()->isAssert;
   }
 
@@ -69,31 +72,31 @@ struct HoleUsage {
   }
 
   std::vector<const ast::LabelElement *> actions, channels, callees;
-  std::vector<const ast::Expr *> readings; ///< The array elements, fields and calls that expressions read.
+  std::vector<const ast::Expr *> readExpressions; ///< The array elements, fields and calls that expressions read.
 };
 
-class HoleWordCollector {
+class HoleVocabularyCollector {
 public:
-  HoleWordCollector(Hole &hole, const Meanings &meanings, const NamedValues &values, StringRef file)
-      : hole(hole), meanings(meanings), values(values), file(file), usage(meanings),
-        scope(meanings.variablesAt(hole.range.Start, *hole.definition)) {}
+  HoleVocabularyCollector(Hole &hole, const Meanings &meanings, const NamedValues &values, StringRef file)
+      : hole(hole), meanings(meanings), values(values), file(file), reusableCode(meanings),
+        variablesInScope(meanings.variablesAt(hole.range.Start, *hole.definition)) {}
 
   void run() {
-    for (const Symbol *name : reverse(scope))
-      add({name->name.str(), inAllCopies(meanings.typeOf(*name)),
-           name->type                            ? Role::Variable
-           : name->kind == SymbolKind::Parameter ? Role::Parameter
-                                                 : Role::Reading});
+    for (const Symbol *name : reverse(variablesInScope))
+      addTerm({name->name.str(), typeCoveringAllInstances(meanings.typeOf(*name)),
+               name->type                            ? Role::Variable
+               : name->kind == SymbolKind::Parameter ? Role::Parameter
+                                                     : Role::ReadOnlyValue});
     addNumbers();
-    addMembers(hole.type.value_or(DataType()));
-    if (hole.isStep())
+    addEnumMembers(hole.type.value_or(DataType()));
+    if (hole.isStatementOrAction())
       addSteps();
-    addReadings();
+    addElementsAndCallsOfModel();
     // `hole.terms` is a worklist: the fields and elements of a term are appended, and then expanded in turn.
-    for (size_t next = 0; next < hole.terms.size() && hole.terms.size() < MaxTerms;)
-      addPartsOf(HoleTerm(hole.terms[next++]));
+    for (size_t next = 0; next < hole.terms.size() && hole.terms.size() < tuning::MaxHoleTerms;)
+      addFieldsAndElementsOf(HoleTerm(hole.terms[next++]));
     if (hole.role == Hole::Role::Value && !hole.type)
-      addOtherMembers();
+      addMembersOfOtherEnums();
     erase_if(hole.terms, [&](const HoleTerm &term) {
       return (term.type.isArray() || term.type.isSet()) && term.type != hole.type;
     });
@@ -104,14 +107,13 @@ public:
 private:
   using Role = HoleTerm::Role;
   using Form = HoleStep::Form;
-  static constexpr size_t MaxTerms = 500;
 
   /// Returns a type that covers all instances of the definition. A bound that depends on a parameter is widened to at
   /// least the 32-bit limit.
-  DataType inAllCopies(const SourceType &written) const {
+  DataType typeCoveringAllInstances(const SourceType &written) const {
     DataType type = written.type;
     if (type.isArray())
-      return DataType::array(inAllCopies(written.element()), type.size());
+      return DataType::array(typeCoveringAllInstances(written.element()), type.size());
     if (!type.is(DataType::Kind::Range) || !written.low)
       return type;
     return DataType::range(
@@ -119,16 +121,16 @@ private:
         meanings.isConstant(*written.high) ? type.high() : std::max(type.high(), DynamicAPInt(INT32_MAX)));
   }
 
-  void add(const HoleTerm &term) {
-    if (known.insert(term.text).second)
+  void addTerm(const HoleTerm &term) {
+    if (addedTermTexts.insert(term.text).second)
       hole.terms.push_back(term);
   }
 
-  /// Adds the named constants and the literals. If several have the same value, fillings use the first. A literal that does not occur in the file counts as size 2, so it is tried later.
+  /// Adds the named constants and the literals. If several have the same value, fillings use the first. A literal that
+  /// does not occur in the file counts as size 2, so it is tried later.
   void addNumbers() {
-    constexpr int LargestInvented = 16;
     auto addLiteral = [&](int64_t value, unsigned size) {
-      add({std::to_string(value), DataType(), Role::Literal, size, value});
+      addTerm({std::to_string(value), DataType(), Role::Literal, size, value});
     };
     addLiteral(0, 1);
     addLiteral(1, 1);
@@ -138,7 +140,7 @@ private:
       earlier.insert(definition->name.name);
     auto addConstant = [&](StringRef name) {
       if (int32_t value = 0; earlier.contains(name) && to_integer(values.constants.lookup(name), value))
-        add({name.str(), DataType(), Role::Constant, 1, value});
+        addTerm({name.str(), DataType(), Role::Constant, 1, value});
     };
     for (const TextToken &token : tokenize(spellingOf(hole.definition->range)))
       addConstant(token.text);
@@ -146,60 +148,62 @@ private:
     for (const TextToken &token : tokenize(file))
       if (int64_t value = 0; token.kind == TextToken::Kind::Number && to_integer(token.text, value))
         addLiteral(value, 1);
-    for (int value = -1; value <= LargestInvented; ++value)
+    for (int value = -1; value <= tuning::MaxInventedHoleLiteral; ++value)
       addLiteral(value, 2);
   }
 
-  void addMembers(DataType set, unsigned size = 1) {
+  void addEnumMembers(DataType set, unsigned size = 1) {
     const char *quote = isa<ast::ProcessDefinition>(hole.definition) ? "'" : "";
-    if (set.isEnum() && set != labelType() && sets.insert(set.name()).second)
-      for (int64_t position = 0; const std::string &member : set.members())
+    if (set.isEnum() && set != labelType() && addedEnumNames.insert(set.name()).second)
+      for (int64_t position = 0; const std::string &member : set.memberNames())
         hole.terms.push_back({quote + member, set, Role::Constant, size, position++});
   }
 
-  /// Adds the members of the enumerations that no term in scope has as its type. They count as size 2, so they are tried later.
-  void addOtherMembers() {
+  /// Adds the members of the enumerations that no term in scope has as its type. They count as size 2, so they are
+  /// tried later.
+  void addMembersOfOtherEnums() {
     auto isWord = [](StringRef member) { return !member.empty() && isLower(member.front()) && !member.contains('.'); };
     for (const ast::Definition *definition : meanings.definitions())
       if (isa<ast::SetDefinition>(definition))
         if (DataType set = meanings.typeOf(*meanings.symbolAt(definition->name.range)).type;
-            all_of(set.members(), isWord))
-          addMembers(set, 2);
+            all_of(set.memberNames(), isWord))
+          addEnumMembers(set, 2);
   }
 
-  void addUsesOfSet(const HoleTerm &set) {
+  void addSetOperations(const HoleTerm &set) {
     DataType member = fillingSortOf(set.type.element());
-    addMembers(member);
-    add({"#" + set.text, DataType::range(DynamicAPInt(0), DynamicAPInt(INT32_MAX)), Role::Reading, set.size + 1});
+    addEnumMembers(member);
+    addTerm(
+        {"#" + set.text, DataType::range(DynamicAPInt(0), DynamicAPInt(INT32_MAX)), Role::ReadOnlyValue, set.size + 1});
     if (hole.role == Hole::Role::Statement && set.role == Role::Variable)
-      addStep({Form::Member, set.text, {member}});
+      addStep({Form::SetUpdate, set.text, {member}});
     for (const HoleTerm &value : std::vector(hole.terms))
       if (value.size == 1 && value.sort() == member)
-        add({"(" + value.text + " in " + set.text + ")", DataType::boolean(), Role::Reading, set.size + 2});
+        addTerm({"(" + value.text + " in " + set.text + ")", DataType::boolean(), Role::ReadOnlyValue, set.size + 2});
   }
 
-  void addPartsOf(const HoleTerm &whole) {
-    addMembers(whole.type.innermost());
+  void addFieldsAndElementsOf(const HoleTerm &whole) {
+    addEnumMembers(whole.type.innermostElement());
     if (whole.type.isSet())
-      addUsesOfSet(whole);
+      addSetOperations(whole);
     else if (whole.type.hasFields())
-      for (auto [i, field] : enumerate(whole.type.members()))
-        add({whole.text + "." + field, whole.type.part(i), whole.role, whole.size});
+      for (auto [i, field] : enumerate(whole.type.memberNames()))
+        addTerm({whole.text + "." + field, whole.type.part(i), whole.role, whole.size});
     else if (whole.type.isArray())
       for (const HoleTerm &index : std::vector(hole.terms))
         if (index.size == 1 && index.sort() == DataType())
-          add({whole.text + "[" + index.text + "]", whole.type.element(), whole.role, whole.size + 1});
+          addTerm({whole.text + "[" + index.text + "]", whole.type.element(), whole.role, whole.size + 1});
   }
 
   /// Returns the source text of `range` without white space and comments, for use in the hole. Returns an empty string
   /// if it contains a hole, or an index or argument that is not in scope.
-  std::string borrowed(SMRange range) const {
+  std::string textIfUsableAtHole(SMRange range) const {
     std::string text;
     int depth = 0;
     for (const TextToken &token : tokenize(spellingOf(range))) {
       depth += int(is_contained({"[", "("}, token.text)) - int(is_contained({"]", ")"}, token.text));
       bool isName = token.kind == TextToken::Kind::LowerName && !text.ends_with(".");
-      if (token.text == "?" || (depth > 0 && isName && !known.contains(token.text)))
+      if (token.text == "?" || (depth > 0 && isName && !addedTermTexts.contains(token.text)))
         return "";
       if (token.kind != TextToken::Kind::Comment)
         text += token.text == "," ? StringRef(", ") : token.text;
@@ -207,38 +211,40 @@ private:
     return text;
   }
 
-  void addReadings() {
+  void addElementsAndCallsOfModel() {
     if (isa<ast::ProcessDefinition>(hole.definition))
       return;
-    for (const ast::Expr *reading : usage.readings) {
+    for (const ast::Expr *reading : reusableCode.readExpressions) {
       const auto *path = dyn_cast<ast::PathExpr>(reading);
       bool isField = path && none_of(path->steps, [](const ast::PathStep &step) { return step.index != nullptr; });
-      if (std::string text = borrowed(reading->range); !text.empty() && !isField && isAvailable(*reading))
-        add({text, inAllCopies(meanings.typeOf(*reading)), path ? Role::Variable : Role::Reading, 2});
+      if (std::string text = textIfUsableAtHole(reading->range); !text.empty() && !isField && isValidAtHole(*reading))
+        addTerm({text, typeCoveringAllInstances(meanings.typeOf(*reading)), path ? Role::Variable : Role::ReadOnlyValue,
+                 2});
     }
-    for (const auto &[name, function] : callables())
+    for (const auto &[name, function] : callableFunctionsWithNames())
       if (function->formals.empty() && function->result.kind != ast::TypeName::Kind::Void)
-        add({name + "()", inAllCopies(meanings.typeOf(function->result)), Role::Reading, 2});
+        addTerm({name + "()", typeCoveringAllInstances(meanings.typeOf(function->result)), Role::ReadOnlyValue, 2});
   }
 
   /// Returns the function that `callee` names, or null for a mutex operation or a `def`.
-  const ast::FunctionStatement *calledBy(const ast::LabelElement &callee) const {
+  const ast::FunctionStatement *functionNamedBy(const ast::LabelElement &callee) const {
     const Symbol *symbol = meanings.symbolAt(callee.parts.back().range);
     return symbol ? symbol->as<ast::FunctionStatement>() : nullptr;
   }
 
-  /// Returns true if an expression from elsewhere in the model is valid at the hole: its function can be called there, or its variable exists there with the same type.
-  bool isAvailable(const ast::Expr &reading) const {
+  /// Returns true if an expression from elsewhere in the model is valid at the hole: its function can be called there,
+  /// or its variable exists there with the same type.
+  bool isValidAtHole(const ast::Expr &reading) const {
     if (const auto *call = dyn_cast<ast::CallExpr>(&reading))
-      return call->label && is_contained(functions(), calledBy(*call->label));
+      return call->label && is_contained(callableFunctions(), functionNamedBy(*call->label));
     const Symbol *root = meanings.symbolAt(reading.range);
-    return root && any_of(scope, [&](const Symbol *own) {
+    return root && any_of(variablesInScope, [&](const Symbol *own) {
              return own->name == root->name && meanings.typeOf(*own).type == meanings.typeOf(*root).type;
            });
   }
 
   /// Returns the functions and operations that the hole could call, starting with those of its own definition.
-  std::vector<const ast::FunctionStatement *> functions() const {
+  std::vector<const ast::FunctionStatement *> callableFunctions() const {
     std::vector<const ast::FunctionStatement *> own, others;
     for (const ast::Definition *definition : meanings.definitions())
       ast::forEachChild(definition, [&](ast::Node node) {
@@ -251,17 +257,18 @@ private:
     return own;
   }
 
-  /// Returns each callable function with the name to call it by. An operation is listed once for each label prefix, such as `left.`, that the model uses in any call.
-  std::vector<std::pair<std::string, const ast::FunctionStatement *>> callables() const {
+  /// Returns each callable function with the name to call it by. An operation is listed once for each label prefix,
+  /// such as `left.`, that the model uses in any call.
+  std::vector<std::pair<std::string, const ast::FunctionStatement *>> callableFunctionsWithNames() const {
     std::vector<std::string> prefixes{""};
-    for (const ast::LabelElement *callee : usage.callees) {
-      std::string text = borrowed(callee->range);
+    for (const ast::LabelElement *callee : reusableCode.callees) {
+      std::string text = textIfUsableAtHole(callee->range);
       text.resize(text.rfind('.') + 1);
-      if (calledBy(*callee) && !is_contained(prefixes, text))
+      if (functionNamedBy(*callee) && !is_contained(prefixes, text))
         prefixes.push_back(text);
     }
     std::vector<std::pair<std::string, const ast::FunctionStatement *>> found;
-    for (const ast::FunctionStatement *function : functions())
+    for (const ast::FunctionStatement *function : callableFunctions())
       for (const std::string &prefix : prefixes)
         if (prefix.empty() || function->isOperation)
           found.emplace_back(prefix + function->name.name.str(), function);
@@ -272,15 +279,15 @@ private:
     if (step.name.empty() || step.name == HoleSpelling || is_contained(hole.steps, step))
       return;
     hole.steps.push_back(step);
-    for (DataType sort : step.operands)
-      addMembers(sort);
+    for (DataType sort : step.operandTypes)
+      addEnumMembers(sort);
   }
 
   void addSteps() {
-    for (const auto &[name, function] : callables()) {
+    for (const auto &[name, function] : callableFunctionsWithNames()) {
       HoleStep call{Form::Call, name};
       for (const ast::Formal &formal : function->formals)
-        call.operands.push_back(fillingSortOf(meanings.typeOf(formal.type).type));
+        call.operandTypes.push_back(fillingSortOf(meanings.typeOf(formal.type).type));
       addStep(call);
     }
     for (const ast::Definition *definition : meanings.definitions())
@@ -289,19 +296,21 @@ private:
           for (const char *operation : {".lock", ".unlock"})
             addStep({Form::Call, mutex.name.name.str() + operation});
     // For an array of mutexes, reuse the indices that occur in the model.
-    for (const ast::LabelElement *callee : usage.callees)
-      if (std::string text = borrowed(callee->range); text.ends_with("].lock") || text.ends_with("].unlock"))
+    for (const ast::LabelElement *callee : reusableCode.callees)
+      if (std::string text = textIfUsableAtHole(callee->range); text.ends_with("].lock") || text.ends_with("].unlock"))
         for (const char *operation : {".lock", ".unlock"})
           addStep({Form::Call, text.substr(0, text.rfind('.')) + operation});
-    for (const ast::LabelElement *channel : usage.channels)
+    for (const ast::LabelElement *channel : reusableCode.channels)
       if (const ast::ChannelDefinition *declared = meanings.channelOf(*channel))
-        addStep({Form::Channel, borrowed(channel->range), {fillingSortOf(meanings.typeOf(declared->type).type)}});
-    for (const ast::LabelElement *action : usage.actions) {
+        addStep({Form::SendOrReceive,
+                 textIfUsableAtHole(channel->range),
+                 {fillingSortOf(meanings.typeOf(declared->type).type)}});
+    for (const ast::LabelElement *action : reusableCode.actions) {
       // Also offer the action without its prefix, because the composition may add that prefix to this definition.
-      addStep({Form::Plain, action->parts.back().name.str()});
-      addStep({Form::Plain, borrowed(action->range)});
+      addStep({Form::Action, action->parts.back().name.str()});
+      addStep({Form::Action, textIfUsableAtHole(action->range)});
     }
-    if (hole.role == Hole::Role::Statement && !isFollowed(hole))
+    if (hole.role == Hole::Role::Statement && !isFollowedByStatement(hole))
       for (const char *jump : {"break", "continue", "return"})
         addStep({Form::Jump, jump});
   }
@@ -310,16 +319,16 @@ private:
   const Meanings &meanings;
   const NamedValues &values;
   StringRef file;
-  HoleUsage usage;
-  std::vector<const Symbol *> scope;
-  StringSet<> known{"true", "false"}, sets;
+  ReusableCode reusableCode;
+  std::vector<const Symbol *> variablesInScope;
+  StringSet<> addedTermTexts{"true", "false"}, addedEnumNames;
 };
 
 } // namespace
 
 Hole holeWithVocabulary(const HoleSite &site, const Meanings &meanings, const NamedValues &values, StringRef text) {
-  Hole hole{site, precedenceWithin(site.around.end()[-2])};
-  HoleWordCollector(hole, meanings, values, text).run();
+  Hole hole{site, requiredPrecedenceIn(site.enclosingNodes.end()[-2])};
+  HoleVocabularyCollector(hole, meanings, values, text).run();
   return hole;
 }
 

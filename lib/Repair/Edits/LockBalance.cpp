@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::string compactCall(StringRef text) {
+static std::string withoutWhitespace(StringRef text) {
   std::string compact = text.str();
   std::erase_if(compact, isSpace);
   return compact;
@@ -23,108 +23,108 @@ static std::string compactCall(StringRef text) {
 namespace {
 
 /// Computes how many times one lock is held at each point of a definition.
-class HeldCounter {
+class LockDepthAnalysis {
 public:
-  explicit HeldCounter(const LockBalance::Lock &lock) : lock(lock) {}
+  explicit LockDepthAnalysis(const LockBalance::Lock &lock) : lock(lock) {}
 
   /// Returns the maximum nesting depth of the lock in a definition. Returns nothing if two paths reach a point with
   /// different depths, if the lock is released while not held, or if it is still held at the end.
-  std::optional<int> mostHeldIn(const ast::Definition &definition) {
+  std::optional<int> maxDepthIn(const ast::Definition &definition) {
     if (const auto *function = dyn_cast<ast::FunctionDefinition>(&definition))
-      after(function->function, 0);
+      depthAfter(function->function, 0);
     else if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
              component && component->locals.empty())
-      merged(afterAll(component->items, 0), 0);
+      joinDepths(depthAfterSequence(component->items, 0), 0);
     else
       isBalanced = false;
-    return isBalanced ? std::optional(most) : std::nullopt;
+    return isBalanced ? std::optional(maxDepth) : std::nullopt;
   }
 
 private:
-  using Held = std::optional<int>; ///< The nesting depth at a point, or nothing if the point is unreachable.
+  using LockDepth = std::optional<int>; ///< The nesting depth at a point, or nothing if the point is unreachable.
 
-  Held merged(Held one, Held other) {
+  LockDepth joinDepths(LockDepth one, LockDepth other) {
     isBalanced &= !one || !other || one == other;
     return one ? one : other;
   }
 
-  Held afterAll(ArrayRef<const ast::Statement *> statements, Held held) {
+  LockDepth depthAfterSequence(ArrayRef<const ast::Statement *> statements, LockDepth held) {
     for (const ast::Statement *statement : statements)
-      held = after(statement, held);
+      held = depthAfter(statement, held);
     return held;
   }
 
-  Held afterCall(const ast::SimpleStatement &step, int held) {
-    std::string call = compactCall(spellingOf(step.range));
-    held += int(call == lock.take) - int(call == lock.release);
-    most = std::max(most, held);
+  LockDepth depthAfterCall(const ast::SimpleStatement &step, int held) {
+    std::string call = withoutWhitespace(spellingOf(step.range));
+    held += int(call == lock.acquireCall) - int(call == lock.releaseCall);
+    maxDepth = std::max(maxDepth, held);
     isBalanced &= held >= 0;
     return held;
   }
 
-  Held afterLoop(const ast::Statement *body, bool isEndless, Held held) {
-    SaveAndRestore<Held> outerBreaks(atBreaks, std::nullopt), outerRound(atRound, held);
-    merged(after(body, held), held);
-    return merged(atBreaks, isEndless ? std::nullopt : held);
+  LockDepth depthAfterLoop(const ast::Statement *body, bool isEndless, LockDepth held) {
+    SaveAndRestore<LockDepth> outerBreaks(depthAtBreaks, std::nullopt), outerLoopHead(depthAtLoopHead, held);
+    joinDepths(depthAfter(body, held), held);
+    return joinDepths(depthAtBreaks, isEndless ? std::nullopt : held);
   }
 
-  Held afterSwitch(const ast::SwitchStatement &dispatch, Held held) {
-    SaveAndRestore<Held> outerBreaks(atBreaks, std::nullopt);
-    Held falling;
+  LockDepth depthAfterSwitch(const ast::SwitchStatement &dispatch, LockDepth held) {
+    SaveAndRestore<LockDepth> outerBreaks(depthAtBreaks, std::nullopt);
+    LockDepth falling;
     for (const ast::SwitchStatement::Case &one : dispatch.cases)
-      falling = after(one.body, merged(falling, held));
+      falling = depthAfter(one.body, joinDepths(falling, held));
     bool hasDefault = any_of(dispatch.cases, [](const ast::SwitchStatement::Case &one) { return !one.value; });
-    return merged(merged(falling, atBreaks), hasDefault ? std::nullopt : held);
+    return joinDepths(joinDepths(falling, depthAtBreaks), hasDefault ? std::nullopt : held);
   }
 
-  Held afterJump(const ast::JumpStatement &jump, Held held) {
+  LockDepth depthAfterJump(const ast::JumpStatement &jump, LockDepth held) {
     if (jump.word == ast::JumpStatement::Word::Accept)
       return held;
     if (jump.word == ast::JumpStatement::Word::Break)
-      atBreaks = merged(atBreaks, held);
+      depthAtBreaks = joinDepths(depthAtBreaks, held);
     else
-      merged(atRound, held);
+      joinDepths(depthAtLoopHead, held);
     return std::nullopt;
   }
 
-  Held after(const ast::Statement *statement, Held held) {
+  LockDepth depthAfter(const ast::Statement *statement, LockDepth held) {
     if (const auto *function = dyn_cast_or_null<ast::FunctionStatement>(statement)) {
-      merged(after(function->body, 0), 0);
+      joinDepths(depthAfter(function->body, 0), 0);
       return held;
     }
     if (!statement || !held)
       return held;
     if (const auto *simple = dyn_cast<ast::StepStatement>(statement))
-      return simple->step.kind == ast::SimpleStatement::Kind::Call ? afterCall(simple->step, *held) : held;
+      return simple->step.kind == ast::SimpleStatement::Kind::Call ? depthAfterCall(simple->step, *held) : held;
     if (const auto *loop = dyn_cast<ast::LoopStatement>(statement))
-      return afterLoop(loop->body, isEndlessLoop(*loop), held);
+      return depthAfterLoop(loop->body, isEndlessLoop(*loop), held);
     if (const auto *each = dyn_cast<ast::ForEachStatement>(statement))
-      return afterLoop(each->body, /*isEndless=*/false, held);
+      return depthAfterLoop(each->body, /*isEndless=*/false, held);
     if (const auto *dispatch = dyn_cast<ast::SwitchStatement>(statement))
-      return afterSwitch(*dispatch, held);
+      return depthAfterSwitch(*dispatch, held);
     if (const auto *jump = dyn_cast<ast::JumpStatement>(statement))
-      return afterJump(*jump, held);
-    Held end;
+      return depthAfterJump(*jump, held);
+    LockDepth end;
     if (isa<ast::ReturnStatement>(statement)) {
-      merged(held, 0);
+      joinDepths(held, 0);
     } else if (const auto *conditional = dyn_cast<ast::IfStatement>(statement)) {
       for (const ast::IfStatement::Branch &branch : conditional->branches)
-        end = merged(end, after(branch.body, held));
-      end = merged(end, after(conditional->otherwise, held));
+        end = joinDepths(end, depthAfter(branch.body, held));
+      end = joinDepths(end, depthAfter(conditional->otherwise, held));
     } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
       for (ArrayRef<const ast::Statement *> branch : select->branches)
-        end = merged(end, afterAll(branch, held));
+        end = joinDepths(end, depthAfterSequence(branch, held));
     } else {
       // All other statements run their children once, in order.
       end = held;
-      ast::forEachChild(statement, [&](ast::Node child) { end = after(child.as<ast::Statement>(), end); });
+      ast::forEachChild(statement, [&](ast::Node child) { end = depthAfter(child.as<ast::Statement>(), end); });
     }
     return end;
   }
 
   const LockBalance::Lock &lock;
-  Held atBreaks, atRound; ///< The depth at the `break`s and at the head of the innermost loop.
-  int most = 0;
+  LockDepth depthAtBreaks, depthAtLoopHead; ///< The depth at the `break`s and at the head of the innermost loop.
+  int maxDepth = 0;
   bool isBalanced = true;
 };
 
@@ -145,17 +145,17 @@ static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
       const auto *simple = dyn_cast<ast::StepStatement>(&block.statement(at));
       if (!simple || simple->step.kind != ast::SimpleStatement::Kind::Call)
         continue;
-      std::string call = compactCall(spellingOf(simple->step.range));
-      if (effects.calls.size() == 1 && code.roles.of(effects.calls.front()) == CallRole::Take &&
+      std::string call = withoutWhitespace(spellingOf(simple->step.range));
+      if (effects.calls.size() == 1 && code.roles.roleOf(effects.calls.front()) == CallRole::Acquire &&
           !code.roles.isCounting(effects.calls.front()))
-        pairs.emplace(call, compactCall(textOfCall(code.roles.releaseOf(effects.calls.front()))));
-      if (effects.callsFunction && effects.calls.empty() && !effects.isVisible())
+        pairs.emplace(call, withoutWhitespace(textOfCall(code.roles.releaseOf(effects.calls.front()))));
+      if (effects.callsFunction && effects.calls.empty() && !effects.hasActionOrCommunication())
         functionCalls[call] = &effects;
     }
   for (const auto &[take, waiting] : functionCalls)
     for (const auto &[release, other] : functionCalls)
-      if (waiting->waits && !other->waits && onlySetsConstants(*other) &&
-          !set_intersection(set_intersection(waiting->writes, other->writes), waiting->shared).empty())
+      if (waiting->mayWait && !other->mayWait && onlySetsConstants(*other) &&
+          !set_intersection(set_intersection(waiting->writes, other->writes), waiting->sharedVariables).empty())
         pairs.emplace(take, release);
   std::vector<LockBalance::Lock> locks;
   locks.reserve(pairs.size());
@@ -167,16 +167,17 @@ static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
 LockBalance::LockBalance(const EditContext &editContext) {
   for (const Lock &lock : locksOf(SyncCode(editContext))) {
     std::vector<std::optional<int>> held;
-    held.reserve(editContext.editable.size());
-    for (const ast::Definition *definition : editContext.editable)
-      held.push_back(HeldCounter(lock).mostHeldIn(*definition));
-    // Ignore a lock that some definition leaves unbalanced, since another definition may compensate, as when the lock is handed over.
+    held.reserve(editContext.editableDefinitions.size());
+    for (const ast::Definition *definition : editContext.editableDefinitions)
+      held.push_back(LockDepthAnalysis(lock).maxDepthIn(*definition));
+    // Ignore a lock that some definition leaves unbalanced, since another definition may compensate, as when the lock
+    // is handed over.
     auto isAtFault = [](const auto &entry) {
       return !std::get<1>(entry) && isa<ast::ComponentDefinition, ast::FunctionDefinition>(std::get<0>(entry));
     };
-    if (any_of(zip(editContext.editable, held), isAtFault))
+    if (any_of(zip(editContext.editableDefinitions, held), isAtFault))
       continue;
-    for (auto [definition, most] : zip(editContext.editable, held))
+    for (auto [definition, most] : zip(editContext.editableDefinitions, held))
       if (most > 0)
         balancedLocks[definition->name.name].emplace_back(lock, *most);
   }
@@ -185,7 +186,7 @@ LockBalance::LockBalance(const EditContext &editContext) {
 bool LockBalance::isUnbalancedBy(const ast::Definition &edited) const {
   auto found = balancedLocks.find(edited.name.name);
   return found != balancedLocks.end() && any_of(found->second, [&](const std::pair<Lock, int> &known) {
-           std::optional<int> most = HeldCounter(known.first).mostHeldIn(edited);
+           std::optional<int> most = LockDepthAnalysis(known.first).maxDepthIn(edited);
            return !most || *most > known.second;
          });
 }

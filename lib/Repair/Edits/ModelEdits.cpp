@@ -3,7 +3,7 @@
 #include "tenon/Repair/Edits/ModelEdits.h"
 
 #include "EditFamilies.h"
-#include "SparedTests.h"
+#include "ErrorCheckProtection.h"
 
 using namespace llvm;
 
@@ -16,21 +16,22 @@ StringRef nameOf(const ast::Definition &definition) {
   return channel ? spellingOf(channel->names.front()->range) : definition.name.name;
 }
 
-using EditFamily = void (*)(const DefinitionEditor &);
+using EditGenerator = void (*)(const DefinitionEditor &);
 
-static void addFamilies(ArrayRef<EditFamily> families, const SystemCode &system, const Outline &own,
-                        std::vector<ModelEdit> &edits) {
+static void runEditGenerators(ArrayRef<EditGenerator> families, const SystemCode &system, const Outline &own,
+                              std::vector<ModelEdit> &edits) {
   const EditContext &editContext = system.editContext;
-  // A process that is not editable still needs edits if a composition is editable, because an edit of the composition may use an edited copy of the process.
-  bool mayBeCopied =
-      isa<ast::ProcessDefinition>(own.definition) && any_of(editContext.editable, IsaPred<ast::CompositeDefinition>);
+  // A process that is not editable still needs edits if a composition is editable, because an edit of the composition
+  // may use an edited copy of the process.
+  bool mayBeCopied = isa<ast::ProcessDefinition>(own.definition) &&
+                     any_of(editContext.editableDefinitions, IsaPred<ast::CompositeDefinition>);
   if (editContext.fixedDefinitions.contains(nameOf(own.definition)) || !system.isInEditedFile(own) ||
       !(mayBeCopied || is_contained(editContext.editableData, &own.definition) ||
-        is_contained(editContext.editable, &own.definition)))
+        is_contained(editContext.editableDefinitions, &own.definition)))
     return;
   Vocabulary vocabulary(system, own);
   DefinitionEditor editor(system, own, vocabulary, edits);
-  for (EditFamily family : families)
+  for (EditGenerator family : families)
     family(editor);
 }
 
@@ -45,60 +46,61 @@ static bool hasNestedChanges(const ModelEdit &edit) {
 
 static bool changesNoCode(const ModelEdit &edit, const SystemCode &system) {
   return all_of(edit.changes, [&](const SourceEdit &change) {
-    return system.keys.areSame(system.editContext.text.substr(change.offset, change.length), change.text);
+    return system.normalizedCode.isSameCode(system.editContext.text.substr(change.offset, change.length), change.text);
   });
 }
 
-/// Returns the sort key of an edit. Lower weights come first. Within a weight above that of a typo, conditions computed by a game precede other edits. Then come the kind, names before numbers, and shorter before longer code.
-static auto precedenceOf(const ModelEdit &edit, const SystemCode &system) {
-  CodeKeys::Size before, after;
-  if (const SourceEdit &change = edit.changes.front(); edit.kind == EditKind::Number || !edit.condition.empty()) {
-    before = system.keys.sizeOf(system.editContext.text.substr(change.offset, change.length));
-    after = system.keys.sizeOf(change.text);
+/// Returns the sort key of an edit. Lower weights come first. Within a weight above that of a typo, conditions computed
+/// by a game precede other edits. Then come the kind, names before numbers, and shorter before longer code.
+static auto sortKeyOf(const ModelEdit &edit, const SystemCode &system) {
+  NormalizedCodeCache::Size before, after;
+  if (const SourceEdit &change = edit.changes.front(); edit.kind == EditKind::OffByOne || !edit.condition.empty()) {
+    before = system.normalizedCode.sizeOf(system.editContext.text.substr(change.offset, change.length));
+    after = system.normalizedCode.sizeOf(change.text);
   }
-  if (edit.kind == EditKind::Insert)
-    after.hasNumber = system.keys.sizeOf(edit.changes.front().text).hasNumber;
-  return std::tuple(edit.weight(), !edit.hasComputedCondition || edit.weight() < SmallWeight, edit.kind,
+  if (edit.kind == EditKind::InsertStep)
+    after.hasNumber = system.normalizedCode.sizeOf(edit.changes.front().text).hasNumber;
+  return std::tuple(edit.weight(), !edit.hasComputedCondition || edit.weight() < MaxSmallEditWeight, edit.kind,
                     after.hasNumber, after.tokens - before.tokens, after.symbolCharCount - before.symbolCharCount);
 }
 
 /// Sorts the edits, and keeps the first of those that write the same code to the same places.
-static std::vector<ModelEdit> distinctInOrder(std::vector<ModelEdit> edits, const SystemCode &system) {
-  std::multimap<decltype(precedenceOf({}, system)), ModelEdit *> sorted;
+static std::vector<ModelEdit> sortAndDeduplicate(std::vector<ModelEdit> edits, const SystemCode &system) {
+  std::multimap<decltype(sortKeyOf({}, system)), ModelEdit *> sorted;
   for (ModelEdit &edit : edits)
-    sorted.emplace(precedenceOf(edit, system), &edit);
+    sorted.emplace(sortKeyOf(edit, system), &edit);
   std::vector<ModelEdit> distinct;
   StringSet<> seen;
   for (ModelEdit *edit : make_second_range(sorted))
-    if (seen.insert(system.keys.of(*edit)).second)
+    if (seen.insert(system.normalizedCode.keyOf(*edit)).second)
       distinct.push_back(std::move(*edit));
   return distinct;
 }
 
-static std::vector<ModelEdit> editsOfFamilies(ArrayRef<EditFamily> families, const EditContext &editContext) {
+static std::vector<ModelEdit> editsFromGenerators(ArrayRef<EditGenerator> families, const EditContext &editContext) {
   SystemCode system(editContext);
-  std::vector<ModelEdit> edits = editContext.computed;
+  std::vector<ModelEdit> edits = editContext.computedEdits;
   for (bool isComposite : {false, true})
     for (const Outline &outline : system.outlines)
       if (isComposite == isa<ast::CompositeDefinition>(outline.definition))
-        addFamilies(families, system, outline, edits);
+        runEditGenerators(families, system, outline, edits);
   erase_if(edits, [&](const ModelEdit &edit) {
-    return none_of(concat<const ast::Definition *const>(editContext.editable, editContext.editableData),
+    return none_of(concat<const ast::Definition *const>(editContext.editableDefinitions, editContext.editableData),
                    [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; }) ||
            hasNestedChanges(edit) || changesNoCode(edit, system);
   });
   dropEditsOfAssertions(edits, system);
-  return distinctInOrder(std::move(edits), system);
+  return sortAndDeduplicate(std::move(edits), system);
 }
 
 std::vector<ModelEdit> editsOf(const EditContext &editContext) {
-  return editsOfFamilies({addDeclarationEdits, addExpressionEdits, addGuardEdits, addEnclosingEdits, addAtomicEdits,
-                          addStepEdits, addChoiceEdits, addNameEdits, addCompositionEdits},
-                         editContext);
+  return editsFromGenerators({addDeclarationEdits, addExpressionEdits, addGuardEdits, addEnclosingEdits, addAtomicEdits,
+                              addStepEdits, addChoiceEdits, addNameEdits, addCompositionEdits},
+                             editContext);
 }
 
 std::vector<ModelEdit> orderingEditsOf(const EditContext &editContext) {
-  return editsOfFamilies({addAtomicEdits, addExchangeEdits, addCompositionEdits}, editContext);
+  return editsFromGenerators({addAtomicEdits, addSwapEdits, addCompositionEdits}, editContext);
 }
 
 } // namespace tenon

@@ -4,7 +4,7 @@
 
 #include "CodeContents.h"
 #include "EditText.h"
-#include "SparedTests.h"
+#include "ErrorCheckProtection.h"
 
 using namespace llvm;
 
@@ -28,21 +28,21 @@ const Outline::Variable *Outline::Scope::find(StringRef name) const {
   return nullptr;
 }
 
-StringRef Outline::Row::text() const {
-  return between(steps.front().text.begin(), steps.back().text.end());
+StringRef Outline::StepSequence::text() const {
+  return textBetween(steps.front().text.begin(), steps.back().text.end());
 }
 
 std::vector<const Outline::Step *> Outline::simpleSteps() const {
   std::vector<const Step *> simple;
-  for (const Row &row : rows)
-    for (const Step &step : row.steps)
+  for (const StepSequence &sequence : sequences)
+    for (const Step &step : sequence.steps)
       if (step.isSimple)
         simple.push_back(&step);
   return simple;
 }
 
 /// Returns the source range of the head of a local process, such as `P[i:0..N]`.
-static SMRange headOfState(const ast::LocalProcess &local) {
+static SMRange headOfLocalProcess(const ast::LocalProcess &local) {
   if (local.indices.empty())
     return local.name.range;
   StringRef bracket = codeTokensOf(spellingOf({local.indices.back().range.End, local.body->range.Start})).front().text;
@@ -51,11 +51,11 @@ static SMRange headOfState(const ast::LocalProcess &local) {
 
 bool areInterchangeable(const SourceType &one, const SourceType &other) {
   if (one.labels && other.labels && one.labels != other.labels && one.type.isEnum() && other.type.isEnum())
-    return keyOf(spellingOf(one.labels->range)) == keyOf(spellingOf(other.labels->range));
+    return normalizedCodeOf(spellingOf(one.labels->range)) == normalizedCodeOf(spellingOf(other.labels->range));
   return one.isNumber() ? other.isNumber() : one.type.valueType() == other.type.valueType();
 }
 
-Outline::Scope Outline::at(SMLoc place, Scope scope) const {
+Outline::Scope Outline::scopeAt(SMLoc place, Scope scope) const {
   for (const Symbol *symbol : meanings.variablesAt(place, definition))
     if (const auto *index = symbol->as<ast::IndexSpec>())
       scope.variables.push_back(
@@ -73,7 +73,7 @@ Outline::Outline(const ast::Definition &definition, const EditContext &editConte
     : definition(definition), meanings(*editContext.meanings) {
   const Scope scope;
   auto begin = [&](const auto &own) {
-    for (const ast::Parameter &parameter : own.parameters) {
+    for (const ast::Parameter &parameter : own.componentParameterNames) {
       if (parameter.variable)
         continue;
       enclosingCode = {parameter.name.range.Start, parameter.defaultValue->range.End};
@@ -83,21 +83,21 @@ Outline::Outline(const ast::Definition &definition, const EditContext &editConte
   };
   if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition)) {
     begin(*process);
-    locals = process->locals;
-    extension = process->extension;
+    localProcesses = process->locals;
+    alphabetExtension = process->extension;
   } else if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition)) {
     begin(*component);
-    locals = component->locals;
-    extension = component->extension;
+    localProcesses = component->locals;
+    alphabetExtension = component->extension;
     ArrayRef<const ast::Statement *> items = component->items;
     auto isHead = [&](const ast::Statement *item) {
       return isa<ast::FunctionStatement>(item) ||
              (isa<ast::DeclareStatement>(item) && CodeContents(item).calls.empty() &&
-              !EffectFinder(meanings, editContext.system).of(item).readsShared);
+              !EffectFinder(meanings, editContext.systemDefinitions).effectsOf(item).readsShared);
     };
     for (Step unused; !items.empty() && (component->isAutomaton || isHead(items.front())); items = items.drop_front())
       add(*items.front(), scope, unused);
-    addRow(items, scope);
+    addSequence(items, scope);
   } else if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition)) {
     begin(*composite);
     for (Expression &parameter : expressions)
@@ -107,8 +107,8 @@ Outline::Outline(const ast::Definition &definition, const EditContext &editConte
     Step unused;
     add(*function->function, scope, unused);
   }
-  for (const ast::LocalProcess &local : locals) {
-    enclosingCode = headOfState(local);
+  for (const ast::LocalProcess &local : localProcesses) {
+    enclosingCode = headOfLocalProcess(local);
     for (const ast::IndexSpec &index : local.indices)
       add(index, scope);
     add(local.body, scope, &local);
@@ -118,7 +118,7 @@ Outline::Outline(const ast::Definition &definition, const EditContext &editConte
 void Outline::add(const ast::Expr *expression, const Scope &scope, bool isCondition) {
   if (expression)
     expressions.push_back({.root = expression,
-                           .scope = at(expression->range.Start, scope),
+                           .scope = scopeAt(expression->range.Start, scope),
                            .isCondition = isCondition,
                            .enclosingCode = spellingOf(enclosingCode)});
 }
@@ -144,7 +144,7 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
   if (!body || isErrorBody(body))
     return;
   if (const auto *reference = dyn_cast<ast::ReferenceBody>(body)) {
-    references.emplace_back(reference, at(body->range.Start, scope));
+    nextStateReferences.emplace_back(reference, scopeAt(body->range.Start, scope));
     enclosingCode = reference->range;
     for (const ast::Expr *index : reference->indices)
       add(index, scope);
@@ -159,15 +159,15 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
     for (const ast::IfBody::Branch &branch : conditional->branches) {
       if (!isTest)
         expressions.push_back(
-            {branch.condition, at(branch.condition->range.Start, scope), true, /*hasElseBranch=*/true});
+            {branch.condition, scopeAt(branch.condition->range.Start, scope), true, /*hasElseBranch=*/true});
       add(branch.body, scope);
-      for (const ast::ProcessBody *way : {branch.body, conditional->otherwise})
-        if (way && !isTest)
-          branches.emplace_back(spellingOf(body->range), spellingOf(way->range));
+      for (const ast::ProcessBody *branchBody : {branch.body, conditional->otherwise})
+        if (branchBody && !isTest)
+          conditionalBranches.emplace_back(spellingOf(body->range), spellingOf(branchBody->range));
     }
     return add(conditional->otherwise, scope);
   }
-  Choice choice{spellingOf(body->range), {}, cast<ast::ChoiceBody>(body), local, at(body->range.Start, scope)};
+  Choice choice{spellingOf(body->range), {}, cast<ast::ChoiceBody>(body), local, scopeAt(body->range.Start, scope)};
   for (const ast::Alternative *alternative : choice.body->alternatives) {
     choice.branches.push_back(spellingOf(alternative->range));
     if (!isErrorBody(alternative->body))
@@ -178,15 +178,16 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
 
 void Outline::add(const ast::Alternative &alternative, const ast::ChoiceBody &choice, const Scope &scope) {
   add(alternative.guard, scope, /*isCondition=*/true);
-  Row row{.steps = {}, .alternative = &alternative, .choice = &choice};
+  StepSequence sequence{.steps = {}, .alternative = &alternative, .choice = &choice};
   for (const ast::Action *action : alternative.actions) {
     StringRef text = spellingOf(action->range);
-    const ast::Expr *constraint = hasData() ? constraintIn(*action) : nullptr;
+    const ast::Expr *constraint = isComponentCode() ? bracketedConditionOf(*action) : nullptr;
     bool isSimple = !constraint && action->kind != ast::Action::Kind::Else;
-    Step &step = row.steps.emplace_back(Step{text, at(action->range.Start, scope), isSimple, text, nullptr, action});
+    Step &step =
+        sequence.steps.emplace_back(Step{text, scopeAt(action->range.Start, scope), isSimple, text, nullptr, action});
     enclosingCode = action->range;
     if (constraint)
-      expressions.push_back({constraint, at(constraint->range.Start, scope), true, hasElseAlternative(choice)});
+      expressions.push_back({constraint, scopeAt(constraint->range.Start, scope), true, hasElseAlternative(choice)});
     else
       add(action->label, scope);
     add(action->place, scope);
@@ -194,9 +195,9 @@ void Outline::add(const ast::Alternative &alternative, const ast::ChoiceBody &ch
     if (action->statement)
       add(*action->statement, scope, step);
   }
-  row.steps.push_back(
-      {spellingOf(alternative.body->range).take_front(0), at(alternative.body->range.Start, scope), false, {}});
-  rows.push_back(std::move(row));
+  sequence.steps.push_back(
+      {spellingOf(alternative.body->range).take_front(0), scopeAt(alternative.body->range.Start, scope), false, {}});
+  sequences.push_back(std::move(sequence));
   add(alternative.body, scope);
 }
 
@@ -219,7 +220,7 @@ void Outline::add(const ast::CompositeBody *body, const Scope &scope, bool isInP
     const ast::Decoration &decoration =
         instance ? instance->decoration : cast<ast::CompositeParallel>(body)->decoration;
     if (instance)
-      operands.push_back({instance, at(body->range.Start, scope), isInParallel});
+      compositionOperands.push_back({instance, scopeAt(body->range.Start, scope), isInParallel});
     for (const ast::RelabelClause *clause : decoration.relabels) {
       enclosingCode = clause->range;
       for (const ast::IndexSpec &index : clause->indices)
@@ -250,27 +251,28 @@ void Outline::add(const ast::Declaration &declaration, const Scope &scope) {
   }
 }
 
-void Outline::addRow(ArrayRef<const ast::Statement *> statements, const Scope &scope, bool lacksBraces) {
+void Outline::addSequence(ArrayRef<const ast::Statement *> statements, const Scope &scope, bool lacksBraces) {
   if (statements.empty())
     return;
-  Row row{{}, nullptr, lacksBraces};
+  StepSequence sequence{{}, nullptr, lacksBraces};
   for (const ast::Statement *statement : statements)
     add(*statement, scope,
-        row.steps.emplace_back(
-            Step{spellingOf(statement->range), at(statement->range.Start, scope), false, {}, statement}));
-  // Compute the scope at the end of the sequence. If the last statement is a declaration, use the position of its semicolon, where its variables are visible. Otherwise use the statement's start, to exclude its inner variables.
-  const Step &last = row.steps.back();
-  const char *end = isa<ast::DeclareStatement>(last.bareStatement) ? last.text.end() - 1 : last.text.begin();
-  row.steps.push_back({last.text.take_back(0), at(SMLoc::getFromPointer(end), scope), false, {}});
-  rows.push_back(std::move(row));
+        sequence.steps.emplace_back(
+            Step{spellingOf(statement->range), scopeAt(statement->range.Start, scope), false, {}, statement}));
+  // Compute the scope at the end of the sequence. If the last statement is a declaration, use the position of its
+  // semicolon, where its variables are visible. Otherwise use the statement's start, to exclude its inner variables.
+  const Step &last = sequence.steps.back();
+  const char *end = isa<ast::DeclareStatement>(last.statementWithoutGuard) ? last.text.end() - 1 : last.text.begin();
+  sequence.steps.push_back({last.text.take_back(0), scopeAt(SMLoc::getFromPointer(end), scope), false, {}});
+  sequences.push_back(std::move(sequence));
 }
 
 void Outline::addBody(const ast::Statement *body, const Scope &scope) {
   const auto *block = dyn_cast_or_null<ast::BlockStatement>(body);
   if (block && block->items.empty())
-    rows.push_back({{{spellingOf(block->range).substr(1, 0), at(block->range.Start, scope), false, {}}}});
+    sequences.push_back({{{spellingOf(block->range).substr(1, 0), scopeAt(block->range.Start, scope), false, {}}}});
   else if (body)
-    addRow(block ? block->items : ArrayRef(body), scope, /*lacksBraces=*/!block);
+    addSequence(block ? block->items : ArrayRef(body), scope, /*lacksBraces=*/!block);
 }
 
 void Outline::add(const ast::SimpleStatement &step, const Scope &scope) {
@@ -295,11 +297,12 @@ void Outline::addFunction(const ast::FunctionStatement &function, Scope scope) {
 void Outline::addIf(const ast::IfStatement &conditional, const Scope &scope) {
   bool asserts = hasAssertion(&conditional);
   for (const ast::IfStatement::Branch &branch : conditional.branches) {
-    expressions.push_back({branch.condition, at(branch.condition->range.Start, scope), true, /*hasElseBranch=*/true});
+    expressions.push_back(
+        {branch.condition, scopeAt(branch.condition->range.Start, scope), true, /*hasElseBranch=*/true});
     addBody(branch.body, scope);
-    for (const ast::Statement *way : {branch.body, conditional.otherwise}) {
-      if (way && !asserts)
-        branches.emplace_back(spellingOf(conditional.range), spellingOf(way->range));
+    for (const ast::Statement *branchBody : {branch.body, conditional.otherwise}) {
+      if (branchBody && !asserts)
+        conditionalBranches.emplace_back(spellingOf(conditional.range), spellingOf(branchBody->range));
     }
   }
   addBody(conditional.otherwise, scope);
@@ -313,32 +316,32 @@ void Outline::addLoop(const ast::LoopStatement &loop, const Scope &scope) {
     add(loop.initial->value, scope);
   }
   if (!isEndlessLoop(loop))
-    expressions.push_back({loop.condition, at(loop.condition->range.Start, scope), true, /*hasElseBranch=*/true});
+    expressions.push_back({loop.condition, scopeAt(loop.condition->range.Start, scope), true, /*hasElseBranch=*/true});
   addBody(loop.body, scope);
 }
 
 void Outline::addSelect(const ast::SelectStatement &select, const Scope &scope, bool isIdle) {
-  Choice choice{spellingOf(select.range), {}, nullptr, nullptr, at(select.range.Start, scope), isIdle};
+  Choice choice{spellingOf(select.range), {}, nullptr, nullptr, scopeAt(select.range.Start, scope), isIdle};
   // Track the token that precedes each branch, in order to find the position of an empty branch.
   const char *end = codeTokensOf(choice.text).front().text.end();
   for (ArrayRef<const ast::Statement *> branch : select.branches) {
     if (branch.empty()) {
-      end = codeTokensOf(between(end, choice.text.end())).front().text.end();
-      rows.push_back({{{between(end, end), choice.scope, false, {}}}});
+      end = codeTokensOf(textBetween(end, choice.text.end())).front().text.end();
+      sequences.push_back({{{textBetween(end, end), choice.scope, false, {}}}});
       continue;
     }
     end = branch.back()->range.End.getPointer();
-    addRow(branch, scope);
-    rows.back().isSelectBranch = true;
-    choice.branches.push_back(rows.back().text());
+    addSequence(branch, scope);
+    sequences.back().isSelectBranch = true;
+    choice.branches.push_back(sequences.back().text());
   }
   choices.push_back(std::move(choice));
 }
 
 void Outline::add(const ast::Statement &statement, const Scope &scope, Step &step) {
-  step.bareStatement = &statement;
+  step.statementWithoutGuard = &statement;
   if (isa<ast::StepStatement, ast::AtomicStatement, ast::JumpStatement>(statement)) {
-    step.bareText = withoutSemicolon(spellingOf(statement.range));
+    step.textWithoutGuard = withoutSemicolon(spellingOf(statement.range));
     step.isSimple = !hasAssertOrAccept(statement);
   }
   if (const auto *simple = dyn_cast<ast::StepStatement>(&statement)) {
@@ -356,7 +359,7 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
   } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(&statement)) {
     step.isGuarded = true;
     add(guarded->condition, scope, /*isCondition=*/true);
-    branches.emplace_back(spellingOf(statement.range), spellingOf(guarded->step->range));
+    conditionalBranches.emplace_back(spellingOf(statement.range), spellingOf(guarded->step->range));
     add(*guarded->step, scope, step);
   } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
     for (const ast::IndexSpec &index : choice->indices) {
@@ -364,7 +367,7 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
       add(index, scope);
     }
     addBody(choice->body, scope);
-    rows.back().isChooseBody = true;
+    sequences.back().isChooseBody = true;
   } else if (const auto *each = dyn_cast<ast::ForEachStatement>(&statement)) {
     for (const ast::IndexSpec &index : each->indices) {
       enclosingCode = index.range;
@@ -374,7 +377,7 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
   } else if (const auto *dispatch = dyn_cast<ast::SwitchStatement>(&statement)) {
     for (const ast::SwitchStatement::Case &one : dispatch->cases)
       if (!one.body->items.empty())
-        addRow(one.body->items, scope, /*lacksBraces=*/false);
+        addSequence(one.body->items, scope, /*lacksBraces=*/false);
   } else if (const auto *fair = dyn_cast<ast::FairStatement>(&statement)) {
     addBody(fair->body, scope);
   } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {

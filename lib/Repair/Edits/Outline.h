@@ -13,11 +13,11 @@ struct Outline {
   Outline(const ast::Definition &definition, const EditContext &editContext);
 
   struct Variable {
-    llvm::StringRef name, type; ///< `typeText` is as written, such as `0..N` or `bool`, and empty for a parameter.
+    llvm::StringRef name, typeText; ///< `typeText` is as written, such as `0..N` or `bool`, and empty for a parameter.
     SourceType resolvedType = {};
     bool isShared = false;
 
-    bool isParameter() const { return type.empty(); }
+    bool isParameter() const { return typeText.empty(); }
   };
   struct Scope {
     std::vector<Variable> variables; ///< The visible variables, except arrays.
@@ -29,22 +29,24 @@ struct Outline {
   };
   struct Step {
     llvm::StringRef text;
-    Scope scope;              ///< The scope just before the step.
-    bool isSimple = true;     ///< True unless the step is a declaration, condition, loop or choice.
-    llvm::StringRef bareText; ///< The text of a simple step without `idle`, its guard and its semicolon.
-    const ast::Statement *statement = nullptr; ///< Null for an action of an FSP alternative, and for the end marker of a sequence.
+    Scope scope;                      ///< The scope just before the step.
+    bool isSimple = true;             ///< True unless the step is a declaration, condition, loop or choice.
+    llvm::StringRef textWithoutGuard; ///< The text of a simple step without `idle`, its guard and its semicolon.
+    const ast::Statement *statement =
+        nullptr; ///< Null for an action of an FSP alternative, and for the end marker of a sequence.
     const ast::Action *action = nullptr; ///< Set only for the actions of an FSP alternative.
-    const ast::Statement *bareStatement =
+    const ast::Statement *statementWithoutGuard =
         nullptr; ///< The statement in `statement` or `action`, without `idle` and its guard.
     bool isIdle = false, isGuarded = false;
   };
-  /// A sequence of steps: the actions of an FSP alternative, or consecutive statements. A final empty step marks the end.
-  struct Row {
+  /// A sequence of steps: the actions of an FSP alternative, or consecutive statements. A final empty step marks the
+  /// end.
+  struct StepSequence {
     std::vector<Step> steps;
     const ast::Alternative *alternative = nullptr;
     bool lacksBraces = false;
-    bool isSelectBranch = false; ///< True if the sequence is a branch of a `select`.
-    bool isChooseBody = false; ///< True if the sequence is the body of a `choose`.
+    bool isSelectBranch = false;             ///< True if the sequence is a branch of a `select`.
+    bool isChooseBody = false;               ///< True if the sequence is the body of a `choose`.
     const ast::ChoiceBody *choice = nullptr; ///< The choice that the alternative belongs to.
 
     llvm::StringRef text() const;
@@ -52,8 +54,8 @@ struct Outline {
   struct Choice {
     llvm::StringRef text;
     std::vector<llvm::StringRef> branches;
-    const ast::ChoiceBody *body = nullptr;    ///< Null for a `select`.
-    const ast::LocalProcess *local = nullptr; ///< The local process whose whole body is this choice, if any.
+    const ast::ChoiceBody *body = nullptr;           ///< Null for a `select`.
+    const ast::LocalProcess *localProcess = nullptr; ///< The local process whose whole body is this choice, if any.
     Scope scope;
     bool isIdle = false;
   };
@@ -71,26 +73,26 @@ struct Outline {
     bool isInParallel;
   };
 
-  bool hasData() const { return !llvm::isa<ast::ProcessDefinition, ast::CompositeDefinition>(definition); }
+  bool isComponentCode() const { return !llvm::isa<ast::ProcessDefinition, ast::CompositeDefinition>(definition); }
   std::vector<const Step *> simpleSteps() const;
 
   const ast::Definition &definition;
-  llvm::ArrayRef<ast::LocalProcess> locals;
-  const ast::LabelSet *extension = nullptr;
-  std::vector<Row> rows;
+  llvm::ArrayRef<ast::LocalProcess> localProcesses;
+  const ast::LabelSet *alphabetExtension = nullptr;
+  std::vector<StepSequence> sequences;
   std::vector<Choice> choices;
   std::vector<Expression> expressions;
-  std::vector<std::pair<const ast::ReferenceBody *, Scope>> references;
+  std::vector<std::pair<const ast::ReferenceBody *, Scope>> nextStateReferences;
   /// Pairs of the text of an `if` or a `when` and the text of one of its branches.
-  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> branches;
-  std::vector<Operand> operands;
+  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> conditionalBranches;
+  std::vector<Operand> compositionOperands;
   std::vector<const ast::FunctionStatement *> functions;
   std::vector<const ast::LabelElement *> calledLabels;    ///< The label of each call, with prefixes: `cond[i].signal`.
   std::vector<const ast::RelabelClause *> relabelClauses; ///< The relabelings of the form `new/old` in a composition.
 
 private:
   /// Returns `scope` with the variables that are visible at `place`.
-  Scope at(llvm::SMLoc place, Scope scope) const;
+  Scope scopeAt(llvm::SMLoc place, Scope scope) const;
   void add(const ast::Expr *expression, const Scope &scope, bool isCondition = false);
   void add(const ast::IndexSpec &index, const Scope &scope);
   void add(const ast::LabelElement *label, const Scope &scope);
@@ -98,7 +100,7 @@ private:
   void add(const ast::CompositeBody *body, const Scope &scope, bool isInParallel = false);
   void add(const ast::Declaration &declaration, const Scope &scope);
   void add(const ast::Statement &statement, const Scope &scope, Step &step);
-  void addRow(llvm::ArrayRef<const ast::Statement *> statements, const Scope &scope, bool lacksBraces = false);
+  void addSequence(llvm::ArrayRef<const ast::Statement *> statements, const Scope &scope, bool lacksBraces = false);
   void addBody(const ast::Statement *body, const Scope &scope);
   void add(const ast::Alternative &alternative, const ast::ChoiceBody &choice, const Scope &scope);
   void add(const ast::SimpleStatement &step, const Scope &scope);

@@ -46,7 +46,7 @@ namespace {
 
 /// A line of a diff, which is unchanged, removed or added.
 struct DiffLine {
-  char kind; ///< The line's prefix in the diff: ' ', '-' or '+'.
+  char marker; ///< The line's prefix in the diff: ' ', '-' or '+'.
   StringRef text;
 };
 
@@ -73,9 +73,9 @@ static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<S
   size_t done = 0;
   for (const DiffHunk &difference : diffHunksOf(before, after)) {
     add(' ', before.slice(done, difference.oldPosition - done));
-    add('-', before.slice(difference.oldPosition, difference.removed));
-    add('+', after.slice(difference.newPosition, difference.added));
-    done = difference.oldPosition + difference.removed;
+    add('-', before.slice(difference.oldPosition, difference.removedCount));
+    add('+', after.slice(difference.newPosition, difference.addedCount));
+    done = difference.oldPosition + difference.removedCount;
   }
   add(' ', before.drop_front(done));
   return result;
@@ -86,20 +86,20 @@ std::vector<SourceEdit> lineEdits(StringRef before, StringRef after) {
   size_t offset = 0;
   char previous = ' ';
   for (const DiffLine &line : compareLines(linesOf(before), linesOf(after))) {
-    if (previous == ' ' && line.kind != ' ')
+    if (previous == ' ' && line.marker != ' ')
       edits.push_back({offset, 0, ""});
-    if (line.kind == '-')
+    if (line.marker == '-')
       edits.back().length += line.text.size();
-    if (line.kind == '+')
+    if (line.marker == '+')
       edits.back().text += line.text;
     else
       offset += line.text.size();
-    previous = line.kind;
+    previous = line.marker;
   }
   return edits;
 }
 
-static std::string headerRange(size_t start, size_t count) {
+static std::string hunkHeaderRange(size_t start, size_t count) {
   // In a hunk header, an empty range has the number of the line before it.
   std::string text = std::to_string(count == 0 ? start : start + 1);
   return count == 1 ? text : text + "," + std::to_string(count);
@@ -124,39 +124,39 @@ static std::string quotedName(StringRef file) {
 std::string unifiedDiff(StringRef before, StringRef after, StringRef file) {
   if (before == after)
     return {};
-  constexpr size_t Context = 3;
+  constexpr size_t ContextLineCount = 3;
   std::vector<StringRef> oldLines = linesOf(before), newLines = linesOf(after);
   std::vector<DiffLine> lines = compareLines(oldLines, newLines);
   std::string result = "--- " + quotedName(file) + "\n+++ " + quotedName(file) + "\n";
   size_t oldLine = 0, newLine = 0;
   for (size_t i = 0; i < lines.size();) {
     size_t change = i;
-    while (change < lines.size() && lines[change].kind == ' ')
+    while (change < lines.size() && lines[change].marker == ' ')
       ++change;
     if (change == lines.size())
       break;
-    size_t start = std::max(i, change - std::min(change, Context));
+    size_t start = std::max(i, change - std::min(change, ContextLineCount));
     oldLine += start - i;
     newLine += start - i;
     // Extend the hunk until enough unchanged lines follow for the next change to get its own hunk.
     size_t end = change, kept = 0;
-    for (size_t at = change; at < lines.size() && kept <= 2 * Context; ++at) {
-      kept = lines[at].kind == ' ' ? kept + 1 : 0;
+    for (size_t at = change; at < lines.size() && kept <= 2 * ContextLineCount; ++at) {
+      kept = lines[at].marker == ' ' ? kept + 1 : 0;
       if (kept == 0)
         end = at + 1;
     }
-    end = std::min(end + Context, lines.size());
+    end = std::min(end + ContextLineCount, lines.size());
     size_t oldCount = 0, newCount = 0;
     std::string body;
     for (size_t at = start; at < end; ++at) {
-      oldCount += lines[at].kind != '+';
-      newCount += lines[at].kind != '-';
-      body += lines[at].kind;
+      oldCount += lines[at].marker != '+';
+      newCount += lines[at].marker != '-';
+      body += lines[at].marker;
       body += lines[at].text;
       if (!lines[at].text.ends_with("\n"))
         body += "\n\\ No newline at end of file\n";
     }
-    result += "@@ -" + headerRange(oldLine, oldCount) + " +" + headerRange(newLine, newCount) + " @@\n" + body;
+    result += "@@ -" + hunkHeaderRange(oldLine, oldCount) + " +" + hunkHeaderRange(newLine, newCount) + " @@\n" + body;
     oldLine += oldCount;
     newLine += newCount;
     i = end;

@@ -10,7 +10,8 @@
 
 namespace tenon {
 
-/// The statement blocks of a system's editable definitions, with the effects of each statement. Also collects the synchronization edits.
+/// The statement blocks of a system's editable definitions, with the effects of each statement. Also collects the
+/// synchronization edits.
 class SyncCode : public EditText {
 public:
   explicit SyncCode(const EditContext &editContext);
@@ -18,37 +19,44 @@ public:
   /// A sequence of statements between which other threads can interleave.
   struct Block {
     const ast::Definition *owner;
-    const Outline::Row *row;
+    const Outline::StepSequence *sequence;
     std::vector<Effects> effects; ///< The effects of each statement.
 
     size_t size() const { return effects.size(); }
-    const ast::Statement &statement(size_t at) const { return *row->steps[at].statement; }
-    llvm::StringRef text(size_t at) const { return row->steps[at].text; }
+    const ast::Statement &statement(size_t at) const { return *sequence->steps[at].statement; }
+    llvm::StringRef text(size_t at) const { return sequence->steps[at].text; }
     /// Returns the text of the statements in [begin, end).
-    llvm::StringRef text(size_t begin, size_t end) const { return between(text(begin).begin(), text(end - 1).end()); }
+    llvm::StringRef text(size_t begin, size_t end) const {
+      return textBetween(text(begin).begin(), text(end - 1).end());
+    }
   };
 
   /// Returns true if some call in `effects` has one of these roles.
-  bool calls(const Effects &effects, llvm::ArrayRef<CallRole> some) const;
+  bool hasCallWithRole(const Effects &effects, llvm::ArrayRef<CallRole> some) const;
   /// Returns true if the code does nothing but make calls with these roles.
-  bool onlyCalls(const Effects &effects, llvm::ArrayRef<CallRole> some) const;
+  bool hasOnlyCallsWithRole(const Effects &effects, llvm::ArrayRef<CallRole> some) const;
   /// Returns true if the code may wait for something other than a lock.
-  bool waits(const Effects &effects) const { return effects.waits || calls(effects, CallRole::Wait); }
-  bool mayBlock(const Effects &effects) const { return waits(effects) || calls(effects, CallRole::Take); }
+  bool mayWaitForCondition(const Effects &effects) const {
+    return effects.mayWait || hasCallWithRole(effects, CallRole::Wait);
+  }
+  bool mayBlock(const Effects &effects) const {
+    return mayWaitForCondition(effects) || hasCallWithRole(effects, CallRole::Acquire);
+  }
   /// Returns true if the definition makes a call with this role to the same lock or component as the call `like`.
   bool callsProvider(const ast::Definition &definition, const OperationCall &like, CallRole role) const;
 
-  /// Returns a call of each operation that has no arguments and no result, for each lock or component that the system calls.
+  /// Returns a call of each operation that has no arguments and no result, for each lock or component that the system
+  /// calls.
   std::vector<OperationCall> argumentFreeCalls() const;
   /// Returns a name that the system does not use.
   std::string unusedName(llvm::StringRef wish) const;
 
   /// Adds an edit that affects only the runs that reach statement `at` of `block`.
-  ModelEdit &add(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,
-                 std::string description);
+  ModelEdit &addEdit(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,
+                     std::string description);
 
   const EditContext &editContext;
-  const EffectFinder finder;
+  const EffectFinder effectFinder;
   const LockRoles roles;
   std::vector<Block> blocks;
   std::vector<ModelEdit> edits;
@@ -58,7 +66,8 @@ private:
   llvm::StringSet<> usedNames;
 };
 
-/// Returns the text of a call without arguments, as in `m.lock()`. A library object is passed as an argument: `done(group)`.
+/// Returns the text of a call without arguments, as in `m.lock()`. A library object is passed as an argument:
+/// `done(group)`.
 std::string textOfCall(const OperationCall &call);
 
 /// Returns the statements in the body of a `synchronized`, with or without braces.
@@ -66,10 +75,10 @@ llvm::ArrayRef<const ast::Statement *> bodyStatementsOf(const ast::SynchronizedS
 
 // The families of synchronization edits, each in its own Sync*.cpp file.
 void addLockEdits(SyncCode &code);
-void addPrimitiveEdits(SyncCode &code);
+void addWaitGroupAndRwLockEdits(SyncCode &code);
 void addReorderEdits(SyncCode &code);
 void addRetestEdits(SyncCode &code);
-void addSectionEdits(SyncCode &code);
+void addCriticalSectionEdits(SyncCode &code);
 void addSignalEdits(SyncCode &code);
 
 } // namespace tenon

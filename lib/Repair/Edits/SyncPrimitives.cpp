@@ -16,29 +16,30 @@ static bool startsThread(const ast::Statement &statement, const ast::Definition 
          });
 }
 
-/// Moves a call such as `add(group, 1)` from a thread to its parent, before each `spawn`. In the thread itself, the call may come after another thread has stopped waiting for the group.
-static void enlistBeforeSpawns(SyncCode &code, const SyncCode::Block &block, size_t at) {
+/// Moves a call such as `add(group, 1)` from a thread to its parent, before each `spawn`. In the thread itself, the
+/// call may come after another thread has stopped waiting for the group.
+static void moveCallBeforeSpawns(SyncCode &code, const SyncCode::Block &block, size_t at) {
   StringRef call = block.text(at);
-  std::vector<SourceEdit> changes{code.removal(*block.row, at)};
+  std::vector<SourceEdit> changes{code.removal(*block.sequence, at)};
   const SyncCode::Block *firstParent = nullptr;
   size_t firstSpawn = 0;
   for (const SyncCode::Block &parent : code.blocks)
     for (size_t spawn = 0; spawn < parent.size(); ++spawn)
       if (parent.owner != block.owner && startsThread(parent.statement(spawn), *block.owner)) {
-        changes.push_back(code.insertion(*parent.row, spawn, call));
+        changes.push_back(code.insertion(*parent.sequence, spawn, call));
         if (!firstParent)
           std::tie(firstParent, firstSpawn) = std::pair(&parent, spawn);
       }
   if (firstParent)
-    code.add(EditKind::Move, *firstParent, firstSpawn, std::move(changes),
-             cat(quote(withoutSemicolon(call)), " is moved from ", nameOf(*block.owner), " to before each ",
-                 quote(cat("spawn ", nameOf(*block.owner)))));
+    code.addEdit(EditKind::MoveStatement, *firstParent, firstSpawn, std::move(changes),
+                 cat(quote(withoutSemicolon(call)), " is moved from ", nameOf(*block.owner), " to before each ",
+                     quote(cat("spawn ", nameOf(*block.owner)))));
 }
 
 /// Turns the read lock that statement `at` acquires into a write lock, along with the matching releases.
-static void lockForWriting(SyncCode &code, const SyncCode::Block &block, size_t at) {
+static void upgradeToWriteLock(SyncCode &code, const SyncCode::Block &block, size_t at) {
   const OperationCall &take = block.effects[at].calls.front();
-  std::optional<OperationCall> exclusive = exclusiveFormOf(take);
+  std::optional<OperationCall> exclusive = writeLockCallFor(take);
   if (!exclusive || block.effects[at].callsFunction)
     return;
   std::string release = textOfCall(code.roles.releaseOf(take));
@@ -47,32 +48,33 @@ static void lockForWriting(SyncCode &code, const SyncCode::Block &block, size_t 
     for (const CodeContents::Call &call : CodeContents(&block.statement(position)).calls)
       if (StringRef word = spellingOf(call.callee->range);
           call.arguments.size() == 1 &&
-          keyOf(cat(word, "(", spellingOf(call.arguments.front()->range), ")")) == keyOf(old))
+          normalizedCodeOf(cat(word, "(", spellingOf(call.arguments.front()->range), ")")) == normalizedCodeOf(old))
         changes.push_back(code.edit(word, name.str()));
   };
   rename(at, textOfCall(take), exclusive->name);
   for (size_t next = at + 1; next < block.size(); ++next) {
     rename(next, release, code.roles.releaseOf(*exclusive).name);
-    if (code.onlyCalls(block.effects[next], CallRole::Release) &&
+    if (code.hasOnlyCallsWithRole(block.effects[next], CallRole::Release) &&
         textOfCall(block.effects[next].calls.front()) == release)
       break;
   }
   if (changes.size() > 1)
-    code.add(EditKind::Sibling, block, at, std::move(changes),
-             cat(quote(textOfCall(take)), " becomes ", quote(textOfCall(*exclusive)), ", and ", quote(release),
-                 " becomes ", quote(textOfCall(code.roles.releaseOf(*exclusive)))));
+    code.addEdit(EditKind::UseRelatedConstruct, block, at, std::move(changes),
+                 cat(quote(textOfCall(take)), " becomes ", quote(textOfCall(*exclusive)), ", and ", quote(release),
+                     " becomes ", quote(textOfCall(code.roles.releaseOf(*exclusive)))));
 }
 
-void addPrimitiveEdits(SyncCode &code) {
+void addWaitGroupAndRwLockEdits(SyncCode &code) {
   for (const SyncCode::Block &block : code.blocks)
     for (size_t at = 0; at < block.size(); ++at) {
       const Effects &effects = block.effects[at];
       if (!isa<ast::StepStatement>(block.statement(at)))
         continue;
-      if (code.onlyCalls(effects, CallRole::Enlist) && !effects.calls.front().primitive.empty())
-        enlistBeforeSpawns(code, block, at);
-      if (code.onlyCalls(effects, CallRole::Take))
-        lockForWriting(code, block, at);
+      if (code.hasOnlyCallsWithRole(effects, CallRole::RegisterPending) &&
+          !effects.calls.front().primitiveTypeName.empty())
+        moveCallBeforeSpawns(code, block, at);
+      if (code.hasOnlyCallsWithRole(effects, CallRole::Acquire))
+        upgradeToWriteLock(code, block, at);
     }
 }
 

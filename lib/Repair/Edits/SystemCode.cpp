@@ -10,53 +10,54 @@ std::string labelPrefixOf(const ast::LabelElement &label) {
   return oneLineOf(spellingOf({label.range.Start, lastNamePartOf(label).range.Start}));
 }
 
-const ast::LabelElement *WrittenStep::callee() const {
+const ast::LabelElement *AnalyzedStep::callee() const {
   if (kind == Kind::Call)
-    return simple->target;
-  const auto *call = kind == Kind::Store ? dyn_cast_or_null<ast::CallExpr>(simple->value) : nullptr;
+    return simpleStatement->target;
+  const auto *call = kind == Kind::Store ? dyn_cast_or_null<ast::CallExpr>(simpleStatement->value) : nullptr;
   return call ? call->label : nullptr;
 }
 
-bool WrittenStep::canBeAtomic() const {
-  return !effects.isEndless && (none_of(contents.statements, IsaPred<ast::LoopStatement>) ||
-                                none_of(contents.statements, IsaPred<ast::SelectStatement, ast::ChooseStatement>));
+bool AnalyzedStep::canBeAtomic() const {
+  return !effects.hasEndlessLoop && (none_of(contents.statements, IsaPred<ast::LoopStatement>) ||
+                                     none_of(contents.statements, IsaPred<ast::SelectStatement, ast::ChooseStatement>));
 }
 
 SystemCode::SystemCode(const EditContext &editContext)
-    : editContext(editContext), effects(meanings, editContext.system) {
-  for (const ast::Definition *definition : editContext.system)
+    : editContext(editContext), effectFinder(meanings, editContext.systemDefinitions) {
+  for (const ast::Definition *definition : editContext.systemDefinitions)
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
       for (const ast::Parameter &parameter : component->parameters)
-        parameters.insert(parameter.name.name);
-  for (const ast::Definition *definition : editContext.system) {
+        componentParameterNames.insert(parameter.name.name);
+  for (const ast::Definition *definition : editContext.systemDefinitions) {
     const Outline &outline = outlines.emplace_back(*definition, editContext);
-    for (const Outline::Row &row : outline.rows)
-      add(row, outline);
+    for (const Outline::StepSequence &sequence : outline.sequences)
+      indexSequence(sequence, outline);
   }
 }
 
-void SystemCode::add(const Outline::Row &row, const Outline &owner) {
-  for (const Outline::Step &step : row.steps) {
-    writtenSteps[&step] = analyzeStep(step);
-    rowsByStepKey[writtenSteps[&step].key].insert(&row);
+void SystemCode::indexSequence(const Outline::StepSequence &sequence, const Outline &owner) {
+  for (const Outline::Step &step : sequence.steps) {
+    analysisOfStep[&step] = analyzeStep(step);
+    sequencesByStepKey[analysisOfStep[&step].key].insert(&sequence);
   }
   // In an alternative, the next state counts as the last step of the sequence.
-  if (row.alternative && isa<ast::ReferenceBody>(row.alternative->body)) {
-    WrittenStep &end = writtenSteps[&row.steps.back()];
-    end.key = end.keyWithoutPrefix = keys.of(spellingOf(row.alternative->body->range));
+  if (sequence.alternative && isa<ast::ReferenceBody>(sequence.alternative->body)) {
+    AnalyzedStep &end = analysisOfStep[&sequence.steps.back()];
+    end.key = end.keyWithoutPrefix = normalizedCode.keyOf(spellingOf(sequence.alternative->body->range));
   }
-  // Do not record adjacent steps in a definition that is just one pair of steps, like a lock's `acquire -> release`. Its users do other steps in between.
-  if (row.steps.size() <= 3 && owner.rows.size() == 1)
+  // Do not record adjacent steps in a definition that is just one pair of steps, like a lock's `acquire -> release`.
+  // Its users do other steps in between.
+  if (sequence.steps.size() <= 3 && owner.sequences.size() == 1)
     return;
-  for (auto [step, next] : zip(row.steps, drop_begin(row.steps))) {
-    const StepSummary &first = writtenSteps[&step], &second = writtenSteps[&next];
+  for (auto [step, next] : zip(sequence.steps, drop_begin(sequence.steps))) {
+    const StepSummary &first = analysisOfStep[&step], &second = analysisOfStep[&next];
     if (first.key.empty() || second.key.empty())
       continue;
-    Sequence sequence{&owner, &row, step.text.begin(), &next == &row.steps.back()};
-    adjacentSteps[{first.key, second.key}].push_back(sequence);
-    adjacentSteps[{first.keyWithoutPrefix, second.keyWithoutPrefix}].push_back(sequence);
-    if (first.kind == StepSummary::Kind::Action && second.kind == first.kind && first.word != second.word)
-      adjacentActionNames[{first.word, second.word}].push_back(&row);
+    AdjacentPair occurrence{&owner, &sequence, step.text.begin(), &next == &sequence.steps.back()};
+    occurrencesOfStepPair[{first.key, second.key}].push_back(occurrence);
+    occurrencesOfStepPair[{first.keyWithoutPrefix, second.keyWithoutPrefix}].push_back(occurrence);
+    if (first.kind == StepSummary::Kind::Action && second.kind == first.kind && first.baseName != second.baseName)
+      sequencesByActionPair[{first.baseName, second.baseName}].push_back(&sequence);
   }
 }
 
@@ -74,61 +75,63 @@ static StepSummary::Kind stepKindOf(const ast::SimpleStatement &step) {
   }
 }
 
-WrittenStep SystemCode::analyzeStep(const Outline::Step &step) const {
-  WrittenStep found;
-  if (const ast::Statement *whole = step.statement ? step.statement : step.bareStatement) {
+AnalyzedStep SystemCode::analyzeStep(const Outline::Step &step) const {
+  AnalyzedStep found;
+  if (const ast::Statement *whole = step.statement ? step.statement : step.statementWithoutGuard) {
     found.contents.add(whole);
-    found.effects = effects.of(whole);
-    if (const auto *simple = dyn_cast<ast::StepStatement>(step.bareStatement))
-      found.simple = simple->step;
+    found.effects = effectFinder.effectsOf(whole);
+    if (const auto *simple = dyn_cast<ast::StepStatement>(step.statementWithoutGuard))
+      found.simpleStatement = simple->step;
   } else if (step.action && step.action->label) {
-    found.simple = asSimpleStatement(*step.action);
-    found.contents.add(&*found.simple);
-    found.effects = effects.of(&*found.simple);
+    found.simpleStatement = asSimpleStatement(*step.action);
+    found.contents.add(&*found.simpleStatement);
+    found.effects = effectFinder.effectsOf(&*found.simpleStatement);
     found.effects.stores.clear(); // These pointers into `found` would dangle when it is moved.
   }
-  found.affectsAlphabet = !step.bareStatement || affectsAlphabet(found.effects);
+  found.affectsAlphabet = !step.statementWithoutGuard || affectsAlphabet(found.effects);
   // Give `assume` statements about the same variables the same key, whatever values they select.
-  if (const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.bareStatement); claim && !claim->isAssert) {
+  if (const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.statementWithoutGuard);
+      claim && !claim->isAssert) {
     std::vector<StringRef> variables = found.contents.freeNames();
     erase_if(variables, [&](StringRef name) { return !step.scope.find(name); });
-    found.key = found.keyWithoutPrefix = keys.of(cat("[", join(variables, ","), "]"));
+    found.key = found.keyWithoutPrefix = normalizedCode.keyOf(cat("[", join(variables, ","), "]"));
   }
   if (!step.isSimple)
     return found;
-  found.stores = found.contents.stores;
-  found.communicates = found.contents.communicates;
-  found.rest = withoutComments(step.bareText);
-  if (found.simple)
-    found.kind = stepKindOf(*found.simple);
+  found.hasAssignment = found.contents.hasAssignment;
+  found.hasSendOrReceive = found.contents.hasSendOrReceive;
+  found.textAfterPrefix = withoutComments(step.textWithoutGuard);
+  if (found.simpleStatement)
+    found.kind = stepKindOf(*found.simpleStatement);
   else
-    found.kind =
-        isa_and_nonnull<ast::AtomicStatement>(step.bareStatement) ? StepSummary::Kind::Atomic : StepSummary::Kind::Jump;
-  if (found.simple && found.simple->place)
-    found.target = found.simple->place->parts.front().name;
-  if (found.simple && !found.stores && found.simple->target->form == ast::CallForm::Plain) {
-    const ast::LabelPart &last = lastNamePartOf(*found.simple->target);
-    found.prefix = labelPrefixOf(*found.simple->target);
-    found.rest = oneLineOf(between(last.range.Start.getPointer(), step.bareText.end()));
-    found.word = last.name;
-    found.isPlainCall = found.kind == StepSummary::Kind::Call && found.simple->arguments.empty();
+    found.kind = isa_and_nonnull<ast::AtomicStatement>(step.statementWithoutGuard) ? StepSummary::Kind::Atomic
+                                                                                   : StepSummary::Kind::Jump;
+  if (found.simpleStatement && found.simpleStatement->place)
+    found.assignedVariable = found.simpleStatement->place->parts.front().name;
+  if (found.simpleStatement && !found.hasAssignment && found.simpleStatement->target->form == ast::CallForm::Plain) {
+    const ast::LabelPart &last = lastNamePartOf(*found.simpleStatement->target);
+    found.labelPrefix = labelPrefixOf(*found.simpleStatement->target);
+    found.textAfterPrefix = oneLineOf(textBetween(last.range.Start.getPointer(), step.textWithoutGuard.end()));
+    found.baseName = last.name;
+    found.isCallWithoutArguments = found.kind == StepSummary::Kind::Call && found.simpleStatement->arguments.empty();
   }
   static_cast<StepSummary &>(found) = withKeys(found);
   return found;
 }
 
 StepSummary SystemCode::withKeys(StepSummary step) const {
-  step.key = keys.of(step.text());
-  step.keyWithoutPrefix = keys.of(step.rest);
+  step.key = normalizedCode.keyOf(step.text());
+  step.keyWithoutPrefix = normalizedCode.keyOf(step.textAfterPrefix);
   return step;
 }
 
 bool SystemCode::affectsAlphabet(const Effects &ofCode) const {
-  return ofCode.isVisible() || any_of(ofCode.writes, [&](StringRef name) { return parameters.contains(name); });
+  return ofCode.hasActionOrCommunication() ||
+         any_of(ofCode.writes, [&](StringRef name) { return componentParameterNames.contains(name); });
 }
 
 bool SystemCode::isInEditedFile(const Outline &outline) const {
-  return isPartOf(spellingOf(outline.definition.range), editContext.text);
+  return isSliceOf(spellingOf(outline.definition.range), editContext.text);
 }
 
 std::vector<SystemCode::Operation> SystemCode::operationsOfSameProvider(StringRef operation) const {
@@ -146,72 +149,75 @@ std::vector<SystemCode::Operation> SystemCode::operationsOfSameProvider(StringRe
   return siblings;
 }
 
-/// Returns, for each adjacent pair in `steps`, an occurrence in a sequence other than `except`. Each pair is looked up both with and without its label prefixes.
-std::vector<SystemCode::Sequence> SystemCode::matchingSequences(ArrayRef<const StepSummary *> steps,
-                                                                const Outline::Row &except) const {
-  std::vector<Sequence> found;
+/// Returns, for each adjacent pair in `steps`, an occurrence in a sequence other than `except`. Each pair is looked up
+/// both with and without its label prefixes.
+std::vector<SystemCode::AdjacentPair> SystemCode::findSamePairsElsewhere(ArrayRef<const StepSummary *> steps,
+                                                                         const Outline::StepSequence &except) const {
+  std::vector<AdjacentPair> found;
   for (auto [first, second] : zip(steps, drop_begin(steps)))
     for (auto pair :
          {std::pair(first->key, second->key), std::pair(first->keyWithoutPrefix, second->keyWithoutPrefix)}) {
-      auto known = adjacentSteps.find(pair);
-      if (known == adjacentSteps.end())
+      auto known = occurrencesOfStepPair.find(pair);
+      if (known == occurrencesOfStepPair.end())
         continue;
-      auto other = find_if(known->second, [&](const Sequence &sequence) { return sequence.row != &except; });
+      auto other =
+          find_if(known->second, [&](const AdjacentPair &occurrence) { return occurrence.sequence != &except; });
       if (other != known->second.end())
         found.push_back(*other);
     }
   return found;
 }
 
-std::string SystemCode::describeEvidenceFor(const Outline::Row &row, size_t at, size_t count,
-                                            ArrayRef<const StepSummary *> steps) const {
+std::string SystemCode::describeTypoEvidence(const Outline::StepSequence &sequence, size_t at, size_t count,
+                                             ArrayRef<const StepSummary *> steps) const {
   SmallVector<const StepSummary *> before, after(steps);
   for (size_t i = at > 0 ? at - 1 : 0; i <= at + count; ++i)
-    before.push_back(&writtenSteps.at(&row.steps[i]));
+    before.push_back(&analysisOfStep.at(&sequence.steps[i]));
   if (at > 0)
     after.insert(after.begin(), before.front());
   after.push_back(before.back());
-  std::vector<Sequence> gained = matchingSequences(after, row);
-  auto gain = static_cast<int>(std::ssize(gained) - std::ssize(matchingSequences(before, row)));
-  erase_if(gained, std::mem_fn(&Sequence::endsInState));
+  std::vector<AdjacentPair> gained = findSamePairsElsewhere(after, sequence);
+  auto gain = static_cast<int>(std::ssize(gained) - std::ssize(findSamePairsElsewhere(before, sequence)));
+  erase_if(gained, std::mem_fn(&AdjacentPair::endsInNextState));
   if (gain <= 0 || gained.empty())
     return "";
-  const Sequence &model = gained.front();
+  const AdjacentPair &model = gained.front();
   std::string place =
-      isInEditedFile(*model.owner) ? editContext.nameOfPlace(model.start) : nameOf(model.owner->definition).str();
+      isInEditedFile(*model.owner) ? editContext.nameOfLineAt(model.start) : nameOf(model.owner->definition).str();
   return place + " has the same sequence";
 }
 
-size_t SystemCode::countMisordered(const Outline::Row &row, size_t at, const StepSummary &step) const {
-  auto others = rowsByStepKey.find(step.key);
-  if (others == rowsByStepKey.end() || row.steps.size() == 1)
+size_t SystemCode::countMisorderedSteps(const Outline::StepSequence &sequence, size_t at,
+                                        const StepSummary &step) const {
+  auto others = sequencesByStepKey.find(step.key);
+  if (others == sequencesByStepKey.end() || sequence.steps.size() == 1)
     return 0;
   DenseSet<StringRef> earlier, later;
-  for (const Outline::Row *other : others->second) {
+  for (const Outline::StepSequence *other : others->second) {
     bool hasPassed = false;
     for (const Outline::Step &one : other->steps)
-      if (StringRef key = writtenSteps.at(&one).key; key == step.key)
+      if (StringRef key = analysisOfStep.at(&one).key; key == step.key)
         hasPassed = true;
-      else if (one.isSimple && other != &row)
+      else if (one.isSimple && other != &sequence)
         (hasPassed ? later : earlier).insert(key);
   }
   size_t count = 0;
-  for (auto [i, own] : enumerate(row.steps)) {
-    StringRef key = writtenSteps.at(&own).key;
+  for (auto [i, own] : enumerate(sequence.steps)) {
+    StringRef key = analysisOfStep.at(&own).key;
     count += (i < at ? later : earlier).contains(key) && !(i < at ? earlier : later).contains(key);
   }
   return count;
 }
 
-bool SystemCode::areAdjacentElsewhere(const Outline::Row &row, const StepSummary &first,
+bool SystemCode::areAdjacentElsewhere(const Outline::StepSequence &sequence, const StepSummary &first,
                                       const StepSummary &second) const {
-  auto rows = adjacentActionNames.find({first.word, second.word});
-  return rows != adjacentActionNames.end() &&
-         any_of(rows->second, [&](const Outline::Row *other) { return other != &row; });
+  auto rows = sequencesByActionPair.find({first.baseName, second.baseName});
+  return rows != sequencesByActionPair.end() &&
+         any_of(rows->second, [&](const Outline::StepSequence *other) { return other != &sequence; });
 }
 
 std::string SystemCode::freshName(StringRef base) const {
-  std::string tokens = cat(" ", keys.of(editContext.text));
+  std::string tokens = cat(" ", normalizedCode.keyOf(editContext.text));
   for (unsigned number = 2;; ++number)
     if (std::string name = cat(base, "_", std::to_string(number)); !StringRef(tokens).contains(cat(" ", name, " ")))
       return name;

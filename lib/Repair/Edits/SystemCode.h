@@ -16,33 +16,35 @@ namespace tenon {
 
 /// A step without its guard, which is either written in the model or could be inserted by an edit.
 struct StepSummary {
-  /// Compound is any step that is not a simple statement or action. Such a step has no text, and has a `key` only if it is an `assume`.
+  /// Compound is any step that is not a simple statement or action. Such a step has no text, and has a `key` only if it
+  /// is an `assume`.
   enum class Kind { Compound, Action, Message, Call, Store, Atomic, Jump };
   Kind kind = Kind::Compound;
   /// The two parts of the step's text without comments, such as `cond[i].` and `signal()`.
-  std::string prefix = {}, rest = {};
-  llvm::StringRef word = {}; ///< The name of the action, channel or callee, such as `signal`.
-  bool isPlainCall = false;  ///< True for a call without arguments.
-  bool stores = false, communicates = false;
+  std::string labelPrefix = {}, textAfterPrefix = {};
+  llvm::StringRef baseName = {};       ///< The name of the action, channel or callee, such as `signal`.
+  bool isCallWithoutArguments = false; ///< True for a call without arguments.
+  bool hasAssignment = false, hasSendOrReceive = false;
   /// The normalizedCodeOf() the whole text, and of `textAfterPrefix`.
   llvm::StringRef key = {}, keyWithoutPrefix = {};
-  llvm::StringRef target = {}; ///< The variable that a receive or an inserted store changes.
-  std::string value = {};      ///< The value of an inserted store or send.
-  /// True if the step may affect an alphabet even where it is unreachable. That is so if it has an action or a message, possibly in a function that it calls, or if it assigns a parameter, which then no longer is a constant in labels.
+  llvm::StringRef assignedVariable = {}; ///< The variable that a receive or an inserted store changes.
+  std::string value = {};                ///< The value of an inserted store or send.
+  /// True if the step may affect an alphabet even where it is unreachable. That is so if it has an action or a message,
+  /// possibly in a function that it calls, or if it assigns a parameter, which then no longer is a constant in labels.
   bool affectsAlphabet = true;
 
-  std::string text() const { return prefix + rest; }
-  bool receives() const { return kind == Kind::Message && !target.empty(); }
-  bool transfersValues() const { return stores || communicates; }
+  std::string text() const { return labelPrefix + textAfterPrefix; }
+  bool receives() const { return kind == Kind::Message && !assignedVariable.empty(); }
+  bool assignsOrCommunicates() const { return hasAssignment || hasSendOrReceive; }
 };
 
 /// The analysis of a step that is written in the model.
-struct WrittenStep : StepSummary {
-  std::optional<ast::SimpleStatement> simple; ///< Set for an action, a message, a call and a store.
+struct AnalyzedStep : StepSummary {
+  std::optional<ast::SimpleStatement> simpleStatement; ///< Set for an action, a message, a call and a store.
   CodeContents contents; ///< The names, calls and statements in the step. Like `effects`, they include the guard.
   Effects effects;
 
-  bool usesShared() const { return effects.readsShared || effects.writesShared; }
+  bool usesSharedVariables() const { return effects.readsShared || effects.writesShared; }
   /// Returns true if the step can be part of an atomic step. An endless step cannot, nor can one with both a loop and a
   /// choice, whose paths would multiply in each iteration.
   bool canBeAtomic() const;
@@ -55,12 +57,12 @@ class SystemCode {
 public:
   explicit SystemCode(const EditContext &editContext);
 
-  const WrittenStep &operator[](const Outline::Step &step) const { return writtenSteps.at(&step); }
+  const AnalyzedStep &operator[](const Outline::Step &step) const { return analysisOfStep.at(&step); }
   /// Returns the step with `key` and `keyWithoutPrefix` computed from its text.
   StepSummary withKeys(StepSummary step) const;
   /// Returns true if the definition is in the edited file. Edits do not copy code from the library.
   bool isInEditedFile(const Outline &outline) const;
-  bool hasStep(const StepSummary &step) const { return rowsByStepKey.contains(step.key); }
+  bool hasStep(const StepSummary &step) const { return sequencesByStepKey.contains(step.key); }
 
   /// Returns true if code with these effects may affect an alphabet even where it is unreachable.
   bool affectsAlphabet(const Effects &ofCode) const;
@@ -75,39 +77,44 @@ public:
 
   /// Returns evidence for replacing the `count` steps from `at` with `steps`, such as "line 4 has the same sequence".
   /// Empty unless the replacement increases the number of adjacent pairs of steps that also occur elsewhere.
-  std::string describeEvidenceFor(const Outline::Row &row, size_t at, size_t count,
-                                  llvm::ArrayRef<const StepSummary *> steps) const;
-  /// Returns how many steps of `sequence` would be on the wrong side of `step` if it were inserted at `at`. A step is on the wrong side if other sequences have the two only in the opposite order.
-  size_t countMisordered(const Outline::Row &row, size_t at, const StepSummary &step) const;
+  std::string describeTypoEvidence(const Outline::StepSequence &sequence, size_t at, size_t count,
+                                   llvm::ArrayRef<const StepSummary *> steps) const;
+  /// Returns how many steps of `sequence` would be on the wrong side of `step` if it were inserted at `at`. A step is
+  /// on the wrong side if other sequences have the two only in the opposite order.
+  size_t countMisorderedSteps(const Outline::StepSequence &sequence, size_t at, const StepSummary &step) const;
   /// Returns true if another sequence has these two actions next to each other, possibly with other indices.
-  bool areAdjacentElsewhere(const Outline::Row &row, const StepSummary &first, const StepSummary &second) const;
+  bool areAdjacentElsewhere(const Outline::StepSequence &sequence, const StepSummary &first,
+                            const StepSummary &second) const;
 
   /// Returns a name like `base` that the file does not have.
   std::string freshName(llvm::StringRef base) const;
 
   const EditContext &editContext;
   const Meanings &meanings = *editContext.meanings;
-  const EffectFinder effects;
+  const EffectFinder effectFinder;
   std::deque<Outline> outlines;
-  mutable CodeKeys keys;
+  mutable NormalizedCodeCache normalizedCode;
 
 private:
-  struct Sequence {
+  struct AdjacentPair {
     const Outline *owner;
-    const Outline::Row *row;
+    const Outline::StepSequence *sequence;
     const char *start;
-    bool endsInState = false; ///< True if the second item of the pair is the next state of an alternative, not a step.
+    bool endsInNextState =
+        false; ///< True if the second item of the pair is the next state of an alternative, not a step.
   };
-  WrittenStep analyzeStep(const Outline::Step &step) const;
-  void add(const Outline::Row &row, const Outline &owner);
-  std::vector<Sequence> matchingSequences(llvm::ArrayRef<const StepSummary *> steps, const Outline::Row &except) const;
+  AnalyzedStep analyzeStep(const Outline::Step &step) const;
+  void indexSequence(const Outline::StepSequence &sequence, const Outline &owner);
+  std::vector<AdjacentPair> findSamePairsElsewhere(llvm::ArrayRef<const StepSummary *> steps,
+                                                   const Outline::StepSequence &except) const;
 
-  std::map<const Outline::Step *, WrittenStep> writtenSteps;
-  llvm::StringSet<> parameters;
-  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> adjacentSteps;
-  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> adjacentActionNames;
+  std::map<const Outline::Step *, AnalyzedStep> analysisOfStep;
+  llvm::StringSet<> componentParameterNames;
+  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<AdjacentPair>> occurrencesOfStepPair;
+  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::StepSequence *>>
+      sequencesByActionPair;
   /// Maps the normalized code of a step to the sequences that contain it.
-  llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsByStepKey;
+  llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::StepSequence *>> sequencesByStepKey;
 };
 
 /// Returns the definition of this kind and name, or null if the system has none.

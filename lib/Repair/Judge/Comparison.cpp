@@ -8,17 +8,17 @@ using namespace llvm;
 
 namespace tenon {
 
-void Comparison::add(Difference::Kind kind, std::string sentence) {
+void Comparison::addDifference(Difference::Kind kind, std::string sentence) {
   differences.insert(std::ranges::upper_bound(differences, kind, {}, &Difference::kind), {kind, std::move(sentence)});
 }
 
-bool Comparison::has(ArrayRef<Difference::Kind> kinds) const {
+bool Comparison::hasDifferenceOfKind(ArrayRef<Difference::Kind> kinds) const {
   return any_of(differences, [&](const Difference &one) { return is_contained(kinds, one.kind); });
 }
 
-std::vector<std::string> Comparison::sentences() const {
+std::vector<std::string> Comparison::descriptions() const {
   std::vector<std::string> all;
-  append_range(all, map_range(differences, std::mem_fn(&Difference::sentence)));
+  append_range(all, map_range(differences, std::mem_fn(&Difference::description)));
   return all;
 }
 

@@ -20,37 +20,39 @@ BitVector passingStatesOf(const EventGraph &graph, PassingCriteria end) {
       return std::nullopt;
     return edgesOf(state)[i].target == ErrorState ? state : edgesOf(state)[i].target;
   });
-  struct Part {
-    ThreadSet served = 0; ///< The threads that are not starved on a cycle through the whole strongly connected component.
-    bool hasCycle = false, passes = false;
+  struct SccFacts {
+    ThreadSet fairlyTreatedThreads =
+        0; ///< The threads that are not starved on a cycle through the whole strongly connected component.
+    bool hasCycle = false, hasPassingRun = false;
   };
-  std::vector<Part> facts(parts.count());
+  std::vector<SccFacts> facts(parts.count());
   // Visit the strongly connected components in reverse topological order, so that successors are decided first.
   SmallVector<StateId, 0> states = to_vector<0>(llvm::seq(count));
-  std::ranges::sort(states, {}, [&](StateId state) { return parts.of[state]; });
+  std::ranges::sort(states, {}, [&](StateId state) { return parts.componentOfNode[state]; });
   for (StateId state : states) {
     if (graph.states[state].isViolation)
       continue;
-    Part &own = facts[parts.of[state]];
+    SccFacts &own = facts[parts.componentOfNode[state]];
     ThreadSet able = 0;
     for (const EventGraph::Edge &edge : edgesOf(state)) {
       ThreadSet movers = graph.steps[edge.step].threads;
       able |= movers;
       if (edge.target == ErrorState)
         continue;
-      own.passes |= facts[parts.of[edge.target]].passes;
-      if (parts.of[edge.target] == parts.of[state]) {
+      own.hasPassingRun |= facts[parts.componentOfNode[edge.target]].hasPassingRun;
+      if (parts.componentOfNode[edge.target] == parts.componentOfNode[state]) {
         own.hasCycle = true;
-        own.served |= end.allThreadsMustProgress && graph.steps[edge.step].onlyPolls ? 0 : movers;
+        own.fairlyTreatedThreads |=
+            end.allThreadsMustProgress && graph.steps[edge.step].hasNoObservableWork ? 0 : movers;
       }
     }
-    own.served |= end.allThreadsMustProgress ? graph.states[state].resting : ~able;
-    own.passes |= own.hasCycle && (graph.fairThreads & ~own.served) == 0;
-    own.passes |= edgesOf(state).empty() && (end.mayDeadlock || graph.states[state].isProperEnd);
+    own.fairlyTreatedThreads |= end.allThreadsMustProgress ? graph.states[state].endedOrIdleThreads : ~able;
+    own.hasPassingRun |= own.hasCycle && (graph.fairThreads & ~own.fairlyTreatedThreads) == 0;
+    own.hasPassingRun |= edgesOf(state).empty() && (end.mayDeadlock || graph.states[state].isProperTermination);
   }
   BitVector passing(count);
   for (StateId state : states)
-    passing[state] = facts[parts.of[state]].passes;
+    passing[state] = facts[parts.componentOfNode[state]].hasPassingRun;
   return passing;
 }
 

@@ -8,11 +8,11 @@ using namespace llvm;
 
 namespace tenon {
 
-BitVector survivedStatementsOf(const EventGraph &graph) {
+BitVector survivableStatementsOf(const EventGraph &graph) {
   auto isSafe = [&](StateId state) { return state != ErrorState && !graph.states[state].isViolation; };
   std::vector<ThreadSet> canRest;
   for (const EventGraph::State &state : graph.states)
-    canRest.push_back(state.isQuiescent ? ~ThreadSet(0) : state.resting);
+    canRest.push_back(state.isQuiescent ? ~ThreadSet(0) : state.endedOrIdleThreads);
   BitVector survived(graph.statements.size());
   for (bool hasGrown = true; std::exchange(hasGrown, false);)
     for (StateId state = graph.states.size(); state-- > 0;)
@@ -28,19 +28,20 @@ BitVector survivedStatementsOf(const EventGraph &graph) {
   return survived;
 }
 
-void addLostCases(const EventGraph &faulty, const BitVector &survived, const Occurrences &passing,
-                  const Occurrences &version, Comparison &comparison) {
+void reportLostFailingRunCode(const EventGraph &faulty, const BitVector &survived, const Occurrences &passing,
+                              const Occurrences &version, Comparison &comparison) {
   auto runs = [](const Occurrences &side, StringRef code) {
-    auto found = side.statements.find(code);
-    return found != side.statements.end() && found->second.executed > 0;
+    auto found = side.locationsByCode.find(code);
+    return found != side.locationsByCode.end() && found->second.executedCount > 0;
   };
   std::vector<std::string> lost;
   for (unsigned number : survived.set_bits())
     if (const EventGraph::Statement &statement = faulty.statements[number];
-        !runs(passing, statement.code) && !runs(version, statement.code))
-      lost.push_back(statement.text);
+        !runs(passing, statement.codeKey) && !runs(version, statement.codeKey))
+      lost.push_back(statement.displayText);
   if (!lost.empty())
-    comparison.add(Difference::Kind::LostCase, "only failing runs had this, and now no run has: " + joinFirstFew(lost));
+    comparison.addDifference(Difference::Kind::LostCase,
+                             "only failing runs had this, and now no run has: " + joinFirstFew(lost));
 }
 
 FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
@@ -48,7 +49,7 @@ FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
   BitVector counts(graph.steps.size());
   for (auto [number, step] : enumerate(graph.steps))
     counts[number] = !step.isOptional && !step.isDuplicateChoice && none_of(step.events, [&](EventId id) {
-      return table[id].kind == RunEvent::Kind::Synchronization && table[id].role == RunEvent::Role::Signals;
+      return table[id].kind == RunEvent::Kind::Synchronization && table[id].syncRole == RunEvent::SyncRole::Signals;
     });
   for (StateId state = 0; state < graph.states.size(); ++state) {
     SmallVector<const EventGraph::Step *, 8> offered;
@@ -65,33 +66,36 @@ FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
       };
       for (EventId id : any_of(alternatives, isRival) ? ArrayRef(step->events) : ArrayRef<EventId>())
         if (table[id].kind < RunEvent::Kind::Store)
-          actions.insert(id);
+          choosableActions.insert(id);
     }
   }
 }
 
 void FreeChoices::compareWith(const FreeChoices &version, const Occurrences &ofVersion, const RunEvents &table,
                               Comparison &comparison) const {
-  for (EventId id : actions)
-    if (!ofVersion.events.contains(id) && !table[id].text.empty())
-      return comparison.add(Difference::Kind::LostCase,
-                            table.nameOf(table[id].threads) + " can no longer choose `" + table[id].text + "`");
+  for (EventId id : choosableActions)
+    if (!ofVersion.events.contains(id) && !table[id].displayText.empty())
+      return comparison.addDifference(Difference::Kind::LostCase, table.describeThreads(table[id].threads) +
+                                                                      " can no longer choose `" +
+                                                                      table[id].displayText + "`");
   for (auto [threads, count] : maxAlternatives)
     if (auto now = version.maxAlternatives.find(threads);
         count > 1 && (now == version.maxAlternatives.end() || now->second < count))
-      return comparison.add(Difference::Kind::LostCase, table.nameOf(threads) + " could choose among " +
-                                                            std::to_string(count) + " steps, and now has fewer");
+      return comparison.addDifference(Difference::Kind::LostCase, table.describeThreads(threads) +
+                                                                      " could choose among " + std::to_string(count) +
+                                                                      " steps, and now has fewer");
 }
 
-void addUntestedCode(const Occurrences &faulty, const Occurrences &version, Comparison &comparison) {
+void reportUnreachedNewCode(const Occurrences &faulty, const Occurrences &version, Comparison &comparison) {
   std::vector<std::string> untested;
-  for (const auto &[code, now] : version.statements)
-    if (auto old = faulty.statements.find(code);
-        old == faulty.statements.end() ||
-        (now.executed >= old->second.executed && now.idle.size() > old->second.idle.size()))
-      append_range(untested, map_range(now.idle, std::mem_fn(&StringRef::str)));
+  for (const auto &[code, now] : version.locationsByCode)
+    if (auto old = faulty.locationsByCode.find(code);
+        old == faulty.locationsByCode.end() || (now.executedCount >= old->second.executedCount &&
+                                                now.unexecutedTexts.size() > old->second.unexecutedTexts.size()))
+      append_range(untested, map_range(now.unexecutedTexts, std::mem_fn(&StringRef::str)));
   if (!untested.empty())
-    comparison.add(Difference::Kind::LostCase, "this never runs, so it is not checked: " + joinFirstFew(untested));
+    comparison.addDifference(Difference::Kind::LostCase,
+                             "this never runs, so it is not checked: " + joinFirstFew(untested));
 }
 
 } // namespace tenon

@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Support/SearchTree.h"
+#include "tenon/Support/Tuning.h"
 
 #include <set>
 
@@ -21,18 +22,18 @@ public:
   }
 
   /// Returns the events that are enabled in a set of states. The initial set has ID 0.
-  const std::vector<EventId> &eventsIn(Subsets::Id set) {
-    auto [entry, isNew] = possible.try_emplace(set);
+  const std::vector<EventId> &enabledEventsIn(Subsets::Id set) {
+    auto [entry, isNew] = enabledEventCache.try_emplace(set);
     for (const Subsets::Move &move : isNew ? sets.movesOf(set) : ArrayRef<Subsets::Move>())
       entry->second.push_back(lts.alphabet().label(move.action));
     return entry->second;
   }
 
-  std::optional<Subsets::Id> after(Subsets::Id set, EventId event) {
+  std::optional<Subsets::Id> successorSet(Subsets::Id set, EventId event) {
     ++work;
-    auto [entry, isNew] = targets.try_emplace({set, event});
+    auto [entry, isNew] = successorCache.try_emplace({set, event});
     if (std::optional<Action> action = isNew ? lts.alphabet().find(event) : std::nullopt) {
-      if (Subsets::Id reached = sets.after(set, *action); !sets[reached].empty())
+      if (Subsets::Id reached = sets.successorSet(set, *action); !sets[reached].empty())
         entry->second = reached;
       // The unit of work is one edge of a state space, which costs about as much as 8 set members.
       work += (sets[set].size() + sets.lastClosureCost().silentSteps) / 8;
@@ -44,55 +45,56 @@ private:
   const Lts &lts;
   Subsets sets;
   uint64_t &work;
-  std::map<Subsets::Id, std::vector<EventId>> possible;
-  DenseMap<std::pair<Subsets::Id, EventId>, std::optional<Subsets::Id>> targets;
+  std::map<Subsets::Id, std::vector<EventId>> enabledEventCache;
+  DenseMap<std::pair<Subsets::Id, EventId>, std::optional<Subsets::Id>> successorCache;
 };
 
-/// The state of an LTS after it has matched a prefix of a run, possibly by performing some events ahead of their position in the run.
-struct Following {
-  struct Early {
+/// The state of an LTS after it has matched a prefix of a run, possibly by performing some events ahead of their
+/// position in the run.
+struct MatchConfiguration {
+  struct EarlyEvent {
     EventId event;
-    unsigned passed = 0; ///< The number of events of the same thread that this one has overtaken.
-    auto operator<=>(const Early &) const = default;
+    unsigned overtakenCount = 0; ///< The number of events of the same thread that this one has overtaken.
+    auto operator<=>(const EarlyEvent &) const = default;
   };
-  Subsets::Id set = 0;
-  std::vector<Early> early = {}; ///< The events that the LTS has already performed, and that must still appear later in the run.
+  Subsets::Id stateSet = 0;
+  std::vector<EarlyEvent> earlyEvents =
+      {}; ///< The events that the LTS has already performed, and that must still appear later in the run.
 
-  auto operator<=>(const Following &) const = default;
+  auto operator<=>(const MatchConfiguration &) const = default;
 };
 
-class RunFollower {
+class RunMatcher {
 public:
-  RunFollower(const Lts &lts, const RunEvents &events, ThreadSet reordering, uint64_t &work, uint64_t maxWork)
-      : sets(lts, work), events(events), reordering(reordering), work(work), maxWork(maxWork) {}
+  RunMatcher(const Lts &lts, const RunEvents &events, ThreadSet reordering, uint64_t &work, uint64_t maxWork)
+      : sets(lts, work), events(events), reorderableThreads(reordering), work(work), maxWork(maxWork) {}
 
-  std::set<Following> after(const std::set<Following> &ways, EventId event) {
-    std::set<Following> next;
-    for (const Following &way : ways)
-      follow(way, event, next);
+  std::set<MatchConfiguration> configurationsAfter(const std::set<MatchConfiguration> &configurations, EventId event) {
+    std::set<MatchConfiguration> next;
+    for (const MatchConfiguration &configuration : configurations)
+      matchEvent(configuration, event, next);
     return next;
   }
 
-  std::vector<EventId> nextEventsOf(const std::set<Following> &ways) {
+  std::vector<EventId> nextEventsOf(const std::set<MatchConfiguration> &configurations) {
     std::set<EventId> next;
-    for (const Following &way : ways)
-      if (way.early.empty())
-        next.insert_range(sets.eventsIn(way.set));
+    for (const MatchConfiguration &configuration : configurations)
+      if (configuration.earlyEvents.empty())
+        next.insert_range(sets.enabledEventsIn(configuration.stateSet));
       else
-        next.insert(way.early.front().event);
+        next.insert(configuration.earlyEvents.front().event);
     return {next.begin(), next.end()};
   }
 
 private:
-  static constexpr unsigned MaxDistance = 8;
-
   bool shareThread(EventId one, EventId other) const { return (events[one].threads & events[other].threads) != 0; }
 
-  /// Returns true if the matching LTS may perform `early` before `passed`, although the run has them in the opposite order.
+  /// Returns true if the matching LTS may perform `early` before `passed`, although the run has them in the opposite
+  /// order.
   bool mayOvertake(EventId early, EventId passed) const {
     using enum RunEvent::Kind;
     const RunEvent &a = events[early], &b = events[passed];
-    if (a.topic == b.topic || a.kind >= End || b.kind >= End)
+    if (a.objectName == b.objectName || a.kind >= ThreadEnd || b.kind >= ThreadEnd)
       return false;
     if (!shareThread(early, passed))
       return a.kind == Store || a.kind == Handshake;
@@ -101,36 +103,38 @@ private:
     return a.kind == Handshake || b.kind == Handshake || (a.kind == Store && b.kind == Store);
   }
 
-  void follow(Following way, EventId event, std::set<Following> &next) {
-    for (auto early = way.early.begin(); early != way.early.end(); ++early) {
+  void matchEvent(MatchConfiguration configuration, EventId event, std::set<MatchConfiguration> &next) {
+    for (auto early = configuration.earlyEvents.begin(); early != configuration.earlyEvents.end(); ++early) {
       if (early->event == event) {
-        way.early.erase(early);
-        next.insert(std::move(way));
+        configuration.earlyEvents.erase(early);
+        next.insert(std::move(configuration));
         return;
       }
-      early->passed += shareThread(early->event, event);
-      if (early->passed > MaxDistance || !mayOvertake(early->event, event))
+      early->overtakenCount += shareThread(early->event, event);
+      if (early->overtakenCount > tuning::MaxEventReorderDistance || !mayOvertake(early->event, event))
         return;
     }
-    runAheadTo(event, way, next);
+    matchWithEarlyEvents(event, configuration, next);
   }
 
-  void runAheadTo(EventId event, const Following &way, std::set<Following> &next) {
-    if (std::optional<Subsets::Id> reached = sets.after(way.set, event))
-      next.insert({*reached, way.early});
-    if (!(events[event].threads & reordering) || way.early.size() >= MaxDistance || work > maxWork)
+  void matchWithEarlyEvents(EventId event, const MatchConfiguration &configuration,
+                            std::set<MatchConfiguration> &next) {
+    if (std::optional<Subsets::Id> reached = sets.successorSet(configuration.stateSet, event))
+      next.insert({*reached, configuration.earlyEvents});
+    if (!(events[event].threads & reorderableThreads) ||
+        configuration.earlyEvents.size() >= tuning::MaxEventReorderDistance || work > maxWork)
       return;
-    for (EventId other : sets.eventsIn(way.set))
-      if ((events[other].threads & events[event].threads & reordering) && mayOvertake(other, event)) {
-        Following further{*sets.after(way.set, other), way.early};
-        further.early.push_back({other});
-        runAheadTo(event, further, next);
+    for (EventId other : sets.enabledEventsIn(configuration.stateSet))
+      if ((events[other].threads & events[event].threads & reorderableThreads) && mayOvertake(other, event)) {
+        MatchConfiguration further{*sets.successorSet(configuration.stateSet, other), configuration.earlyEvents};
+        further.earlyEvents.push_back({other});
+        matchWithEarlyEvents(event, further, next);
       }
   }
 
   EventSubsets sets;
   const RunEvents &events;
-  ThreadSet reordering;
+  ThreadSet reorderableThreads;
   uint64_t &work, maxWork;
 };
 
@@ -141,19 +145,20 @@ RunInclusion findLostRun(ArrayRef<const Lts *> leaders, const Lts &follower, con
   std::deque<EventSubsets> leading;
   for (const Lts *lts : leaders)
     leading.emplace_back(*lts, work);
-  RunFollower following(follower, events, reordering, work, maxWork);
-  using Position = std::pair<std::vector<Subsets::Id>, std::set<Following>>;
-  SearchTree<Position, EventId, std::set<Position>> tree({std::vector<Subsets::Id>(leaders.size()), {Following()}});
+  RunMatcher following(follower, events, reordering, work, maxWork);
+  using Position = std::pair<std::vector<Subsets::Id>, std::set<MatchConfiguration>>;
+  SearchTree<Position, EventId, std::set<Position>> tree(
+      {std::vector<Subsets::Id>(leaders.size()), {MatchConfiguration()}});
   for (size_t node = 0; node < tree.size(); ++node) {
-    auto [sets, ways] = tree[node];
-    for (EventId event : leading.front().eventsIn(sets.front())) {
+    auto [sets, configurations] = tree[node];
+    for (EventId event : leading.front().enabledEventsIn(sets.front())) {
       std::vector<Subsets::Id> reached;
       for (auto [leader, set] : zip(leading, sets))
-        if (std::optional<Subsets::Id> next = leader.after(set, event))
+        if (std::optional<Subsets::Id> next = leader.successorSet(set, event))
           reached.push_back(*next);
       if (reached.size() < leaders.size())
         continue;
-      std::set<Following> followed = following.after(ways, event);
+      std::set<MatchConfiguration> followed = following.configurationsAfter(ways, event);
       work += followed.size();
       if (work > maxWork)
         return {/*isDecided=*/false};
@@ -190,16 +195,16 @@ bool canDoRun(const Lts &lts, ArrayRef<EventId> run, function_ref<bool(EventId)>
 }
 
 std::vector<EventId> simplifyLostRun(ArrayRef<EventId> run, const Lts &follower, const RunEvents &events) {
-  std::set<StringRef> hidden, tried{events[run.back()].topic};
+  std::set<StringRef> hidden, tried{events[run.back()].objectName};
   auto isShown = [&](EventId id) {
-    return events[id].kind != RunEvent::Kind::Store || !hidden.contains(events[id].topic);
+    return events[id].kind != RunEvent::Kind::Store || !hidden.contains(events[id].objectName);
   };
   auto shownPart = [&] { return to_vector(make_filter_range(run, isShown)); };
   for (EventId event : run)
-    if (events[event].kind == RunEvent::Kind::Store && tried.insert(events[event].topic).second) {
-      hidden.insert(events[event].topic);
+    if (events[event].kind == RunEvent::Kind::Store && tried.insert(events[event].objectName).second) {
+      hidden.insert(events[event].objectName);
       if (canDoRun(follower, shownPart(), isShown))
-        hidden.erase(events[event].topic);
+        hidden.erase(events[event].objectName);
     }
   return ArrayRef(shownPart()).vec();
 }

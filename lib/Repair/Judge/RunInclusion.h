@@ -1,6 +1,7 @@
 //===- RunInclusion.h - Trace inclusion between two versions --------------===//
 //
-// Trace inclusion up to the reordering of independent events is undecidable, so an event may move only a bounded distance. The bound can cause a false report of a missing run, but never a false proof of inclusion.
+// Trace inclusion up to the reordering of independent events is undecidable, so an event may move only a bounded
+// distance. The bound can cause a false report of a missing run, but never a false proof of inclusion.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,11 +15,12 @@ namespace tenon {
 
 struct RunInclusion {
   bool isDecided = true;
-  std::optional<std::vector<EventId>> lost = {}; ///< A shortest counterexample to inclusion: a run of all `leaders` of findLostRun() that its `follower` lacks.
+  std::optional<std::vector<EventId>> lostRun = {}; ///< A shortest counterexample to inclusion: a run of all `leaders`
+                                                    ///< of findLostRun() that its `follower` lacks.
   std::vector<EventId> alternativeEvents =
       {}; ///< The events that the LTS lacking `lostRun` offers in place of that run's last event.
 
-  bool holds() const { return isDecided && !lost; }
+  bool holds() const { return isDecided && !lostRun; }
 };
 
 /// Checks trace inclusion: looks for a run that all `leaders` have and `follower` lacks. In the follower, each thread
@@ -31,7 +33,8 @@ RunInclusion findLostRun(llvm::ArrayRef<const Lts *> leaders, const Lts &followe
 /// Returns true if `lts` can do the events of `run` in order, when the events that `isShown` rejects are hidden.
 bool canDoRun(const Lts &lts, llvm::ArrayRef<EventId> run, llvm::function_ref<bool(EventId)> isShown);
 
-/// Shortens a run that `follower` lacks, for the report. For each variable in turn, omits all stores to it if the remaining run is still missing from `follower`. Replays the run once per variable.
+/// Shortens a run that `follower` lacks, for the report. For each variable in turn, omits all stores to it if the
+/// remaining run is still missing from `follower`. Replays the run once per variable.
 std::vector<EventId> simplifyLostRun(llvm::ArrayRef<EventId> run, const Lts &follower, const RunEvents &events);
 
 } // namespace tenon

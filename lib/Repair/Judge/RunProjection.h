@@ -11,7 +11,8 @@ namespace tenon {
 enum class Schedule : uint8_t {
   Any,
   RaceFree, ///< After a racy access, a thread takes its next step at once, if it can.
-  /// A thread runs until it blocks, becomes idle or spawns a thread, or until all threads are idle, ended or at their start.
+  /// A thread runs until it blocks, becomes idle or spawns a thread, or until all threads are idle, ended or at their
+  /// start.
   NonPreemptive,
 };
 

@@ -16,32 +16,33 @@ std::optional<ContractInstance> brokenContract(const RepairQuestion &question, c
     return ContractInstance{goal, isolatedArgumentsOf(*goal->contract)};
   const ContractReport::Premise *last = answer.contracts() ? &answer.contracts()->premises.back() : nullptr;
   if (last && !last->copies.empty() && last->verdict == Verdict::Violated)
-    return ContractInstance{&model.goals[last->goal], last->arguments};
+    return ContractInstance{&model.goals[last->goalIndex], last->arguments};
   return std::nullopt;
 }
 
-std::optional<ThreadCase> brokenThread(const RepairQuestion &question, const Answer &answer, Lowering &lowering,
-                                       const RepairSettings &settings) {
+std::optional<ThreadInstance> brokenThread(const RepairQuestion &question, const Answer &answer, Lowering &lowering,
+                                           const RepairSettings &settings) {
   const Model &model = lowering.theModel();
   std::optional<ContractInstance> broken = brokenContract(question, answer, model);
   if (!broken)
     return std::nullopt;
   bool isAsked = question.hasSameGoal(RepairQuestion::of(*broken->goal));
-  ThreadCase thread{broken->goal->subject.text.str(), {}, broken->arguments};
+  ThreadInstance thread{broken->goal->subject.text.str(), {}, broken->arguments};
   bool hasConditions = false;
   for (const Goal *goal : model.goalsAbout(thread.definition))
     if (goal->contract && (!isAsked || goal == broken->goal)) {
-      thread.contracts.push_back(goal->property.text.str());
+      thread.contractTitles.push_back(goal->property.text.str());
       hasConditions |= !goal->contract->conditions.empty();
     }
   if (!hasConditions)
     return std::nullopt;
-  // Take the initial values from the contract's own counterexample. Another goal's counterexample may be a run of the whole system, which starts before a spawned thread does.
+  // Take the initial values from the contract's own counterexample. Another goal's counterexample may be a run of the
+  // whole system, which starts before a spawned thread does.
   std::optional<Answer> own =
       isAsked ? answer : worstResultOf(RepairQuestion::of(*broken->goal), lowering, settings, false, false);
   if (const std::optional<Run> &run = own && own->counterexample ? own->counterexample : answer.counterexample)
     for (const Valuation &value : run->initialValues)
-      thread.start[value.variable] = value.value;
+      thread.startValues[value.variable] = value.value;
   if (!isAsked)
     return thread;
   // The answer does not say which instance violates the contract, so try each in turn.

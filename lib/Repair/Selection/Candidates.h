@@ -15,47 +15,53 @@ public:
   Candidates(FaultyModel &faulty, const RepairSearchOptions &options, LockBalance &locks)
       : faulty(faulty), options(options), locks(locks) {}
 
-  /// The next four functions implement the EditJudge methods of the same names. Unless `withConditions` is set, editsFor() proposes no new conditions.
-  std::vector<ModelEdit> synchronizationsFor(LoadedModel &loaded, DefinitionGraph &known);
+  /// The next four functions implement the EditJudge methods of the same names. Unless `withConditions` is set,
+  /// editsFor() proposes no new conditions.
+  std::vector<ModelEdit> synchronizationEditsFor(LoadedModel &loaded, DefinitionGraph &known);
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, DefinitionGraph &known, bool withConditions);
   void prefetchEdits(llvm::ArrayRef<const ModelEdit *> edits);
-  bool canHelp(const ModelEdit &edit);
+  bool canAffectFailure(const ModelEdit &edit);
   bool hasRepair = false; ///< True once an acceptable repair is known. Less work is then spent on computing conditions.
   /// Returns a counterexample of the text whose edits are being tried, or null.
-  const BadRun *failingRun() const { return failure ? &*failure : nullptr; }
+  const BadRun *failingRun() const { return counterexample ? &*counterexample : nullptr; }
 
 private:
-  /// Whether the counterexample avoids a source location, as found by inserting a marker action (a probe, see ModelEdit::probes) there.
+  /// Whether the counterexample avoids a source location, as found by inserting a marker action (a probe, see
+  /// ModelEdit::probes) there.
   struct ProbeResult {
-    bool isAvoidedByRun = false;
-    /// The cost of testing the probe. It is charged when the result is first used, so that parallel prefetching does not affect the search.
+    bool isAvoidedByFailingRun = false;
+    /// The cost of testing the probe. It is charged when the result is first used, so that parallel prefetching does
+    /// not affect the search.
     uint64_t work = 0;
 
     friend void serializeMembers(Parcel &parcel, ProbeResult &probing) {
-      parcel.serialize(probing.isAvoidedByRun, probing.work);
+      parcel.serialize(probing.isAvoidedByFailingRun, probing.work);
     }
   };
 
   /// Selects the model version whose edits are tried next. Returns false if it cannot be edited.
-  bool selectBase(LoadedModel &loaded, DefinitionGraph &known);
-  /// Adds the synchronization edits, classifies each edit (ModelEdit::claim), and drops the implausible or forbidden ones.
+  bool selectBaseVersion(LoadedModel &loaded, DefinitionGraph &known);
+  /// Adds the synchronization edits, classifies each edit (ModelEdit::claim), and drops the implausible or forbidden
+  /// ones.
   std::vector<ModelEdit> filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words);
   ProbeResult tryProbe(const SourceEdit &probe);
-  bool isAvoidedByRun(const SourceEdit &probe);
+  bool isAvoidedByFailingRun(const SourceEdit &probe);
   void addComputedConditions(EditContext &words);
-  void dropForeignVariables(std::vector<ModelEdit> &edits, const llvm::StringMap<llvm::StringSet<>> &users) const;
-  void dropUnobservedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
-                             const llvm::StringMap<llvm::StringSet<>> &users) const;
+  void dropEditsWithForeignVariables(std::vector<ModelEdit> &edits,
+                                     const llvm::StringMap<llvm::StringSet<>> &users) const;
+  void dropEditsOfUnobservedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
+                                    const llvm::StringMap<llvm::StringSet<>> &users) const;
 
   FaultyModel &faulty;
   const RepairSearchOptions &options;
   LockBalance &locks; ///< The lock pairing of the current base version. Refers to EditJudge::locks.
-  llvm::StringMap<std::vector<std::string>> abduced;
+  llvm::StringMap<std::vector<std::string>> abducedConditionsByComponent;
   // The remaining members describe the text whose edits are being tried.
-  LoadedModel *base = nullptr;
+  LoadedModel *baseVersion = nullptr;
   DefinitionGraph *dependencies = nullptr;
-  std::optional<EditContext> baseEditContext; ///< The edit context of `baseVersion`, without computed or abduced conditions.
-  std::optional<BadRun> failure;
+  std::optional<EditContext>
+      baseEditContext; ///< The edit context of `baseVersion`, without computed or abduced conditions.
+  std::optional<BadRun> counterexample;
   /// The cached result of each probe, keyed by the offset and text of its insertion.
   std::map<std::pair<size_t, std::string>, ProbeResult> probeResults;
 };

@@ -8,6 +8,8 @@
 #include "RepairLog.h"
 #include "SmallInstance.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
@@ -15,9 +17,9 @@ using namespace llvm;
 namespace tenon {
 
 /// The total work limit for all comparisons in the search for one goal.
-static constexpr uint64_t WorkOfClaims = 8 * WholeSystemWork;
+static constexpr uint64_t MaxTotalComparisonWork = 8 * FullExplorationWork;
 
-static constexpr const char *TooManyStates = "there are too many states or values to compare the runs";
+static constexpr const char *TooManyStatesMessage = "there are too many states or values to compare the runs";
 
 ClaimProver::ClaimProver(FaultyModel &faulty) : faulty(faulty) {
   events.goalTokens = tokensOfGoals(faulty.original, faulty.question.system);
@@ -25,31 +27,31 @@ ClaimProver::ClaimProver(FaultyModel &faulty) : faulty(faulty) {
   if (std::optional<EditContext> words = expectedToStdOptional(
           editContextFor(faulty.original, DefinitionGraph(faulty.original), faulty.question, {}, faulty.settings.sema)))
     events.locks = lockOperationsOf(*words);
-  for (const Aim &aim : faulty.aims) {
+  for (const TrackedGoal &aim : faulty.trackedGoals) {
     const RepairQuestion &asked = aim.question;
-    if (asked.system != faulty.question.system || aim.before == Verdict::Holds)
+    if (asked.system != faulty.question.system || aim.originalVerdict == Verdict::Holds)
       continue;
     if (faulty.failsByErrorStep(asked) && !asked.property.empty())
       properties.push_back(asked.property);
-    end.mayDeadlock &= asked.kind != Goal::Kind::DeadlockFree && asked.kind != Goal::Kind::StuckFree;
-    end.allThreadsMustProgress |= asked.kind == Goal::Kind::StuckFree;
+    passingCriteria.mayDeadlock &= asked.kind != Goal::Kind::DeadlockFree && asked.kind != Goal::Kind::StuckFree;
+    passingCriteria.allThreadsMustProgress |= asked.kind == Goal::Kind::StuckFree;
     hasRaces |= asked.kind == Goal::Kind::RaceFree;
   }
   if (properties.empty())
     properties.emplace_back();
 }
 
-std::optional<EventGraph> ClaimProver::explore(LoadedModel &loaded, StringRef property, uint64_t maxWork) {
-  return eventGraphOf(loaded, {faulty.question.system, faulty.regret.optionsFor(property), hasRaces, maxWork}, events,
-                      work);
+std::optional<EventGraph> ClaimProver::buildEventGraph(LoadedModel &loaded, StringRef property, uint64_t maxWork) {
+  return eventGraphOf(
+      loaded, {faulty.question.system, faulty.regressionChecker.optionsFor(property), hasRaces, maxWork}, events, work);
 }
 
-bool ClaimProver::isExplored(uint64_t maxWork) {
+bool ClaimProver::exploreFaultyModelOnce(uint64_t maxWork) {
   if (!events.isFaultyVersion)
     return judge.has_value();
   std::vector<EventGraph> graphs;
   for (const std::string &property : properties)
-    if (std::optional<EventGraph> graph = explore(faulty.original, property, maxWork))
+    if (std::optional<EventGraph> graph = buildEventGraph(faulty.original, property, maxWork))
       graphs.push_back(std::move(*graph));
     else
       break;
@@ -57,34 +59,36 @@ bool ClaimProver::isExplored(uint64_t maxWork) {
   if (graphs.size() != properties.size())
     return false;
   // If some thread is stuck in all runs, that is a separate fault. Tolerate it, or no run would count as passing.
-  if (faulty.question.kind != Goal::Kind::StuckFree && end.allThreadsMustProgress &&
-      !passingStatesOf(graphs.front(), end)[0])
-    end.allThreadsMustProgress = false;
-  judge.emplace(std::move(graphs), end, events.table);
+  if (faulty.question.kind != Goal::Kind::StuckFree && passingCriteria.allThreadsMustProgress &&
+      !passingStatesOf(graphs.front(), passingCriteria)[0])
+    passingCriteria.allThreadsMustProgress = false;
+  judge.emplace(std::move(graphs), passingCriteria, events.eventTable);
   return true;
 }
 
 bool ClaimProver::canProve() {
-  return work < WorkOfClaims && isExplored();
+  return work < MaxTotalComparisonWork && exploreFaultyModelOnce();
 }
 
-/// Adds a difference if a goal fails when one of the model's constants is increased by one. An undecided check does not count against the fix.
+/// Adds a difference if a goal fails when one of the model's constants is increased by one. An undecided check does not
+/// count against the fix.
 void ClaimProver::checkLargerSizes(LoadedModel &version, Comparison &comparison) {
   for (const SmallInstance &larger : nextLargerInstances(version, faulty.question.system, faulty.settings)) {
-    SubBudget allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
+    SubBudget allowance(faulty.budget, tuning::RepairProofSeconds, faulty.mayNeedSolver(faulty.question.system));
     LoadedModel loaded(version.text(), faulty.file, larger.settings.sema, allowance);
-    for (const Aim &aim : faulty.aims) {
-      if (!loaded.isGood() || aim.question.system != faulty.question.system)
+    for (const TrackedGoal &aim : faulty.trackedGoals) {
+      if (!loaded.isLoaded() || aim.question.system != faulty.question.system)
         continue;
-      work += QuickCheckWork;
+      work += tuning::RepairQuickCheckWork;
       auto fails = [&](LoadedModel &model, const RepairSettings &settings) {
         std::optional<Answer> answer = worstResultOf(aim.question, model.lowering(), settings, false, false);
         return answer && answer->verdict == Verdict::Violated;
       };
       // Ignore a goal that also fails at the original size, which the user may have left violated on purpose.
       if (fails(loaded, larger.settings) && !fails(version, faulty.settings))
-        return comparison.add(Difference::Kind::LargerSize,
-                              formatv("with {0}, it is not true that {1}", larger.values, aim.question.statement()));
+        return comparison.addDifference(
+            Difference::Kind::FailsAtLargerSize,
+            formatv("with {0}, it is not true that {1}", larger.overridesText, aim.question.statement()));
     }
   }
 }
@@ -94,13 +98,13 @@ Comparison ClaimProver::compare(StringRef text, uint64_t maxWork) {
   LoadedModel version = faulty.load(text);
   Comparison comparison;
   if (std::optional<EventGraph> graph =
-          version.isGood() && isExplored(maxWork) ? explore(version, "", maxWork) : std::nullopt)
+          version.isLoaded() && exploreFaultyModelOnce(maxWork) ? buildEventGraph(version, "", maxWork) : std::nullopt)
     comparison = judge->compare(*graph, {.maxWork = maxWork}, work);
   else
-    comparison.add(Undecided, TooManyStates);
-  if (faulty.isOnlyVacuous())
-    comparison.add(NoPassingRun, "the goal was vacuous, so no run of the faulty text shows what was meant");
-  if (version.isGood())
+    comparison.addDifference(Undecided, TooManyStatesMessage);
+  if (faulty.failsOnlyByVacuity())
+    comparison.addDifference(NoPassingRun, "the goal was vacuous, so no run of the faulty text shows what was meant");
+  if (version.isLoaded())
     faulty.ghosts().compareWith(GhostCode(CodeItems(version)), comparison);
   if (comparison.isVerified())
     checkLargerSizes(version, comparison);
@@ -110,82 +114,87 @@ Comparison ClaimProver::compare(StringRef text, uint64_t maxWork) {
   return comparison;
 }
 
-const Comparison &ClaimProver::comparisonOf(StringRef text) {
-  auto [entry, isNew] = comparisons.try_emplace(text);
+const Comparison &ClaimProver::cachedComparisonOf(StringRef text) {
+  auto [entry, isNew] = comparisonCache.try_emplace(text);
   if (isNew && !canProve())
-    entry->second.add(Difference::Kind::Undecided, TooManyStates);
+    entry->second.addDifference(Difference::Kind::Undecided, TooManyStatesMessage);
   else if (isNew)
-    entry->second = compare(text, WholeSystemWork);
+    entry->second = compare(text, FullExplorationWork);
   return entry->second;
 }
 
-/// Returns true if a typo fix preserves the passing runs once the actions that it touches are hidden. The typo distorts those actions in all runs, including the passing ones.
+/// Returns true if a typo fix preserves the passing runs once the actions that it touches are hidden. The typo distorts
+/// those actions in all runs, including the passing ones.
 bool ClaimProver::keepsRunsExceptForTypo(const Revision &revision) {
   using enum Difference::Kind;
   LoadedModel version = faulty.load(revision.repair.text);
   std::optional<EventGraph> graph =
-      version.isGood() && canProve() ? explore(version, "", WholeSystemWork) : std::nullopt;
+      version.isLoaded() && canProve() ? buildEventGraph(version, "", FullExplorationWork) : std::nullopt;
   auto isKeptWithout = [&](ArrayRef<std::string> words) {
-    auto isIgnored = [&](const RunEvent &event) { return is_contained(words, event.word); };
-    return !judge->compare(*graph, {isIgnored, WholeSystemWork}, work).has({LostRun, Undecided});
+    auto isIgnored = [&](const RunEvent &event) { return is_contained(words, event.actionBaseName); };
+    return !judge->compare(*graph, {isIgnored, FullExplorationWork}, work).hasDifferenceOfKind({LostRun, Undecided});
   };
   // For a swap, it suffices to hide either of the two steps, since only one was misplaced.
-  return graph && (revision.has(EditKind::Exchange) ? any_of(revision.slipActions, isKeptWithout)
-                                                    : isKeptWithout(revision.slipActions));
+  return graph && (revision.hasEditOfKind(EditKind::SwapSteps) ? any_of(revision.slipActions, isKeptWithout)
+                                                               : isKeptWithout(revision.slipActions));
 }
 
-/// If unverified repairs (guesses) are allowed, an edit that loses no passing run keeps its kind even without a full proof. It then ranks above other guesses, until finalizeClaim() demotes it.
+/// If unverified repairs (guesses) are allowed, an edit that loses no passing run keeps its kind even without a full
+/// proof. It then ranks above other guesses, until finalizeClaim() demotes it.
 void ClaimProver::proveClaim(Revision &revision) {
   using enum Difference::Kind;
   FoundRepair &repair = revision.repair;
   if (repair.kind == RepairKind::Slip) {
     if (keepsRunsExceptForTypo(revision))
-      repair.grounds = {revision.evidence + ", and apart from this the passing runs without preemption are kept"};
-  } else if (const Comparison &facts = comparisonOf(repair.text);
-             facts.isVerified() ||
-             (faulty.settings.allowsGuess && !facts.has({GhostRead, LostRun, LostAction, LostWork, Undecided}) &&
-              (repair.kind == RepairKind::Synchronization || !facts.has({LostOutcome, NewRun, NoPassingRun})))) {
-    repair.grounds = {ClaimOfVerifiedFix.str()};
+      repair.justification = {revision.slipEvidence +
+                              ", and apart from this the passing runs without preemption are kept"};
+  } else if (const Comparison &facts = cachedComparisonOf(repair.text);
+             facts.isVerified() || (faulty.settings.allowsGuess &&
+                                    !facts.hasDifferenceOfKind({GhostRead, LostRun, LostAction, LostWork, Undecided}) &&
+                                    (repair.kind == RepairKind::Synchronization ||
+                                     !facts.hasDifferenceOfKind({LostOutcome, NewRun, NoPassingRun})))) {
+    repair.justification = {ClaimOfVerifiedFix.str()};
   }
-  if (repair.grounds.empty())
+  if (repair.justification.empty())
     repair.kind = RepairKind::Guess;
 }
 
-/// Changed stores to ghost variables are tolerated if no run of the faulty model passes, since those stores may be the bug. Reading a ghost variable is tolerated too, since it may be real program state.
+/// Changed stores to ghost variables are tolerated if no run of the faulty model passes, since those stores may be the
+/// bug. Reading a ghost variable is tolerated too, since it may be real program state.
 void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &version) {
   Comparison facts;
   faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
   for (const Difference &difference : facts.differences)
-    if (difference.kind == Difference::Kind::GhostStore && mayHavePassingRuns()) {
-      revision.changesQuestion = true;
-      revision.repair.costs.push_back(difference.sentence);
+    if (difference.kind == Difference::Kind::GhostStoresChanged && mayHavePassingRuns()) {
+      revision.changesSpecification = true;
+      revision.repair.drawbacks.push_back(difference.description);
     }
 }
 
 /// Lost actions are left to RegressionChecker, which knows whether an action was part of the faulty behavior.
 void ClaimProver::assessLosses(Revision &revision) {
   using enum Difference::Kind;
-  for (const Difference &difference : comparisonOf(revision.repair.editedText).differences) {
+  for (const Difference &difference : cachedComparisonOf(revision.repair.textWithOldExpectations).differences) {
     bool isTooMuch =
         is_contained({LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace}, difference.kind);
     revision.losesBehavior |= isTooMuch;
-    revision.penalties.lostWork += difference.kind == LostWork && revision.repair.kind != RepairKind::Slip;
+    revision.penalties.lostBehaviorCount += difference.kind == LostWork && revision.repair.kind != RepairKind::Slip;
     if (isTooMuch)
-      revision.repair.costs.push_back(difference.sentence);
+      revision.repair.drawbacks.push_back(difference.description);
   }
 }
 
 void ClaimProver::finalizeClaim(FoundRepair &repair) {
-  if (repair.counts && repair.kind == RepairKind::Slip)
+  if (repair.isAcceptable && repair.kind == RepairKind::Slip)
     return;
-  std::vector<std::string> facts = comparisonOf(repair.editedText).sentences();
-  if (repair.counts && repair.kind != RepairKind::Guess && facts.empty())
+  std::vector<std::string> facts = cachedComparisonOf(repair.textWithOldExpectations).descriptions();
+  if (repair.isAcceptable && repair.kind != RepairKind::Guess && facts.empty())
     return;
   repair.kind = RepairKind::Guess;
-  erase_if(facts, [&](const std::string &fact) { return is_contained(repair.costs, fact); });
-  repair.grounds = {facts.empty() ? "nothing shows that it is the change that was meant" : facts.front()};
+  erase_if(facts, [&](const std::string &fact) { return is_contained(repair.drawbacks, fact); });
+  repair.justification = {facts.empty() ? "nothing shows that it is the change that was meant" : facts.front()};
   if (!repair.changes.empty())
-    repair.grounds.push_back(
+    repair.justification.push_back(
         formatv("to choose the place yourself, write `??` in {0} or wherever you suspect the fault",
                 faulty.settings.nameOfLine(repair.changes.front().line, faulty.original.text())));
 }

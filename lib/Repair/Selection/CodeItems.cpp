@@ -28,11 +28,11 @@ public:
 
   /// Records the functions that contain only assertions. Must be called before add(), which treats calls of them as
   /// assertions.
-  void noteCheckers(const ast::Definition &owner) {
+  void collectAssertOnlyFunctions(const ast::Definition &owner) {
     ast::walk(&owner, [&](ast::Node node) {
       if (const auto *function = node.as<ast::FunctionStatement>();
           function && function->body && !function->isOperation && !codeOfAssertions(*function->body).empty())
-        checkers.insert(function->name.name);
+        assertOnlyFunctions.insert(function->name.name);
       return !node.is<ast::Expr>();
     });
   }
@@ -40,16 +40,16 @@ public:
   void add(const ast::Definition &owner) {
     definition = &owner;
     if (const auto *function = dyn_cast<ast::FunctionDefinition>(&owner))
-      addInList(function->function, nullptr, 0);
+      addStatementList(function->function, nullptr, 0);
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(&owner))
-      addInList(component->items, &emit(Kind::Start, owner.name.range, nullptr, {}), 0);
+      addStatementList(component->items, &emit(Kind::DefinitionStart, owner.name.range, nullptr, {}), 0);
   }
 
 private:
   using Kind = CodeItem::Kind;
 
   /// The position of a statement in its enclosing code.
-  struct Site {
+  struct EnclosingContext {
     const CodeItem *parent = nullptr;
     size_t branchIndex = 0;
     const ast::Statement *wholeStatement = nullptr;
@@ -65,15 +65,15 @@ private:
       const auto *claim = node.as<ast::ClaimStatement>();
       const auto *step = node.as<ast::StepStatement>();
       const auto *atomic = node.as<ast::AtomicStatement>();
-      if ((claim && claim->isAssert) || (step && checkers.contains(calleeOf(step->step)))) {
+      if ((claim && claim->isAssert) || (step && assertOnlyFunctions.contains(calleeOf(step->step)))) {
         hasAssertion = true;
-        code += codeOf(spellingOf(node.as<ast::Statement>()->range));
+        code += codeWithoutLayout(spellingOf(node.as<ast::Statement>()->range));
       } else if (node.is<ast::IfStatement, ast::LoopStatement, ast::ForEachStatement, ast::BlockStatement,
                          ast::EmptyStatement, ast::SynchronizedStatement>() ||
                  (atomic && !atomic->name)) {
         return true;
       } else if (const auto *condition = node.as<ast::Expr>()) {
-        code += codeOf(spellingOf(condition->range));
+        code += codeWithoutLayout(spellingOf(condition->range));
       } else {
         hasMore |= node.is<ast::Statement>();
         return !node.is<ast::Statement, ast::LabelElement>();
@@ -91,20 +91,21 @@ private:
     if (step.kind == ast::SimpleStatement::Kind::Label)
       return Kind::Action;
     StringRef callee = calleeOf(step);
-    return callee == MutexLock || callee == MutexUnlock ? Kind::Bracket : Kind::Work;
+    return callee == MutexLock || callee == MutexUnlock ? Kind::LockOrAtomicBoundary : Kind::StoreMessageOrCall;
   }
 
-  CodeItem &emit(Kind kind, SMRange range, const ast::Statement *statement, const Site &site) {
-    items.push_back({kind, codeOf(spellingOf(range)), range, definition, statement, site.wholeStatement,
-                     site.isInStatementList, std::exchange(marks, {}), site.parent, site.branchIndex, items.size()});
+  CodeItem &emit(Kind kind, SMRange range, const ast::Statement *statement, const EnclosingContext &site) {
+    items.push_back({kind, codeWithoutLayout(spellingOf(range)), range, definition, statement, site.wholeStatement,
+                     site.isInStatementList, std::exchange(pendingMarks, {}), site.parent, site.branchIndex,
+                     items.size()});
     return items.back();
   }
 
-  static SMRange upTo(const ast::Statement &statement, const ast::Statement &body) {
+  static SMRange rangeBeforeBody(const ast::Statement &statement, const ast::Statement &body) {
     return {statement.range.Start, body.range.Start};
   }
 
-  void addInList(ArrayRef<const ast::Statement *> statements, const CodeItem *parent, size_t branchIndex) {
+  void addStatementList(ArrayRef<const ast::Statement *> statements, const CodeItem *parent, size_t branchIndex) {
     for (const ast::Statement *statement : statements)
       add(*statement, {parent, branchIndex, statement, /*isInStatementList=*/true});
   }
@@ -114,9 +115,9 @@ private:
       add(*body, {parent, branchIndex, body, /*isInStatementList=*/false});
   }
 
-  void addIf(const ast::IfStatement &conditional, Site site) {
+  void addIf(const ast::IfStatement &conditional, EnclosingContext site) {
     for (const ast::IfStatement::Branch &branch : conditional.branches) {
-      const CodeItem &head = emit(Kind::Head, branch.head, &conditional, site);
+      const CodeItem &head = emit(Kind::CompoundHead, branch.head, &conditional, site);
       addBody(branch.body, &head, 0);
       site.parent = &head;
       site.branchIndex = 1;
@@ -126,107 +127,110 @@ private:
 
   /// Adds the items of an `atomic` or `synchronized` block. Its end gets an item too, so that a diff shows when a
   /// statement moves out of the block.
-  void addBracketed(Kind kind, const ast::Statement &statement, const ast::Statement &body, const Site &site,
-                    const Site &inner) {
-    std::string opening = emit(kind, upTo(statement, body), &statement, site).code;
+  void addAtomicOrLockedBlock(Kind kind, const ast::Statement &statement, const ast::Statement &body,
+                              const EnclosingContext &site, const EnclosingContext &inner) {
+    std::string opening = emit(kind, rangeBeforeBody(statement, body), &statement, site).code;
     add(body, inner);
-    emit(Kind::Bracket, {statement.range.End, statement.range.End}, &statement, site).code = "end of " + opening;
+    emit(Kind::LockOrAtomicBoundary, {statement.range.End, statement.range.End}, &statement, site).code =
+        "end of " + opening;
   }
 
-  void addMarked(const ast::Statement &mark, const ast::Statement &marked, const Site &site) {
-    marks.push_back(&mark);
+  void addMarkedStatement(const ast::Statement &mark, const ast::Statement &marked, const EnclosingContext &site) {
+    pendingMarks.push_back(&mark);
     add(marked, site);
   }
 
-  void add(const ast::Statement &statement, const Site &site) {
-    using Form = ast::Statement::Kind;
+  void add(const ast::Statement &statement, const EnclosingContext &site) {
+    using StatementKind = ast::Statement::Kind;
     if (!isa<ast::BlockStatement, ast::AtomicStatement, ast::SynchronizedStatement>(statement))
       if (std::string code = codeOfAssertions(statement); !code.empty()) {
         emit(Kind::Assertion, statement.range, &statement, site).code = std::move(code);
         return;
       }
-    auto addHead = [&](SMRange range) { return &emit(Kind::Head, range, &statement, site); };
+    auto addHead = [&](SMRange range) { return &emit(Kind::CompoundHead, range, &statement, site); };
     switch (statement.kind()) {
-    case Form::Block:
-      return addInList(cast<ast::BlockStatement>(statement).items, site.parent, site.branchIndex);
-    case Form::Function: {
+    case StatementKind::Block:
+      return addStatementList(cast<ast::BlockStatement>(statement).items, site.parent, site.branchIndex);
+    case StatementKind::Function: {
       const auto &function = cast<ast::FunctionStatement>(statement);
-      return addBody(function.body, &emit(Kind::Start, function.name.range, &statement, site), 0);
+      return addBody(function.body, &emit(Kind::DefinitionStart, function.name.range, &statement, site), 0);
     }
-    case Form::If:
+    case StatementKind::If:
       return addIf(cast<ast::IfStatement>(statement), site);
-    case Form::Loop: {
+    case StatementKind::Loop: {
       const auto &loop = cast<ast::LoopStatement>(statement);
       return addBody(loop.body, addHead(loop.head), 0);
     }
-    case Form::ForEach: {
+    case StatementKind::ForEach: {
       const auto &loop = cast<ast::ForEachStatement>(statement);
       return addBody(loop.body, addHead(loop.head), 0);
     }
-    case Form::Choose: {
+    case StatementKind::Choose: {
       const ast::Statement *body = cast<ast::ChooseStatement>(statement).body;
-      return addBody(body, addHead(upTo(statement, *body)), 0);
+      return addBody(body, addHead(rangeBeforeBody(statement, *body)), 0);
     }
-    case Form::Select: {
+    case StatementKind::Select: {
       const CodeItem *head = addHead({statement.range.Start, statement.range.Start});
       for (auto [branchIndex, branch] : enumerate(cast<ast::SelectStatement>(statement).branches))
-        addInList(branch, head, branchIndex);
+        addStatementList(branch, head, branchIndex);
       return;
     }
-    case Form::Switch: {
+    case StatementKind::Switch: {
       const auto &choice = cast<ast::SwitchStatement>(statement);
       const CodeItem *head = addHead(choice.head);
       for (auto [branchIndex, one] : enumerate(choice.cases))
         addBody(one.body, head, branchIndex);
       return;
     }
-    case Form::Atomic: {
+    case StatementKind::Atomic: {
       const auto &atomic = cast<ast::AtomicStatement>(statement);
-      return addBracketed(atomic.name ? Kind::Action : Kind::Bracket, statement,
-                          atomic.hasBraces ? *atomic.body : *atomic.body->items.front(), site, site);
+      return addAtomicOrLockedBlock(atomic.name ? Kind::Action : Kind::LockOrAtomicBoundary, statement,
+                                    atomic.hasBraces ? *atomic.body : *atomic.body->items.front(), site, site);
     }
-    case Form::Synchronized: {
+    case StatementKind::Synchronized: {
       const ast::Statement *body = cast<ast::SynchronizedStatement>(statement).body;
-      return addBracketed(Kind::Bracket, statement, *body, site,
-                          {site.parent, site.branchIndex, body, /*isInStatementList=*/false});
+      return addAtomicOrLockedBlock(Kind::LockOrAtomicBoundary, statement, *body, site,
+                                    {site.parent, site.branchIndex, body, /*isInStatementList=*/false});
     }
-    case Form::When: {
+    case StatementKind::When: {
       const ast::Statement *step = cast<ast::WhenStatement>(statement).step;
-      emit(Kind::Guard, upTo(statement, *step), &statement, site);
+      emit(Kind::Guard, rangeBeforeBody(statement, *step), &statement, site);
       return add(*step, site);
     }
-    case Form::Idle:
-      return addMarked(statement, *cast<ast::IdleStatement>(statement).marked, site);
-    case Form::Fair:
-      return addMarked(statement, *cast<ast::FairStatement>(statement).body, site);
-    case Form::Unfair:
-      return addMarked(statement, *cast<ast::UnfairStatement>(statement).body, site);
-    case Form::Declare:
+    case StatementKind::Idle:
+      return addMarkedStatement(statement, *cast<ast::IdleStatement>(statement).marked, site);
+    case StatementKind::Fair:
+      return addMarkedStatement(statement, *cast<ast::FairStatement>(statement).body, site);
+    case StatementKind::Unfair:
+      return addMarkedStatement(statement, *cast<ast::UnfairStatement>(statement).body, site);
+    case StatementKind::Declare:
       return void(emit(Kind::Declaration, statement.range, &statement, site));
-    case Form::Jump:
-    case Form::Return:
+    case StatementKind::Jump:
+    case StatementKind::Return:
       return void(emit(Kind::Jump, statement.range, &statement, site));
-    case Form::Claim:
+    case StatementKind::Claim:
       return void(emit(Kind::Guard, statement.range, &statement, site));
-    case Form::Step:
+    case StatementKind::Step:
       return void(emit(kindOf(cast<ast::StepStatement>(statement).step), statement.range, &statement, site));
-    case Form::Empty:
+    case StatementKind::Empty:
       return;
     }
   }
 
   std::deque<CodeItem> &items;
-  StringSet<> checkers;
+  StringSet<> assertOnlyFunctions;
   const ast::Definition *definition = nullptr;
-  SmallVector<const ast::Statement *, 1> marks; ///< The `idle` and fairness keywords to attach to the next emitted item.
+  SmallVector<const ast::Statement *, 1>
+      pendingMarks; ///< The `idle` and fairness keywords to attach to the next emitted item.
 };
 
 } // namespace
 
-CodeItems::CodeItems(const LoadedModel &loaded) : loaded(loaded), symbols(Meanings(loaded.frontend().files()).table()) {
-  ItemLister lister(all);
+CodeItems::CodeItems(const LoadedModel &loaded)
+    : loaded(loaded), symbols(Meanings(loaded.frontend().files()).symbolTable()) {
+  ItemLister lister(itemList);
   for (const ast::Definition *definition : loaded.definitions())
-    lister.noteCheckers(*definition);
+    lister.collectAssertOnlyFunctions(*definition);
   for (const ast::Definition *definition : loaded.definitions())
     lister.add(*definition);
 }
@@ -237,17 +241,18 @@ bool CodeItems::isEditable(const ast::Definition &definition) const {
 
 const CodeItem *CodeItems::neighborOf(const CodeItem &item, int direction) const {
   using enum CodeItem::Kind;
-  for (size_t at = item.position + direction; at < all.size() && item.parent; at += direction) {
-    const CodeItem &other = all[at];
+  for (size_t at = item.position + direction; at < itemList.size() && item.parent; at += direction) {
+    const CodeItem &other = itemList[at];
     if (other.branchIndexIn(*item.parent) != item.branchIndex)
       break;
-    if (other.parent == item.parent && !is_contained({Start, Assertion, Bracket, Declaration}, other.kind))
+    if (other.parent == item.parent &&
+        !is_contained({DefinitionStart, Assertion, LockOrAtomicBoundary, Declaration}, other.kind))
       return &other;
   }
   return nullptr;
 }
 
-SourceEdit CodeItems::replacement(SMRange range, std::string code) const {
+SourceEdit CodeItems::replacementEdit(SMRange range, std::string code) const {
   return {static_cast<size_t>(range.Start.getPointer() - loaded.text().begin()), spellingOf(range).size(),
           std::move(code)};
 }
@@ -255,15 +260,15 @@ SourceEdit CodeItems::replacement(SMRange range, std::string code) const {
 std::vector<SourceEdit> CodeItems::insertionBefore(const CodeItem &item, StringRef statement) const {
   auto [start, end] = item.wholeStatement->range;
   if (item.isInStatementList)
-    return {replacement({start, start}, join_items("", statement, " "))};
-  return {replacement({start, start}, join_items("", "{ ", statement, " ")), replacement({end, end}, " }")};
+    return {replacementEdit({start, start}, join_items("", statement, " "))};
+  return {replacementEdit({start, start}, join_items("", "{ ", statement, " ")), replacementEdit({end, end}, " }")};
 }
 
 std::vector<SourceEdit> CodeItems::insertionAfter(const CodeItem &item, StringRef statement) const {
   auto [start, end] = item.wholeStatement->range;
   if (item.isInStatementList)
-    return {replacement({end, end}, join_items("", " ", statement))};
-  return {replacement({start, start}, "{ "), replacement({end, end}, join_items("", " ", statement, " }"))};
+    return {replacementEdit({end, end}, join_items("", " ", statement))};
+  return {replacementEdit({start, start}, "{ "), replacementEdit({end, end}, join_items("", " ", statement, " }"))};
 }
 
 //===----------------------------------------------------------------------===//
@@ -272,7 +277,7 @@ std::vector<SourceEdit> CodeItems::insertionAfter(const CodeItem &item, StringRe
 
 static std::vector<const CodeItem *> editableItemsOf(const CodeItems &items) {
   std::vector<const CodeItem *> editable;
-  for (const CodeItem &item : items.all)
+  for (const CodeItem &item : items.itemList)
     if (items.isEditable(*item.definition))
       editable.push_back(&item);
   return editable;
@@ -285,7 +290,7 @@ static std::vector<StringRef> codesOfItems(ArrayRef<const CodeItem *> items) {
   return codes;
 }
 
-CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : before(before), after(after) {
+CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : oldItems(before), newItems(after) {
   using Items = ArrayRef<const CodeItem *>;
   std::vector<const CodeItem *> old = editableItemsOf(before), now = editableItemsOf(after);
   std::vector<DiffHunk> differences = diffHunksOf(codesOfItems(old), codesOfItems(now));
@@ -295,8 +300,8 @@ CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : 
       identicalItems[old[oldNext]] = now[newNext];
       identicalItems[now[newNext]] = old[oldNext];
     }
-    oldNext += difference.removed;
-    newNext += difference.added;
+    oldNext += difference.removedCount;
+    newNext += difference.addedCount;
   }
   auto pairUp = [&](Items some, Items others, auto &pairs, function_ref<bool(const CodeItem &, const CodeItem &)> fit) {
     auto isFree = [&](const CodeItem *item) { return !identicalItems.contains(item) && !replacedItems.contains(item); };
@@ -312,8 +317,8 @@ CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : 
   });
   pairUp(old, now, identicalItems, [](const CodeItem &one, const CodeItem &other) { return one.code == other.code; });
   for (const DiffHunk &difference : differences)
-    pairUp(Items(old).slice(difference.oldPosition, difference.removed),
-           Items(now).slice(difference.newPosition, difference.added), replacedItems,
+    pairUp(Items(old).slice(difference.oldPosition, difference.removedCount),
+           Items(now).slice(difference.newPosition, difference.addedCount), replacedItems,
            [](const CodeItem &one, const CodeItem &other) { return one.kind == other.kind; });
 }
 
@@ -324,9 +329,9 @@ const CodeItem *CodeAlignment::counterpartOf(const CodeItem &item) const {
 
 std::vector<SourceEdit> CodeAlignment::editsRestoring(const CodeItem &old, StringRef statement) const {
   for (int direction : {1, -1})
-    for (const CodeItem *neighbor = &old; (neighbor = before.neighborOf(*neighbor, direction));)
+    for (const CodeItem *neighbor = &old; (neighbor = oldItems.neighborOf(*neighbor, direction));)
       if (const CodeItem *now = counterpartOf(*neighbor))
-        return direction > 0 ? after.insertionBefore(*now, statement) : after.insertionAfter(*now, statement);
+        return direction > 0 ? newItems.insertionBefore(*now, statement) : newItems.insertionAfter(*now, statement);
   return {};
 }
 

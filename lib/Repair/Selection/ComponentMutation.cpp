@@ -17,21 +17,25 @@ namespace tenon {
 static unsigned mutationLevelOf(const ModelEdit &edit, bool isComponent) {
   using enum EditKind;
   EditKind kind = edit.kind;
-  if (kind == Operator || (edit.changes.size() == 1 &&
-                           is_contained({"&&", "||", "/", "%", "&", "|", "^", "<<", ">>"}, edit.changes.front().text)))
+  if (kind == ReplaceOperator ||
+      (edit.changes.size() == 1 &&
+       is_contained({"&&", "||", "/", "%", "&", "|", "^", "<<", ">>"}, edit.changes.front().text)))
     return 1;
-  if (kind == Number || kind == Operand)
+  if (kind == OffByOne || kind == ReplaceOperand)
     return 2;
   if (isComponent)
     return 3;
-  return kind == Exchange                                                                              ? 1
-         : is_contained({Insert, Partner, Enclose, Bracket, Reshape, AtomicStore, Join, Mirror}, kind) ? 2
-                                                                                                       : 3;
+  return kind == SwapSteps ? 1
+         : is_contained({InsertStep, InsertMissingStep, WrapInStepPair, WrapInCallPair, Restructure, MakeStoreAtomic,
+                         MergeAlternatives, BreakSymmetry},
+                        kind)
+             ? 2
+             : 3;
 }
 
 /// Returns the tokens of the definitions and functions with these names. A component's tokens exclude those of its
 /// functions.
-static std::vector<std::string> tokensOfNamed(StringRef text, ArrayRef<std::string> names) {
+static std::vector<std::string> tokensOfNamedDefinitions(StringRef text, ArrayRef<std::string> names) {
   SourceMgr sources;
   DiagnosticEngine unheard(sources);
   ast::AstContext context;
@@ -58,21 +62,23 @@ static std::vector<std::string> tokensOfNamed(StringRef text, ArrayRef<std::stri
   return tokens;
 }
 
-/// Removes the repairs that change a definition or function in `fixed`, and returns true if there were any. Compares tokens, because an edit that touches several definitions records only the first one's name.
-static bool dropChangesOf(ArrayRef<std::string> fixed, StringRef text, RepairSearchResult &result) {
+/// Removes the repairs that change a definition or function in `fixed`, and returns true if there were any. Compares
+/// tokens, because an edit that touches several definitions records only the first one's name.
+static bool dropRepairsThatChange(ArrayRef<std::string> fixed, StringRef text, RepairSearchResult &result) {
   if (fixed.empty())
     return false;
-  std::vector<std::string> before = tokensOfNamed(text, fixed);
+  std::vector<std::string> before = tokensOfNamedDefinitions(text, fixed);
   size_t found = result.repairs.size();
-  llvm::erase_if(result.repairs,
-                 [&](const FoundRepair &repair) { return tokensOfNamed(repair.editedText, fixed) != before; });
+  llvm::erase_if(result.repairs, [&](const FoundRepair &repair) {
+    return tokensOfNamedDefinitions(repair.textWithOldExpectations, fixed) != before;
+  });
   return result.repairs.size() < found;
 }
 
 Expected<RepairSearchResult> searchMutations(StringRef text, StringRef file, const RepairQuestion &question,
                                              const RepairSettings &settings, const MutationSearchOptions &options,
                                              const Budget &budget) {
-  ArrayRef<std::string> fixed = options.mutations.fixedFunctions;
+  ArrayRef<std::string> fixed = options.mutations.unmutatedFunctions;
   std::vector<TextToken> tokens = tokenize(text);
   StringSet<> names, components;
   for (auto [word, next] : zip(tokens, drop_begin(tokens, tokens.empty() ? 0 : 1))) {
@@ -85,27 +91,27 @@ Expected<RepairSearchResult> searchMutations(StringRef text, StringRef file, con
     if (!names.contains(name))
       return problem("--no-mutate: there is no function '" + name + "'");
   RepairSearchOptions search;
-  search.alternatives = options.maxRepairs ? options.maxRepairs : std::numeric_limits<unsigned>::max();
+  search.maxAlternatives = options.maxRepairs ? options.maxRepairs : std::numeric_limits<unsigned>::max();
   search.listsAllGuesses = true;
   search.maxEdits = options.maxSize ? std::min(options.maxSize, tokens.size()) : tokens.size();
-  search.allows = [&](const ModelEdit &edit) {
+  search.isEditAllowed = [&](const ModelEdit &edit) {
     return mutationLevelOf(edit, components.contains(edit.definition)) <= options.mutations.level &&
            !is_contained(fixed, edit.function.empty() ? edit.definition : edit.function);
   };
   Expected<RepairSearchResult> result = searchRepairs(text, file, question, settings, search, budget);
-  if (result && dropChangesOf(fixed, text, *result) && options.maxRepairs) {
+  if (result && dropRepairsThatChange(fixed, text, *result) && options.maxRepairs) {
     // Search again without a limit, since the dropped repairs may have displaced valid ones.
-    search.alternatives = std::numeric_limits<unsigned>::max();
+    search.maxAlternatives = std::numeric_limits<unsigned>::max();
     Expected<RepairSearchResult> all = searchRepairs(text, file, question, settings, search, budget);
     if (!all)
       return all;
-    dropChangesOf(fixed, text, *all);
+    dropRepairsThatChange(fixed, text, *all);
     all->repairs.resize(std::min<size_t>(all->repairs.size(), options.maxRepairs));
     if (all->repairs.size() >= result->repairs.size())
       *result = std::move(*all);
   }
   if (result && !settings.allowTrivial)
-    erase_if(result->repairs, [](const FoundRepair &repair) { return !repair.counts; });
+    erase_if(result->repairs, [](const FoundRepair &repair) { return !repair.isAcceptable; });
   return result;
 }
 

@@ -10,7 +10,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the result of a comparison, if the bounds of its operands allow only one.
-static std::optional<bool> onlyResultOf(const ir::Expr &comparison) {
+static std::optional<bool> constantResultOf(const ir::Expr &comparison) {
   using enum ir::Op;
   const std::optional<ir::Interval> &left = comparison.operands[0]->bounds, &right = comparison.operands[1]->bounds;
   if (!left || !right)
@@ -25,12 +25,12 @@ static std::optional<bool> onlyResultOf(const ir::Expr &comparison) {
   return all_equal(results) ? std::optional(results.front()) : std::nullopt;
 }
 
-size_t countConstantTests(const Model &model) {
+size_t countConstantComparisons(const Model &model) {
   DenseMap<std::pair<const char *, const char *>, std::optional<bool>> results;
   auto note = [&](const ir::Expr &e) {
     if (!ir::isComparison(e.op) || !e.range.isValid())
       return;
-    std::optional<bool> result = onlyResultOf(e);
+    std::optional<bool> result = constantResultOf(e);
     auto entry = results.try_emplace({e.range.Start.getPointer(), e.range.End.getPointer()}, result).first;
     if (entry->second != result)
       entry->second.reset();

@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Counts the written comparisons that have the same result for all values and in all instances of the components, as
 /// `n >= 0` has for a variable of the type `0..3`.
-size_t countConstantTests(const Model &model);
+size_t countConstantComparisons(const Model &model);
 
 } // namespace tenon
 

@@ -14,6 +14,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/Plural.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
@@ -27,26 +28,27 @@ namespace tenon {
 // Races
 //===----------------------------------------------------------------------===//
 
-/// Returns the shared variables that a step reads and, for a call, the callee's variables from which the result is computed.
-static std::vector<VariableId> variablesLookedAt(const ProgramSystem &system, const ConcreteMove &move) {
+/// Returns the shared variables that a step reads and, for a call, the callee's variables from which the result is
+/// computed.
+static std::vector<VariableId> sharedStateReadBy(const ProgramSystem &system, const ConcreteMove &move) {
   std::vector<VariableId> read;
   for (auto mover : move.movers)
     if (const ProgramAction &action = transitionAt(system, mover).action; mover.first < system.components.size())
       copy_if(action.variablesRead(), std::back_inserter(read), [&](VariableId id) {
-        return system.variables[id].isShared || (mover != move.movers.front() && !action.sent.empty());
+        return system.variables[id].isShared || (mover != move.movers.front() && !action.sentValues.empty());
       });
   return read;
 }
 
-/// Describes the last check-then-act race in a run, if any: one component reads shared state (directly or through an operation), a second changes that state, and the first then writes or fails.
+/// Describes the last check-then-act race in a run, if any: one component reads shared state (directly or through an
+/// operation), a second changes that state, and the first then writes or fails.
 static std::optional<std::string> describeRace(const Run &run) {
-  constexpr size_t MaxSteps = 200; // The search takes time cubic in the number of steps.
-  ArrayRef<Run::Step> trace = ArrayRef(run.trace).take_back(MaxSteps);
+  ArrayRef<Run::Step> trace = ArrayRef(run.trace).take_back(tuning::MaxStepsForRaceDiagnosis);
   auto hasPartner = [&](const Run::Step &step) {
-    return step.inPrograms.movers.size() > 1 && step.inPrograms.movers[1].first < run.programs->components.size();
+    return step.programMove.movers.size() > 1 && step.programMove.movers[1].first < run.programs->components.size();
   };
   auto isCall = [&](const Run::Step &step) {
-    return hasPartner(step) || !memoriesOf(*run.programs, step.inPrograms.movers).empty();
+    return hasPartner(step) || !memoriesOf(*run.programs, step.programMove.movers).empty();
   };
   auto sets = [&](const Run::Step &step, VariableId id) {
     return std::ranges::count(step.values, run.programs->variables[id].name, &Valuation::variable) != 0;
@@ -54,7 +56,7 @@ static std::optional<std::string> describeRace(const Run &run) {
   auto changesPartner = [&](const Run::Step &step) {
     return any_of(seq<VariableId>(run.programs->variables.size()), [&](VariableId id) {
       const ProgramVariable &variable = run.programs->variables[id];
-      return (variable.isShared || (hasPartner(step) && variable.component == step.inPrograms.movers[1].first)) &&
+      return (variable.isShared || (hasPartner(step) && variable.component == step.programMove.movers[1].first)) &&
              sets(step, id);
     });
   };
@@ -67,13 +69,13 @@ static std::optional<std::string> describeRace(const Run &run) {
         continue;
       if (changesPartner(trace[first]))
         break;
-      std::vector<VariableId> read = variablesLookedAt(*run.programs, trace[first].inPrograms);
+      std::vector<VariableId> read = sharedStateReadBy(*run.programs, trace[first].programMove);
       for (const Run::Step &other : trace.slice(first, second - first))
         if (isCall(other) && !isSameMover(other, trace[first]) &&
             any_of(read, [&](VariableId id) { return sets(other, id); }))
-          return formatv("between `{0}` and `{1}` of {2}, {3} comes with `{4}`", trace[first].shown(),
-                         trace[second].shown(), run.shown(trace[first].movers.front()), run.shown(other.movers.front()),
-                         other.shown());
+          return formatv("between `{0}` and `{1}` of {2}, {3} comes with `{4}`", trace[first].textWithReads(),
+                         trace[second].textWithReads(), run.displayNameOf(trace[first].movers.front()),
+                         run.displayNameOf(other.movers.front()), other.textWithReads());
     }
   }
   return std::nullopt;
@@ -89,154 +91,157 @@ public:
         model(lowering.theModel()), settings(settings) {}
 
   std::vector<std::string> run() {
-    std::optional<RunSpace::Path> path = prepare() ? graph->pathOf(counterexample) : std::nullopt;
+    std::optional<RunSpace::Path> path = buildGraphAndCriteria() ? graph->pathOf(counterexample) : std::nullopt;
     if (!path)
       return {};
     size_t stemLength = path->size() - (counterexample.isIdleForever() ? 0 : counterexample.cycle.size());
-    auto search = [&] { return findTurningPoint(*graph, *path, stemLength, success, lowering.theBudget()); };
+    auto search = [&] { return findTurningPoint(*graph, *path, stemLength, successCriteria, lowering.theBudget()); };
     std::optional<TurningPoint> point = search();
     // If only a deadlock could ever avoid the failure, count deadlocks as success, since many models end in STOP on
     // purpose.
-    if (point && point->inevitableAfterSteps == 0U && point->escapesByDeadlock && !isAboutStandstill()) {
-      success.mayDeadlock = true;
+    if (point && point->inevitableAfterSteps == 0U && point->escapesByDeadlock && !isDeadlockOrStarvation()) {
+      successCriteria.mayDeadlock = true;
       point = search();
     }
     if (!point)
       return {};
-    std::vector<std::string> sentences{describeCertainty(*point, *path)};
+    std::vector<std::string> sentences{describeTurningPoint(*point, *path)};
     if (point->successfulRun)
-      append_range(sentences, describeRescue(*point->successfulRun, point->inevitableAfterSteps.has_value()));
+      append_range(sentences, describeSuccessfulRun(*point->successfulRun, point->inevitableAfterSteps.has_value()));
     return sentences;
   }
 
 private:
-  bool isAboutError() const { return violation.kind == CheckKind::Safety || violation.kind == CheckKind::Invariant; }
-  bool isAboutStandstill() const { return !isAboutError() && violation.kind != CheckKind::Ltl; }
+  bool isSafetyViolation() const {
+    return violation.kind == CheckKind::Safety || violation.kind == CheckKind::Invariant;
+  }
+  bool isDeadlockOrStarvation() const { return !isSafetyViolation() && violation.kind != CheckKind::Ltl; }
 
   //===--------------------------------------------------------------------===//
   // The state graph and the success criteria
   //===--------------------------------------------------------------------===//
 
-  bool prepare() {
+  bool buildGraphAndCriteria() {
     const SystemModel *data = model.findSystem(question.system);
-    if (data && counterexample.programs && (isAboutError() || violation.kind == CheckKind::Deadlock))
-      return preparePrograms(*data);
+    if (data && counterexample.programs && (isSafetyViolation() || violation.kind == CheckKind::Deadlock))
+      return buildProgramGraph(*data);
     const AssertionModel *assertion =
         violation.kind == CheckKind::Ltl ? model.findAssertion(question.property) : nullptr;
     if (counterexample.network)
       graph = runSpaceOf(counterexample.network, question.property, model);
-    else if (!data || !counterexample.programs || !prepareWhole(*data, assertion))
+    else if (!data || !counterexample.programs || !rebuildSystemGraph(*data, assertion))
       return false;
-    const Network &network = whole ? whole->network : *counterexample.network;
-    success.allThreadsMustProgress = violation.kind == CheckKind::Stuck;
+    const Network &network = systemGraph ? systemGraph->network : *counterexample.network;
+    successCriteria.allThreadsMustProgress = violation.kind == CheckKind::Stuck;
     if (assertion) {
-      FormulaOverValues over(*assertion->formula, network, whole.get(), lowering);
-      success.formula = buchiAutomaton(over.model, *over.formula, lowering.theBudget(), {.occurring = &over.occurring});
-      return success.formula.has_value();
+      FormulaOverValues over(*assertion->formula, network, systemGraph.get(), lowering);
+      successCriteria.formula =
+          buchiAutomaton(over.model, *over.formula, lowering.theBudget(), {.occurring = &over.visibleLabels});
+      return successCriteria.formula.has_value();
     }
     if (violation.kind != CheckKind::Progress && violation.kind != CheckKind::Ltl)
       return true;
     // Collect the actions that must recur. Without fair choice, progress was checked as a formula, and the
     // counterexample lists them.
-    for (const std::string &name :
-         violation.terminalSets().empty() ? counterexample.starving : violation.terminalSets().front().missing)
+    for (const std::string &name : violation.terminalSets().empty() ? counterexample.neverOccurringNames
+                                                                    : violation.terminalSets().front().missingActions)
       if (LabelId label = 0; model.labels->lookup(name, label))
-        success.recurringActions.insert(label);
-    return !success.recurringActions.empty();
+        successCriteria.recurringActions.insert(label);
+    return !successCriteria.recurringActions.empty();
   }
 
-  bool preparePrograms(const SystemModel &data) {
+  bool buildProgramGraph(const SystemModel &data) {
     ProgramSystem programs = *counterexample.programs;
-    programs.reading = settings.check.meaning.reading;
-    if (!isAboutError())
+    programs.reading = settings.check.semantics.constraintSemantics;
+    if (!isSafetyViolation())
       programs.monitor.reset();
     else if (!programs.monitor && !question.property.empty() &&
              !addMonitor(programs, data, question.property, nullptr, lowering))
       return false;
-    graph =
-        runSpaceOf(std::move(programs), data, counterexample, numbersOf(question.system, lowering, question.property));
+    graph = runSpaceOf(std::move(programs), data, counterexample,
+                       numericConstantsOf(question.system, lowering, question.property));
     return true;
   }
 
   /// Rebuilds the graph on which the checker found the run, with the same state numbers. Returns false if that is
   /// impossible, as after a reduced search.
-  bool prepareWhole(const SystemModel &data, const AssertionModel *assertion) {
-    GraphOptions view{GraphOptions::Threads::Stuck};
+  bool rebuildSystemGraph(const SystemModel &data, const AssertionModel *assertion) {
+    GraphOptions view{GraphOptions::ThreadObservation::ForStuckThreads};
     view.maxStates = settings.check.engines->schedule().smallSystemStates;
     if (assertion) {
-      collectLabels(model, *assertion->formula, view.labels);
+      collectLabels(model, *assertion->formula, view.observedLabels);
       for (uint32_t number : fluentsOf(*assertion->formula))
         if (const auto &condition = model.fluents[number].condition)
-          view.conditions.push_back(bindCondition(*condition, data, lowering.theDiagnostics()));
+          view.observedConditions.push_back(bindCondition(*condition, data, lowering.theDiagnostics()));
     }
-    whole = violation.method == ReducedMethod ? nullptr : lowering.graph(data, view).value_or(nullptr);
+    systemGraph = violation.method == ReducedMethod ? nullptr : lowering.graph(data, view).value_or(nullptr);
     // Give up if some runs exceed a `bound`, since it is unknown whether they could succeed.
-    if (whole && whole->threads.beyond)
+    if (systemGraph && systemGraph->threadRoles.beyondBoundLabel)
       return false;
-    graph = whole ? runSpaceOf(*whole) : nullptr;
-    return whole != nullptr;
+    graph = systemGraph ? runSpaceOf(*systemGraph) : nullptr;
+    return systemGraph != nullptr;
   }
 
   //===--------------------------------------------------------------------===//
   // Messages
   //===--------------------------------------------------------------------===//
 
-  static std::string wordsOf(const Run::Step &step) {
-    return !step.text.empty() || step.hiddenAction.empty() ? step.shown() : step.hiddenAction;
+  static std::string textOfStep(const Run::Step &step) {
+    return !step.text.empty() || step.hiddenAction.empty() ? step.textWithReads() : step.hiddenAction;
   }
 
   /// Returns the FSP processes that take part in the last step of a run, each with its state before that step.
-  std::vector<Run::Leaf> processesOf(const Run &run) const {
+  std::vector<Run::ComponentStatus> processesInLastStep(const Run &run) const {
     Run leaves;
     ArrayRef<Run::Step> earlier = ArrayRef(run.trace).drop_back();
     for (auto mover :
-         run.programs ? ArrayRef(run.trace.back().inPrograms.movers) : ArrayRef<std::pair<uint32_t, uint32_t>>())
+         run.programs ? ArrayRef(run.trace.back().programMove.movers) : ArrayRef<std::pair<uint32_t, uint32_t>>())
       if (const Program &program = programAt(*run.programs, mover.first);
-          !program.process.empty() && !transitionAt(*run.programs, mover).onlyPassesValue)
-        leaves.leaves.push_back({.name = program.name,
-                                 .process = program.process,
-                                 .stateCount = program.locations.size(),
-                                 .number = transitionAt(*run.programs, mover).from});
-    for (uint32_t mover : run.programs ? ArrayRef<uint32_t>() : ArrayRef(run.trace.back().inNetwork.movers)) {
+          !program.sourceLtsName.empty() && !transitionAt(*run.programs, mover).onlyPassesValue)
+        leaves.componentStatuses.push_back({.name = program.name,
+                                            .process = program.sourceLtsName,
+                                            .stateCount = program.locations.size(),
+                                            .stateNumber = transitionAt(*run.programs, mover).from});
+    for (uint32_t mover : run.programs ? ArrayRef<uint32_t>() : ArrayRef(run.trace.back().networkStep.movers)) {
       const auto &[name, lts, rest, origin] = run.network->components[mover];
-      Run::Leaf leaf{.name = name, .process = lts->name(), .stateCount = lts->stateCount()};
+      Run::ComponentStatus leaf{.name = name, .process = lts->name(), .stateCount = lts->stateCount()};
       for (const Run::Step &step : earlier)
-        for (auto [other, target] : zip(step.inNetwork.movers, step.inNetwork.targets))
-          leaf.number = other == mover ? target : leaf.number;
+        for (auto [other, target] : zip(step.networkStep.movers, step.networkStep.targets))
+          leaf.stateNumber = other == mover ? target : leaf.stateNumber;
       if (name != question.property)
-        leaves.leaves.push_back(std::move(leaf));
+        leaves.componentStatuses.push_back(std::move(leaf));
     }
-    locate({&leaves}, lowering);
-    return leaves.leaves;
+    addSourceInfo({&leaves}, lowering);
+    return leaves.componentStatuses;
   }
 
   /// Describes the last of the first `length` steps of a path, as in "`get() = 0` by w[1] (line 4) and count (line 9),
   /// with w[1].n = 0".
   std::string describeLastStep(const RunSpace::Path &path, size_t length) const {
     Run run = graph->runAlong(ArrayRef(path).take_front(length));
-    locate({&run}, lowering);
+    addSourceInfo({&run}, lowering);
     const Run::Step &step = run.trace.back();
     const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
     StringRef version = sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
     std::vector<std::string> takers;
     auto add = [&](const std::string &name, const SourcePlace &place) {
       std::string where = place.isIncluded ? place.text() : settings.nameOfLine(place.line, version);
-      takers.push_back(counterexample.shown(name) + (where.empty() ? "" : " (" + where + ")"));
+      takers.push_back(counterexample.displayNameOf(name) + (where.empty() ? "" : " (" + where + ")"));
     };
     for (const Run::Statement &statement : step.statements)
-      if (!statement.isInternal || step.inPrograms.movers.size() == 1)
+      if (!statement.isInternal || step.programMove.movers.size() == 1)
         add(statement.component, statement.source);
-    for (const Run::Leaf &leaf : processesOf(run))
+    for (const Run::ComponentStatus &leaf : processesInLastStep(run))
       add(leaf.name, leaf.source);
     if (takers.empty() && !step.movers.empty())
       add(step.movers.front(), {});
     std::string values = join(describeValues(step.values, /*withInternal=*/false), ", ");
-    return "`" + wordsOf(step) + "`" + (takers.empty() ? "" : " by " + join(takers, " and ")) +
+    return "`" + textOfStep(step) + "`" + (takers.empty() ? "" : " by " + join(takers, " and ")) +
            (values.empty() ? "" : ", with " + values);
   }
 
   /// Describes the initial values of the live variables that the model leaves uninitialized.
-  std::string describeOpenValues() const {
+  std::string describeUninitializedValues() const {
     std::vector<Valuation> open;
     const ProgramSystem *programs = counterexample.programs.get();
     for (auto [id, value] : enumerate(programs ? ArrayRef(counterexample.initialValues) : ArrayRef<Valuation>())) {
@@ -250,7 +255,7 @@ private:
     return values.empty() ? "" : ", with " + values;
   }
 
-  std::string describeCertainty(const TurningPoint &point, const RunSpace::Path &path) {
+  std::string describeTurningPoint(const TurningPoint &point, const RunSpace::Path &path) {
     if (!point.inevitableAfterSteps)
       return "no step makes the failure certain, since the counterexample can always leave its cycle";
     // Give a count of steps rather than a step number, because the printed trace may be reordered. The choice of
@@ -259,17 +264,17 @@ private:
     size_t number = count_if(run.trace, [](const Run::Step &step) { return !step.isInitialChoice; });
     std::string text = "the failure is certain ";
     if (number == 0) {
-      text += "from the start" + describeOpenValues();
+      text += "from the start" + describeUninitializedValues();
     } else {
-      fatalStep = describeLastStep(path, *point.inevitableAfterSteps);
+      fatalStepDescription = describeLastStep(path, *point.inevitableAfterSteps);
       text += formatv("{0}after {1}, ending with {2}", point.isEarliest ? "" : "at the latest ",
-                      countOf(number, "step"), fatalStep);
+                      countWithNoun(number, "step"), fatalStepDescription);
     }
     std::vector<std::string> escapes;
     for (auto [isPossible, words] :
-         {std::pair(point.escapesByDeadlock && !isAboutStandstill(), "a deadlock"),
-          std::pair(point.escapesByError && !isAboutError(), "ERROR"), std::pair(point.escapesByCrash, "a crash"),
-          std::pair(point.escapesByStarvation && !success.allThreadsMustProgress, "starving a thread"),
+         {std::pair(point.escapesByDeadlock && !isDeadlockOrStarvation(), "a deadlock"),
+          std::pair(point.escapesByError && !isSafetyViolation(), "ERROR"), std::pair(point.escapesByCrash, "a crash"),
+          std::pair(point.escapesByStarvation && !successCriteria.allThreadsMustProgress, "starving a thread"),
           std::pair(point.isSampled, "a value that was not tried")})
       if (isPossible)
         escapes.emplace_back(words);
@@ -277,29 +282,30 @@ private:
   }
 
   /// Lists the visible steps and shared accesses in [begin, end), omitting the middle of a long list.
-  std::string listOf(const Run &run, size_t begin, size_t end) const {
-    constexpr size_t Head = 10, Tail = 4;
+  std::string listVisibleSteps(const Run &run, size_t begin, size_t end) const {
+    constexpr size_t ShownFirstSteps = 10, ShownLastSteps = 4;
     std::vector<std::string> words;
     for (const Run::Step &step : ArrayRef(run.trace).slice(begin, end - begin)) {
-      bool hasData = run.programs && !step.inPrograms.movers.empty();
-      const ProgramTransition *taken = hasData ? &transitionAt(*run.programs, step.inPrograms.movers.front()) : nullptr;
-      if (taken && taken->isAccess())
-        words.push_back(formatv("`{0}` by {1}", wordsOf(step), counterexample.shown(step.movers.front())));
-      else if (taken ? taken->action.label != LabelTable::Tau : wordsOf(step) != "tau" && !step.isInitialChoice)
-        words.push_back(wordsOf(step));
+      bool hasData = run.programs && !step.programMove.movers.empty();
+      const ProgramTransition *taken =
+          hasData ? &transitionAt(*run.programs, step.programMove.movers.front()) : nullptr;
+      if (taken && taken->isSilentSharedAccess())
+        words.push_back(formatv("`{0}` by {1}", textOfStep(step), counterexample.displayNameOf(step.movers.front())));
+      else if (taken ? taken->action.label != LabelTable::Tau : textOfStep(step) != "tau" && !step.isInitialChoice)
+        words.push_back(textOfStep(step));
     }
-    if (size_t count = words.size(); count > Head + Tail + 1) {
-      words.erase(words.begin() + Head + 1, words.end() - Tail);
-      words[Head] = formatv("({0} more)", count - Head - Tail);
+    if (size_t count = words.size(); count > ShownFirstSteps + ShownLastSteps + 1) {
+      words.erase(words.begin() + ShownFirstSteps + 1, words.end() - ShownLastSteps);
+      words[ShownFirstSteps] = formatv("({0} more)", count - ShownFirstSteps - ShownLastSteps);
     }
     return words.empty() ? "silent steps" : join(words, ", ");
   }
 
-  std::vector<std::string> describeRescue(const TurningPoint::SuccessfulRun &successfulRun,
-                                          bool isCertainOtherwise) const {
+  std::vector<std::string> describeSuccessfulRun(const TurningPoint::SuccessfulRun &successfulRun,
+                                                 bool isCertainOtherwise) const {
     Run run = graph->runAlong(successfulRun.path);
-    locate({&run}, lowering);
-    size_t next = successfulRun.shared, end = successfulRun.path.size();
+    addSourceInfo({&run}, lowering);
+    size_t next = successfulRun.commonPrefixLength, end = successfulRun.path.size();
     std::vector<std::string> sentences;
     std::string text = "from where that cycle begins, a run that succeeds ";
     if (isCertainOtherwise && next < end) {
@@ -309,20 +315,22 @@ private:
                             join(describeValues(run.initialValues, /*withInternal=*/false), ", "));
       else
         sentences.push_back("instead, this could happen: " +
-                            (other == fatalStep ? "the same with another outcome" : other));
+                            (other == fatalStepDescription ? "the same with another outcome" : other));
       text = "that run ";
       ++next;
     } else if (isCertainOtherwise) {
       text = "without that step, the run ";
     }
     if (next > successfulRun.cycleStart)
-      text += (next < end ? "goes on with " + listOf(run, next, end) + ", and " : "") + "is then back where it was";
+      text += (next < end ? "goes on with " + listVisibleSteps(run, next, end) + ", and " : "") +
+              "is then back where it was";
     else
       text +=
-          (next < successfulRun.cycleStart ? "goes on with " + listOf(run, next, successfulRun.cycleStart) + ", and "
-                                           : "") +
-          (successfulRun.cycleStart < end ? "repeats for ever " + listOf(run, successfulRun.cycleStart, end)
-           : successfulRun.deadlocks      ? "ends in a deadlock, but without the failure"
+          (next < successfulRun.cycleStart
+               ? "goes on with " + listVisibleSteps(run, next, successfulRun.cycleStart) + ", and "
+               : "") +
+          (successfulRun.cycleStart < end ? "repeats for ever " + listVisibleSteps(run, successfulRun.cycleStart, end)
+           : successfulRun.endsInDeadlock ? "ends in a deadlock, but without the failure"
                                           : "ends properly");
     sentences.push_back(std::move(text));
     return sentences;
@@ -334,10 +342,10 @@ private:
   Lowering &lowering;
   const Model &model;
   const RepairSettings &settings;
-  std::shared_ptr<const SystemGraph> whole;
+  std::shared_ptr<const SystemGraph> systemGraph;
   std::unique_ptr<RunSpace> graph;
-  SuccessCriteria success;
-  std::string fatalStep; ///< The description of the step after which the failure is certain.
+  SuccessCriteria successCriteria;
+  std::string fatalStepDescription; ///< The description of the step after which the failure is certain.
 };
 
 } // namespace

@@ -11,17 +11,21 @@ namespace tenon {
 /// A classification of the composed system's actions, each identified by the last word of its label.
 struct ActionFacts {
   llvm::StringSet<> jointActions; ///< The actions on which several processes or components synchronize.
-  /// The actions that one process performs alone, although processes synchronize on another action with the same name. They suggest a missing partner.
-  llvm::StringSet<> loneActions;
-  llvm::StringSet<> calls; ///< The actions that are calls of operations.
-  bool isRace = false;     ///< True if the failure requires a thread to be preempted.
+  /// The actions that one process performs alone, although processes synchronize on another action with the same name.
+  /// They suggest a missing partner.
+  llvm::StringSet<> unpartneredActions;
+  llvm::StringSet<> operationCalls;    ///< The actions that are calls of operations.
+  bool failureNeedsPreemption = false; ///< True if the failure requires a thread to be preempted.
 };
 
-/// Returns the action names of the processes that behave like locks: they have two states, and switch between them only by synchronized actions. `jointActions` is ActionFacts::jointActions.
+/// Returns the action names of the processes that behave like locks: they have two states, and switch between them only
+/// by synchronized actions. `jointActions` is ActionFacts::jointActions.
 llvm::StringSet<> actionsOfProcessLocks(llvm::StringRef system, const llvm::StringSet<> &jointActions,
                                         Lowering &lowering);
 
-/// Updates each edit's ModelEdit::claim (synchronization, condition, slip or guess) with facts about the composed system that the syntax does not show. Also removes the edits that copy a thread for any purpose but changing its lock order.
+/// Updates each edit's ModelEdit::claim (synchronization, condition, slip or guess) with facts about the composed
+/// system that the syntax does not show. Also removes the edits that copy a thread for any purpose but changing its
+/// lock order.
 void assignClaims(std::vector<ModelEdit> &edits, const EditContext &words, const ActionFacts &facts,
                   llvm::StringRef system, Lowering &lowering);
 

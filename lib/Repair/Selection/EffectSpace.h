@@ -3,16 +3,17 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_EFFECTSPACE_H
 #define TENON_LIB_REPAIR_SELECTION_EFFECTSPACE_H
 
-#include "Regret.h"
+#include "RegressionChecker.h"
 #include "StepStores.h"
 
 namespace tenon {
 
-/// A state space that is explored on demand, and reports the action and the stores of each step. A call of an operation is reported only as its stores.
+/// A state space that is explored on demand, and reports the action and the stores of each step. A call of an operation
+/// is reported only as its stores.
 class EffectSpace {
 public:
   /// `property` monitors the system, and may be empty.
-  EffectSpace(const Regret &regret, llvm::StringRef system, llvm::StringRef property, LoadedModel &loaded);
+  EffectSpace(const RegressionChecker &regret, llvm::StringRef system, llvm::StringRef property, LoadedModel &loaded);
 
   /// Returns the action of a step with its values, and the stores that change a value. Equal effects have the same
   /// label in all versions.

@@ -18,30 +18,30 @@ namespace tenon {
 namespace {
 
 /// Numbers the statements of a file that have an action or use shared data, in source order.
-class NoticedStatements {
+class VisibleStatements {
 public:
-  NoticedStatements(const ProgramSystem &programs, StringRef file) : programs(programs) {
+  VisibleStatements(const ProgramSystem &programs, StringRef file) : programs(programs) {
     for (const Program &program : programs.components)
       for (const ProgramTransition &step : program.transitions)
         if (StringRef text = spellingOf(step.range);
-            text.begin() >= file.begin() && text.end() <= file.end() && !step.text.empty() && isNoticed(step))
-          numbers.try_emplace({text.begin(), step.text});
-    for (auto [position, entry] : enumerate(numbers))
+            text.begin() >= file.begin() && text.end() <= file.end() && !step.text.empty() && isVisible(step))
+          indexOfStatement.try_emplace({text.begin(), step.text});
+    for (auto [position, entry] : enumerate(indexOfStatement))
       entry.second = position;
   }
 
-  void addTo(SmallBitVector &passed, ArrayRef<std::pair<uint32_t, uint32_t>> movers) const {
+  void markExecuted(SmallBitVector &passed, ArrayRef<std::pair<uint32_t, uint32_t>> movers) const {
     for (auto mover : movers)
       if (const ProgramTransition &step = transitionAt(programs, mover);
-          numbers.contains({step.range.Start.getPointer(), step.text}))
-        passed.set(numbers.at({step.range.Start.getPointer(), step.text}));
+          indexOfStatement.contains({step.range.Start.getPointer(), step.text}))
+        passed.set(indexOfStatement.at({step.range.Start.getPointer(), step.text}));
   }
 
   /// The number of each statement, by its position and text.
-  std::map<std::pair<const char *, StringRef>, size_t> numbers;
+  std::map<std::pair<const char *, StringRef>, size_t> indexOfStatement;
 
 private:
-  bool isNoticed(const ProgramTransition &step) const {
+  bool isVisible(const ProgramTransition &step) const {
     auto isData = [&](VariableId id) { return programs.variables[id].isShared && !programs.variables[id].isScratch; };
     return step.action.label != LabelTable::Tau || any_of(step.action.variablesRead(), isData) ||
            any_of(step.action.variablesWritten(), isData);
@@ -59,18 +59,20 @@ static bool meetWith(std::optional<SmallBitVector> &common, const SmallBitVector
 }
 
 std::optional<std::string> describeFailingStatements(FaultyModel &faulty) {
-  constexpr size_t MaxNamed = 10;
+  constexpr size_t MaxListedStatements = 10;
   const RepairQuestion &asked = faulty.question;
   std::unique_ptr<StateSpace> space =
-      faulty.isRefutableByRun(asked) ? faulty.regret.spaceFor(asked.system, asked.property, faulty.original.lowering())
-                                     : nullptr;
-  std::optional<StateId> count = space && space->programs() ? exploreWhole(*space, WholeSystemWork) : std::nullopt;
+      faulty.isRefutableByRun(asked)
+          ? faulty.regressionChecker.spaceFor(asked.system, asked.property, faulty.original.lowering())
+          : nullptr;
+  std::optional<StateId> count =
+      space && space->programs() ? exploreAllStates(*space, FullExplorationWork) : std::nullopt;
   if (!count)
     return std::nullopt;
   StringRef text = faulty.original.text();
-  NoticedStatements statements(*space->programs(), text);
+  VisibleStatements statements(*space->programs(), text);
   std::vector<std::optional<SmallBitVector>> before(*count);
-  before[0].emplace(statements.numbers.size());
+  before[0].emplace(statements.indexOfStatement.size());
   std::optional<SmallBitVector> ofFailures, ofEnds;
   for (std::deque<StateId> pending{0}; !pending.empty(); pending.pop_front()) {
     StateId state = pending.front();
@@ -79,7 +81,7 @@ std::optional<std::string> describeFailingStatements(FaultyModel &faulty) {
                *before[state]);
     for (const SpaceEdge &edge : space->edges(state)) {
       SmallBitVector passed = *before[state];
-      statements.addTo(passed, space->transitionsOf(edge.step));
+      statements.markExecuted(passed, space->transitionsOf(edge.stepId));
       if (edge.target == ErrorState && faulty.failsByErrorStep(asked))
         meetWith(ofFailures, passed);
       else if (edge.target != ErrorState && meetWith(before[edge.target], passed))
@@ -92,13 +94,13 @@ std::optional<std::string> describeFailingStatements(FaultyModel &faulty) {
   if (isTelling)
     ofFailures->reset(*ofEnds);
   std::vector<std::string> named;
-  for (const auto &[statement, number] : statements.numbers)
+  for (const auto &[statement, number] : statements.indexOfStatement)
     if (std::string line = faulty.settings.nameOfLine(std::count(text.begin(), statement.first, '\n') + 1, text);
         ofFailures->test(number) && !line.empty())
       named.push_back(quotedCode(statement.second) + " (" + line + ")");
-  if (size_t all = named.size(); all > MaxNamed + 1) {
-    named.resize(MaxNamed);
-    named.push_back("and " + std::to_string(all - MaxNamed) + " more");
+  if (size_t all = named.size(); all > MaxListedStatements + 1) {
+    named.resize(MaxListedStatements);
+    named.push_back("and " + std::to_string(all - MaxListedStatements) + " more");
   }
   return join_items("", "all failing runs pass these statements",
                     isTelling ? ", which a run that ends well need not" : "", ": ", join(named, ", "));

@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -14,9 +15,8 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the work that computing `answer` took, converted to the units of StateSpace::work.
-static uint64_t workForFilling(const Answer &answer) {
-  constexpr uint64_t WorkPerUnit = 200;
-  return FillingCheckWork / 30 + answer.work / WorkPerUnit;
+static uint64_t workOfAnswer(const Answer &answer) {
+  return tuning::FillingQuickCheckWork / 30 + answer.work / tuning::BudgetWorkPerFillingUnit;
 }
 
 /// Returns the questions that a filling must pass. As in `tenon check`, they include implied checks for ERROR.
@@ -36,16 +36,16 @@ FillingJudge::FillingJudge(LoadedModel &draft, const RepairSettings &settings, c
     questions.push_back(question);
     if (!is_contained(systems, question.system)) {
       systems.push_back(question.system);
-      numbersOfSystem[question.system] = numbersOf(question.system, draft.lowering());
+      sampleValuesBySystem[question.system] = numericConstantsOf(question.system, draft.lowering());
     }
     const SystemModel *data = model.findSystem(question.system);
-    isUnbounded |= data && !whyInfinite(*data).empty();
+    hasUnboundedData |= data && !whyInfinite(*data).empty();
     StringRef property = question.property;
     bool isRefutableByRun = question.kind == Goal::Kind::DeadlockFree || question.kind == Goal::Kind::ErrorFree ||
                             (question.kind == Goal::Kind::Satisfies &&
                              (property.empty() || model.findDefinition(property) || model.findObserver(property)));
-    aims.push_back({question, isRefutableByRun && expectedVerdictOf(question) == Verdict::Holds,
-                    numbersOf(question.system, draft.lowering(), isRefutableByRun ? property : "")});
+    trackedGoals.push_back({question, isRefutableByRun && expectedVerdictOf(question) == Verdict::Holds,
+                            numericConstantsOf(question.system, draft.lowering(), isRefutableByRun ? property : "")});
   }
 }
 
@@ -63,48 +63,50 @@ Verdict FillingJudge::expectedVerdictOf(const RepairQuestion &question) const {
   return !isToHold && expectsViolation(question) ? Verdict::Violated : Verdict::Holds;
 }
 
-bool FillingJudge::hasBadRun(Aim &aim, Lowering &version) {
-  constexpr size_t MaxKnown = 4;
+bool FillingJudge::hasBadRun(TrackedGoal &aim, Lowering &version) {
   std::unique_ptr<StateSpace> space =
-      spaceOf(aim.question.system, version,
-              {aim.question.property, /*showsHidden=*/true, settings.check.meaning.reading, aim.numbers});
+      stateSpaceOf(aim.question.system, version,
+                   {aim.question.property, /*showsHidden=*/true, settings.check.semantics.constraintSemantics,
+                    aim.sampleInputValues});
   if (!space)
     return false;
-  bool isKnown = any_of(aim.known, [&](const BadRun &run) { return reproducesFailure(*space, run); });
+  bool isKnown = any_of(aim.counterexamples, [&](const BadRun &run) { return reproducesFailure(*space, run); });
   std::optional<BadRun> run =
-      isKnown ? std::nullopt : findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, FillingCheckWork);
+      isKnown ? std::nullopt
+              : findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, tuning::FillingQuickCheckWork);
   if (run) {
-    aim.known.insert(aim.known.begin(), *run);
-    aim.known.resize(std::min(aim.known.size(), MaxKnown));
+    aim.counterexamples.insert(aim.counterexamples.begin(), *run);
+    aim.counterexamples.resize(std::min(aim.counterexamples.size(), tuning::MaxFillingCounterexamples));
   }
   work += space->work;
   return isKnown || run;
 }
 
 bool FillingJudge::hasBadRun(Lowering &version) {
-  auto failed = find_if(aims, [&](Aim &aim) { return aim.isRefutableByRun && hasBadRun(aim, version); });
-  if (failed == aims.end())
+  auto failed =
+      find_if(trackedGoals, [&](TrackedGoal &aim) { return aim.isRefutableByRun && hasBadRun(aim, version); });
+  if (failed == trackedGoals.end())
     return false;
-  ++refutations[failed->question.statement()];
-  std::rotate(aims.begin(), failed, failed + 1);
+  ++refutationCountByGoal[failed->question.statement()];
+  std::rotate(trackedGoals.begin(), failed, failed + 1);
   return true;
 }
 
 bool FillingJudge::violatesOtherGoal(Lowering &version) {
   // Skip unbounded systems, since a solver would ignore the version's work limit.
-  if (isUnbounded)
+  if (hasUnboundedData)
     return false;
   RepairSettings alone = settings;
   alone.check.jobs = 1;
-  for (const Aim &aim : aims) {
+  for (const TrackedGoal &aim : trackedGoals) {
     if (aim.isRefutableByRun)
       continue;
     std::optional<Answer> answer = worstResultOf(aim.question, version, alone, /*reviews=*/false, /*certifies=*/false);
     if (!answer)
       return true;
-    work += workForFilling(*answer);
+    work += workOfAnswer(*answer);
     if (answer->verdict != Verdict::Unknown && answer->verdict != expectedVerdictOf(aim.question)) {
-      ++refutations[aim.question.statement()];
+      ++refutationCountByGoal[aim.question.statement()];
       return true;
     }
   }
@@ -112,44 +114,45 @@ bool FillingJudge::violatesOtherGoal(Lowering &version) {
 }
 
 SpaceOptions FillingJudge::optionsFor(const std::string &system, bool showsStores) const {
-  return {"", /*showsHidden=*/true, settings.check.meaning.reading, numbersOfSystem.at(system), nullptr, showsStores};
+  return {"",      /*showsHidden=*/true, settings.check.semantics.constraintSemantics, sampleValuesBySystem.at(system),
+          nullptr, showsStores};
 }
 
 std::vector<std::unique_ptr<StateSpace>> FillingJudge::spacesOf(Lowering &version, bool showsStores) const {
   std::vector<std::unique_ptr<StateSpace>> spaces(systems.size());
   for (auto [system, space] : zip(systems, spaces))
-    space = spaceOf(system, version, optionsFor(system, showsStores));
+    space = stateSpaceOf(system, version, optionsFor(system, showsStores));
   return spaces;
 }
 
 void FillingJudge::addFlaws(StateSpace &space, FillingFlaws &flaws) {
-  Behavior behavior = behaviorOf(space, 4 * FillingCheckWork, budget);
+  Behavior behavior = behaviorOf(space, 4 * tuning::FillingQuickCheckWork, budget);
   work += space.work;
-  size_t told = flaws.sentences.size();
+  size_t told = flaws.descriptions.size();
   if (behavior.reachesError)
-    flaws.sentences.emplace_back("some runs end in ERROR");
+    flaws.descriptions.emplace_back("some runs end in ERROR");
   if (behavior.deadlock)
-    flaws.sentences.push_back("there is a deadlock after " + describeRun(*behavior.deadlock, *space.labels));
+    flaws.descriptions.push_back("there is a deadlock after " + describeRun(*behavior.deadlock, *space.labels));
   for (const std::string &thread : behavior.stuckThreads)
-    flaws.sentences.push_back(thread + " can get stuck while others go on");
-  flaws.faults += flaws.sentences.size() - told;
+    flaws.descriptions.push_back(thread + " can get stuck while others go on");
+  flaws.faultCount += flaws.descriptions.size() - told;
 
   // Treat actions that differ only in their trailing values as one.
   std::map<std::string, bool> canHappen;
   std::set<StringRef> words;
-  for (LabelId action : make_first_range(space.partners)) {
+  for (LabelId action : make_first_range(space.participantCountOfAction)) {
     LabelPath label = space.labels->path(action);
     StringRef word = lastWordOf(label);
-    if (space.calls.contains(action) || space.hidden.contains(action))
+    if (space.operationLabels.contains(action) || space.hiddenLabels.contains(action))
       continue;
     bool isPossible = behavior.possibleActions.contains(action);
     canHappen[dottedText(upToLastWord(label))] |= isPossible;
     if (isPossible)
       words.insert(word);
   }
-  flaws.actions += words.size();
+  flaws.possibleActionCount += words.size();
   if (behavior.isComplete)
-    flaws.deadCodeCount += behavior.unvisited + count(make_second_range(canHappen), false);
+    flaws.deadCodeCount += behavior.unreachedLocationCount + count(make_second_range(canHappen), false);
 }
 
 Answer FillingJudge::checkAllGoals(LoadedModel &filled, bool certifies) {
@@ -159,10 +162,10 @@ Answer FillingJudge::checkAllGoals(LoadedModel &filled, bool certifies) {
   // Recompute the questions, because the default checks depend on the filling.
   for (const RepairQuestion &question : questionsForFilling(filled.lowering(), settings)) {
     std::optional<Answer> answer = worstResultOf(question, filled.lowering(), settings, /*reviews=*/true, certifies);
-    work += answer ? workForFilling(*answer) : 0;
+    work += answer ? workOfAnswer(*answer) : 0;
     if (!answer || answer->vacuous || answer->certified == false ||
         (answer->verdict != Verdict::Unknown && answer->verdict != expectedVerdictOf(question))) {
-      ++refutations[question.statement()];
+      ++refutationCountByGoal[question.statement()];
       all.verdict = Verdict::Violated;
       return all;
     }
@@ -180,25 +183,25 @@ Answer FillingJudge::checkAllGoals(LoadedModel &filled, bool certifies) {
 }
 
 Verdict FillingJudge::prove(StringRef text, StringRef file) {
-  constexpr unsigned Seconds = 8;
   // Charge fixed amounts for solver calls, which do not count their work.
-  constexpr uint64_t SolverWork = 10 * FillingCheckWork, UndecidedWork = 500 * FillingCheckWork;
+  constexpr uint64_t SolverWork = 10 * tuning::FillingQuickCheckWork,
+                     UndecidedWork = 500 * tuning::FillingQuickCheckWork;
   Budget allowance;
   allowance.inherit(budget);
-  if (isUnbounded)
-    allowance.limitTo(Seconds);
+  if (hasUnboundedData)
+    allowance.limitTo(tuning::FillingProofSeconds);
   else
-    allowance.limitWork(WorkPerMillisecond * 1000 * Seconds);
+    allowance.limitWork(WorkPerMillisecond * 1000 * tuning::FillingProofSeconds);
   LoadedModel filled(text, file, settings.sema, allowance);
-  Verdict verdict = filled.isGood() ? checkAllGoals(filled, /*certifies=*/false).verdict : Verdict::Violated;
+  Verdict verdict = filled.isLoaded() ? checkAllGoals(filled, /*certifies=*/false).verdict : Verdict::Violated;
   work += 8 * text.size();
-  if (isUnbounded)
+  if (hasUnboundedData)
     work += verdict == Verdict::Unknown ? UndecidedWork : SolverWork;
   return verdict;
 }
 
-std::string FillingJudge::hardestGoal() const {
-  return refutations.empty() ? "" : std::ranges::max_element(refutations, less_second())->first;
+std::string FillingJudge::mostOftenViolatedGoal() const {
+  return refutationCountByGoal.empty() ? "" : std::ranges::max_element(refutationCountByGoal, less_second())->first;
 }
 
 } // namespace tenon

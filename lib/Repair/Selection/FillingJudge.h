@@ -7,23 +7,24 @@
 
 namespace tenon {
 
-constexpr uint64_t FillingCheckWork = 30'000;
-
 /// The defects of a model whose holes (`??`) have been filled, whether or not a goal asks about them.
 struct FillingFlaws {
-  size_t faults = 0;        ///< The number of faults found: ERROR, deadlock, and each stuck thread.
+  size_t faultCount = 0;    ///< The number of faults found: ERROR, deadlock, and each stuck thread.
   size_t deadCodeCount = 0; ///< The number of actions and statements that cannot happen.
   /// The number of actions that can happen. It complements `deadCodeCount`, which misses actions that drop out of the
   /// alphabet.
-  size_t actions = 0;
-  std::vector<std::string> sentences;
+  size_t possibleActionCount = 0;
+  std::vector<std::string> descriptions;
 
-  auto rank() const { return std::pair(faults, static_cast<int64_t>(deadCodeCount) - static_cast<int64_t>(actions)); }
+  auto rank() const {
+    return std::pair(faultCount, static_cast<int64_t>(deadCodeCount) - static_cast<int64_t>(possibleActionCount));
+  }
 };
 
 class FillingJudge {
 public:
-  /// `draft` is the model with its holes filled by any texts that compile. `settings` must hold the draft's label table.
+  /// `draft` is the model with its holes filled by any texts that compile. `settings` must hold the draft's label
+  /// table.
   FillingJudge(LoadedModel &draft, const RepairSettings &settings, const Budget &budget);
 
   /// Returns true if a known counterexample or a short search shows a run to ERROR or a deadlock that a goal forbids.
@@ -40,10 +41,11 @@ public:
   /// Checks all goals. The result has only the overall verdict and the outcome of certification.
   Answer checkAllGoals(LoadedModel &filled, bool certifies);
   /// Returns the statement of the goal that has ruled out the most fillings, or an empty string if none has.
-  std::string hardestGoal() const;
+  std::string mostOftenViolatedGoal() const;
   /// Returns true if the model has a goal for `question` with the clause `expect violated`.
   bool expectsViolation(const RepairQuestion &question) const;
-  /// Returns the verdict that the model's goals expect for `question`. If they disagree, as with a `repair` goal beside a check with `expect violated`, returns Holds.
+  /// Returns the verdict that the model's goals expect for `question`. If they disagree, as with a `repair` goal beside
+  /// a check with `expect violated`, returns Holds.
   Verdict expectedVerdictOf(const RepairQuestion &question) const;
 
   std::vector<RepairQuestion> questions;
@@ -51,22 +53,23 @@ public:
   uint64_t work = 0; ///< The work done, in the units of StateSpace::work.
 
 private:
-  struct Aim {
+  struct TrackedGoal {
     RepairQuestion question;
     bool isRefutableByRun;
-    std::vector<Rational> numbers;
-    std::vector<BadRun> known = {};
+    std::vector<Rational> sampleInputValues;
+    std::vector<BadRun> counterexamples = {};
   };
 
-  bool hasBadRun(Aim &aim, Lowering &version);
+  bool hasBadRun(TrackedGoal &aim, Lowering &version);
 
   const Model &model;
   RepairSettings settings;
   const Budget &budget;
-  std::vector<Aim> aims; ///< The goals to check. The one that most recently refuted a filling comes first.
-  std::map<std::string, std::vector<Rational>> numbersOfSystem;
-  std::map<std::string, uint64_t> refutations;
-  bool isUnbounded = false;
+  std::vector<TrackedGoal>
+      trackedGoals; ///< The goals to check. The one that most recently refuted a filling comes first.
+  std::map<std::string, std::vector<Rational>> sampleValuesBySystem;
+  std::map<std::string, uint64_t> refutationCountByGoal;
+  bool hasUnboundedData = false;
 };
 
 } // namespace tenon

@@ -6,6 +6,8 @@
 #include "ReportedRuns.h"
 #include "TrivialFillings.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -17,30 +19,25 @@ namespace {
 class FillingSearch {
 public:
   FillingSearch(HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings, const Budget &budget)
-      : sketch(sketch), judge(judge), settings(settings), budget(budget), mentions(*sketch.draft) {}
+      : sketch(sketch), judge(judge), settings(settings), budget(budget), definitionGraph(*sketch.draft) {}
 
   FillingSearchResult run() {
-    for (; size <= sketch.holes.size() * Fillings::MaxSize && !isOver(); ++size)
-      extend(size);
-    for (const Candidate &candidate : kept) {
+    for (; currentTotalSize <= sketch.holes.size() * Fillings::MaxSize && !shouldStop(); ++currentTotalSize)
+      fillRemainingHoles(currentTotalSize);
+    for (const Candidate &candidate : bestCandidates) {
       std::optional<RunDifference> run =
-          result.fillings.empty() ? std::nullopt : differenceToReport(kept.front(), candidate);
+          result.fillings.empty() ? std::nullopt : differenceToReport(bestCandidates.front(), candidate);
       std::string difference;
       if (run)
         difference = (run->isOnlyInFirst ? "cannot begin with " : "can begin with ") +
                      describeRun({false, run->steps}, *settings.sema.labels);
       if (run || result.fillings.empty())
-        result.fillings.push_back({candidate.texts, candidate.flaws.sentences, difference});
+        result.fillings.push_back({candidate.texts, candidate.flaws.descriptions, difference});
     }
     return result;
   }
 
 private:
-  static constexpr uint64_t TotalWork = 100'000'000;
-  static constexpr uint64_t WorkForBetter = 20'000'000;
-  static constexpr uint64_t WorkForRivals = 3'000'000; ///< The work to spend on alternatives otherwise.
-  static constexpr uint64_t VersionWork = 1000;
-
   struct Candidate {
     HoleFilling texts;
     unsigned size;
@@ -51,69 +48,73 @@ private:
     auto rank() const { return std::pair(flaws.rank(), size); }
   };
 
-  bool isOver() const {
-    if (isCutShort || judge.work > TotalWork)
+  bool shouldStop() const {
+    if (isBudgetExceeded || judge.work > tuning::MaxFillingSearchWork)
       return true;
     // Stop early if nothing compiles, which means that the model has an error outside the holes.
-    if (kept.empty())
-      return (result.compiled == 0 && judge.work > WorkForRivals) ||
-             (!result.trivialFillingNote.empty() && judge.work - workAtBest > WorkForBetter);
-    const Candidate &best = kept.front();
-    bool mayBeBeaten = best.size == size || best.flaws.faults + best.flaws.deadCodeCount > 0;
-    return judge.work - workAtBest > (mayBeBeaten ? WorkForBetter : WorkForRivals);
+    if (bestCandidates.empty())
+      return (result.compiledCount == 0 && judge.work > tuning::WorkForAlternativeFillings) ||
+             (!result.trivialFillingNote.empty() && judge.work - workWhenBestFound > tuning::WorkForBetterFilling);
+    const Candidate &best = bestCandidates.front();
+    bool mayBeBeaten = best.size == currentTotalSize || best.flaws.faultCount + best.flaws.deadCodeCount > 0;
+    return judge.work - workWhenBestFound >
+           (mayBeBeaten ? tuning::WorkForBetterFilling : tuning::WorkForAlternativeFillings);
   }
 
   /// Tries all combinations of texts for the remaining holes whose sizes add up to `rest`.
-  void extend(unsigned rest) {
-    size_t hole = chosen.size();
+  void fillRemainingHoles(unsigned rest) {
+    size_t hole = currentFilling.size();
     ++judge.work;
     if (hole == sketch.holes.size())
-      return tryChosen();
+      return tryCurrentFilling();
     bool isLast = hole + 1 == sketch.holes.size();
     size_t reserved =
-        count_if(drop_begin(sketch.holes, hole + 1), [](Fillings &later) { return later.ofSize(0).empty(); });
-    for (unsigned own = isLast ? rest : 0; own + reserved <= rest && !isOver(); ++own)
-      for (const Fillings::Text &text : sketch.holes[hole].ofSize(own)) {
-        if (isOver() || any_of(chosen, [&](const Fillings::Text *earlier) { return isIllFormed.lookup(earlier); }))
+        count_if(drop_begin(sketch.holes, hole + 1), [](Fillings &later) { return later.candidatesOfSize(0).empty(); });
+    for (unsigned own = isLast ? rest : 0; own + reserved <= rest && !shouldStop(); ++own)
+      for (const Fillings::Candidate &text : sketch.holes[hole].candidatesOfSize(own)) {
+        if (shouldStop() ||
+            any_of(currentFilling, [&](const Fillings::Candidate *earlier) { return isIllFormed.lookup(earlier); }))
           return;
         if (isIllFormed.lookup(&text) || (text.isTrivial && !result.trivialFillingNote.empty()))
           continue;
-        chosen.push_back(&text);
-        extend(rest - own);
-        chosen.pop_back();
+        currentFilling.push_back(&text);
+        fillRemainingHoles(rest - own);
+        currentFilling.pop_back();
       }
   }
 
   std::unique_ptr<ModelVersion> versionWith(ArrayRef<SourceEdit> edits) {
-    auto version = std::make_unique<ModelVersion>(*sketch.draft, mentions, edits, settings, budget, FillingCheckWork);
-    judge.work += VersionWork + version->work;
+    auto version = std::make_unique<ModelVersion>(*sketch.draft, definitionGraph, edits, settings, budget,
+                                                  tuning::FillingQuickCheckWork);
+    judge.work += tuning::WorkPerCompiledFilling + version->work;
     return version;
   }
 
-  void tryChosen() {
+  void tryCurrentFilling() {
     std::vector<SourceEdit> edits;
-    for (auto [hole, text] : enumerate(chosen))
+    for (auto [hole, text] : enumerate(currentFilling))
       edits.push_back(sketch.editOfDraft(hole, *text));
-    Candidate candidate{chosen, size, versionWith(edits)};
+    Candidate candidate{currentFilling, currentTotalSize, versionWith(edits)};
     // If the combination does not compile, test each text alone in the draft. Those that fail there are not tried
     // again.
     if (!candidate.version->lowering() && edits.size() > 1)
-      for (auto [text, edit] : zip(chosen, edits))
+      for (auto [text, edit] : zip(currentFilling, edits))
         if (!isIllFormed.contains(text))
           isIllFormed[text] = !versionWith(edit)->lowering();
-    StringRef outcome = look(candidate) ? admit(std::move(candidate)) : "it misses a goal, or does not compile";
+    StringRef outcome =
+        quickCheck(candidate) ? proveAndKeepIfAmongBest(std::move(candidate)) : "it misses a goal, or does not compile";
     logRepair([&] {
       std::string line = "filling";
-      for (const Fillings::Text *text : chosen)
+      for (const Fillings::Candidate *text : currentFilling)
         line += " `" + text->text + "`";
       return line + ": " + outcome.str();
     });
-    budget.progress({.text = std::to_string(++result.tried) + " fillings tried"});
-    isCutShort = budget.exceeded() != Budget::Limit::None;
+    budget.progress({.text = std::to_string(++result.triedCount) + " fillings tried"});
+    isBudgetExceeded = budget.exceeded() != Budget::Limit::None;
   }
 
   /// Checks a candidate quickly. If no goal is refuted, computes its flaws and returns true.
-  bool look(Candidate &candidate) {
+  bool quickCheck(Candidate &candidate) {
     Lowering *lowering = candidate.version->lowering();
     bool passes = lowering && !judge.hasBadRun(*lowering);
     if (passes)
@@ -122,36 +123,39 @@ private:
     // Check again for errors, since some appear only when the judge lowers the model.
     if (!candidate.version->lowering())
       return false;
-    ++result.compiled;
+    ++result.compiledCount;
     if (!passes)
       return false;
     for (const std::unique_ptr<StateSpace> &space : candidate.spaces)
       if (space)
         judge.addFlaws(*space, candidate.flaws);
-    candidate.flaws.deadCodeCount += count_if(candidate.texts, std::mem_fn(&Fillings::Text::skipsCode));
+    candidate.flaws.deadCodeCount += count_if(candidate.texts, std::mem_fn(&Fillings::Candidate::skipsCode));
     return true;
   }
 
-  /// Returns a shortest run that only one of the two candidates has. Sets `onlyAdds` if that candidate is `second`, and it also has all runs of `first` up to about that length.
+  /// Returns a shortest run that only one of the two candidates has. Sets `onlyAdds` if that candidate is `second`, and
+  /// it also has all runs of `first` up to about that length.
   std::optional<RunDifference> differenceOf(const Candidate &first, const Candidate &second, bool &onlyAdds) {
     for (auto [one, other] : zip(first.spaces, second.spaces)) {
       if (!one || !other)
         continue;
-      std::optional<RunDifference> run = shortestDifference(*one, *other, 4 * FillingCheckWork);
-      judge.work += std::min(other->work, 4 * FillingCheckWork);
+      std::optional<RunDifference> run = shortestDifference(*one, *other, 4 * tuning::FillingQuickCheckWork);
+      judge.work += std::min(other->work, 4 * tuning::FillingQuickCheckWork);
       if (run) {
-        onlyAdds = !run->isOnlyInFirst && compareRuns(*one, *other, run->steps.size() + RunCounts::Length).lost == 0;
+        onlyAdds = !run->isOnlyInFirst &&
+                   compareRuns(*one, *other, run->steps.size() + RunCounts::DefaultRunLength).lostRunCount == 0;
         return run;
       }
     }
     return std::nullopt;
   }
 
-  /// Like differenceOf(), but compares only actions if one candidate's state space omits stores to a variable that it never reads.
+  /// Like differenceOf(), but compares only actions if one candidate's state space omits stores to a variable that it
+  /// never reads.
   std::optional<RunDifference> differenceToReport(const Candidate &first, const Candidate &second) const {
     Lowering *left = first.version->lowering(), *right = second.version->lowering();
     auto between = [](const std::unique_ptr<StateSpace> &one, const std::unique_ptr<StateSpace> &other) {
-      return one && other ? shortestDifference(*one, *other, 4 * FillingCheckWork) : std::nullopt;
+      return one && other ? shortestDifference(*one, *other, 4 * tuning::FillingQuickCheckWork) : std::nullopt;
     };
     for (auto [i, system, one, other] : enumerate(judge.systems, first.spaces, second.spaces)) {
       std::optional<RunDifference> run = between(one, other);
@@ -167,43 +171,43 @@ private:
   bool isTrivial(const Candidate &candidate) {
     std::optional<std::string> objection =
         trivialFillings.describeTriviality(candidate.texts, *candidate.version->lowering());
-    if (objection && result.trivialFillingNote.empty() && kept.empty()) {
+    if (objection && result.trivialFillingNote.empty() && bestCandidates.empty()) {
       result.trivialFillingNote = *objection;
-      workAtBest = judge.work;
+      workWhenBestFound = judge.work;
     }
-    return objection || any_of(candidate.texts, std::mem_fn(&Fillings::Text::isTrivial));
+    return objection || any_of(candidate.texts, std::mem_fn(&Fillings::Candidate::isTrivial));
   }
 
   /// Proves and keeps a candidate if it is among the best ones with distinct behavior. Returns a description of the
   /// outcome, for the log.
-  StringRef admit(Candidate candidate) {
-    size_t wanted = std::max(settings.alternatives, 2U), position = kept.size();
-    if (kept.size() == wanted && kept.back().rank() < candidate.rank())
+  StringRef proveAndKeepIfAmongBest(Candidate candidate) {
+    size_t wanted = std::max(settings.maxAlternatives, 2U), position = bestCandidates.size();
+    if (bestCandidates.size() == wanted && bestCandidates.back().rank() < candidate.rank())
       return "others are better";
     std::optional<size_t> twin;
-    for (size_t i = 0; i < kept.size() && !twin; ++i) {
+    for (size_t i = 0; i < bestCandidates.size() && !twin; ++i) {
       bool onlyAdds = false;
-      if (!differenceOf(kept[i], candidate, onlyAdds))
+      if (!differenceOf(bestCandidates[i], candidate, onlyAdds))
         twin = i;
-      if (candidate.rank() < kept[i].rank() || (candidate.rank() == kept[i].rank() && onlyAdds))
+      if (candidate.rank() < bestCandidates[i].rank() || (candidate.rank() == bestCandidates[i].rank() && onlyAdds))
         position = std::min(position, i);
     }
-    if (twin && kept[*twin].rank() <= candidate.rank())
+    if (twin && bestCandidates[*twin].rank() <= candidate.rank())
       return "it behaves like an earlier one";
     if (position == wanted)
       return "others are better";
     if (isTrivial(candidate))
       return "it is constant, or changes nothing";
-    ++result.proofs;
-    Verdict verdict = judge.prove(sketch.textWith(candidate.texts), sketch.file);
-    result.undecided += verdict == Verdict::Unknown;
+    ++result.proofAttemptCount;
+    Verdict verdict = judge.prove(sketch.filledText(candidate.texts), sketch.file);
+    result.undecidedCount += verdict == Verdict::Unknown;
     if (verdict != Verdict::Holds)
       return verdict == Verdict::Unknown ? "it is undecided" : "a goal is missed or vacuous";
-    if (twin || kept.size() == wanted)
-      kept.erase(kept.begin() + static_cast<ptrdiff_t>(twin.value_or(wanted - 1)));
-    kept.insert(kept.begin() + static_cast<ptrdiff_t>(position), std::move(candidate));
+    if (twin || bestCandidates.size() == wanted)
+      bestCandidates.erase(bestCandidates.begin() + static_cast<ptrdiff_t>(twin.value_or(wanted - 1)));
+    bestCandidates.insert(bestCandidates.begin() + static_cast<ptrdiff_t>(position), std::move(candidate));
     if (position == 0)
-      workAtBest = judge.work;
+      workWhenBestFound = judge.work;
     return position == 0 ? "it is proved, and the best so far" : "it is proved";
   }
 
@@ -211,14 +215,14 @@ private:
   FillingJudge &judge;
   const RepairSettings &settings;
   const Budget &budget;
-  DefinitionGraph mentions;
+  DefinitionGraph definitionGraph;
   TrivialFillings trivialFillings{sketch, judge, settings, budget};
-  unsigned size = 0;
-  HoleFilling chosen;
-  DenseMap<const Fillings::Text *, bool> isIllFormed;
-  std::vector<Candidate> kept;
-  uint64_t workAtBest = 0;
-  bool isCutShort = false;
+  unsigned currentTotalSize = 0;
+  HoleFilling currentFilling;
+  DenseMap<const Fillings::Candidate *, bool> isIllFormed;
+  std::vector<Candidate> bestCandidates;
+  uint64_t workWhenBestFound = 0;
+  bool isBudgetExceeded = false;
   FillingSearchResult result;
 };
 

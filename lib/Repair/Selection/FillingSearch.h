@@ -11,7 +11,7 @@ namespace tenon {
 struct ProvedFilling {
   HoleFilling texts;
   std::vector<std::string> flaws;
-  std::string difference; ///< How this filling differs from the best, as in `can begin with a, b`.
+  std::string differenceFromBest; ///< How this filling differs from the best, as in `can begin with a, b`.
 };
 
 struct FillingSearchResult {
@@ -19,10 +19,12 @@ struct FillingSearchResult {
   std::vector<ProvedFilling> fillings;
   std::string
       trivialFillingNote; ///< A sentence about the first filling that met the goals but was constant or had no effect.
-  uint64_t tried = 0, compiled = 0, proofs = 0, undecided = 0;
+  uint64_t triedCount = 0, compiledCount = 0, proofAttemptCount = 0, undecidedCount = 0;
 };
 
-/// Enumerates texts for the holes (`??`) in order of total size. The best filling has the fewest flaws, then the smallest size, and then allows more runs than the others. The search continues for a while after finding it, to look for alternatives.
+/// Enumerates texts for the holes (`??`) in order of total size. The best filling has the fewest flaws, then the
+/// smallest size, and then allows more runs than the others. The search continues for a while after finding it, to look
+/// for alternatives.
 FillingSearchResult searchFillings(HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings,
                                    const Budget &budget);
 

@@ -6,6 +6,7 @@
 #include "tenon/Core/Program/JointMonitor.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -21,7 +22,7 @@ static constexpr uint64_t MaxArenaChoices = 256;
 //===----------------------------------------------------------------------===//
 
 /// Returns the property LTS for a definition or a safety formula over actions, or null if `name` is neither.
-static LtsRef watcherNamed(StringRef name, Lowering &lowering) {
+static LtsRef propertyLtsNamed(StringRef name, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const AssertionModel *assertion = model.findAssertion(name);
   if (std::optional<DefinitionRef> definition = model.findDefinition(name))
@@ -38,56 +39,58 @@ static LtsRef watcherNamed(StringRef name, Lowering &lowering) {
   return monitor ? asProperty(*monitor) : nullptr;
 }
 
-bool isSafetyGame(const RepairQuestion &aim, Lowering &lowering) {
-  return aim.kind == Goal::Kind::DeadlockFree || aim.kind == Goal::Kind::ErrorFree ||
-         (aim.kind == Goal::Kind::Satisfies &&
-          (aim.property.empty() || lowering.theModel().findObserver(aim.property) ||
-           watcherNamed(aim.property, lowering)));
+bool isSafetyGame(const RepairQuestion &question, Lowering &lowering) {
+  return question.kind == Goal::Kind::DeadlockFree || question.kind == Goal::Kind::ErrorFree ||
+         (question.kind == Goal::Kind::Satisfies &&
+          (question.property.empty() || lowering.theModel().findObserver(question.property) ||
+           propertyLtsNamed(question.property, lowering)));
 }
 
 static std::optional<Monitor> monitorFor(StringRef property, ProgramSystem &system, const SystemModel *data,
                                          const Lowered<Network> &network, Lowering &lowering) {
   if (data && lowering.theModel().findObserver(property))
     return addMonitor(system, *data, property, nullptr, lowering) ? std::exchange(system.monitor, {}) : std::nullopt;
-  LtsRef watcher = watcherNamed(property, lowering);
+  LtsRef watcher = propertyLtsNamed(property, lowering);
   if (!watcher)
     return std::nullopt;
   Monitor monitor =
-      monitorOf(data ? *watcher : *network->restrictToVisible(*network->overRules(watcher)), *system.terms);
+      monitorOf(data ? *watcher : *network->restrictToVisible(*network->relabelledToRules(watcher)), *system.terms);
   if (data)
     matchMessageEvents(monitor.program, *data, lowering.theModel(), *system.terms);
   return monitor;
 }
 
-std::unique_ptr<GameArena> GameArena::of(const ConditionSite &site, Lowering &lowering, ArrayRef<RepairQuestion> aims,
-                                         ConstraintReading reading) {
-  constexpr size_t MaxMonitorTransitions = 5000;
-  const SystemModel *data = lowering.theModel().findSystem(aims.front().system);
+std::unique_ptr<GameArena> GameArena::create(const ConditionSite &site, Lowering &lowering,
+                                             ArrayRef<RepairQuestion> questions, ConstraintReading reading) {
+  const SystemModel *data = lowering.theModel().findSystem(questions.front().system);
   Lowered<ProgramSystem> system = data ? lowerSystem(*data, lowering) : notLowered();
-  Lowered<Network> network = data ? notLowered() : lowering.networkNamed(aims.front().system);
+  Lowered<Network> network = data ? notLowered() : lowering.networkNamed(questions.front().system);
   if (network) {
     system = ProgramSystem{std::make_shared<TermContext>(), network->table, {}, {}, {}, {}};
     for (auto [number, component] : enumerate(network->components)) {
       system->components.push_back(programOf(*component.lts, component.name));
-      if (component.rest)
-        system->servers[number] = *component.rest;
+      if (component.restProfile)
+        system->servers[number] = *component.restProfile;
     }
   }
   if (!system || !FiniteStates::canEnumerate(*system))
     return nullptr;
   system->reading = reading;
   std::vector<Monitor> monitors;
-  for (const RepairQuestion &aim : aims) {
-    if (aim.system != aims.front().system || aim.kind != Goal::Kind::Satisfies || aim.property.empty())
+  for (const RepairQuestion &question : questions) {
+    if (question.system != questions.front().system || question.kind != Goal::Kind::Satisfies ||
+        question.property.empty())
       continue;
-    std::optional<Monitor> monitor = monitorFor(aim.property, *system, data, network, lowering);
-    if (&aim == aims.data() && !monitor)
+    std::optional<Monitor> monitor = monitorFor(question.property, *system, data, network, lowering);
+    if (&question == questions.data() && !monitor)
       return nullptr;
-    if (monitor && (&aim == aims.data() ||
-                    (onlyWatches(*monitor, *system) && (monitors.empty() || onlyWatches(monitors.front(), *system)))))
+    if (monitor &&
+        (&question == questions.data() ||
+         (isPassiveMonitor(*monitor, *system) && (monitors.empty() || isPassiveMonitor(monitors.front(), *system)))))
       monitors.push_back(std::move(*monitor));
   }
-  if (auto joint = monitors.size() > 1 ? withJointMonitor(*system, monitors, MaxMonitorTransitions) : std::nullopt)
+  if (auto joint =
+          monitors.size() > 1 ? withJointMonitor(*system, monitors, tuning::MaxGameMonitorTransitions) : std::nullopt)
     system = std::move(*joint);
   else if (!monitors.empty())
     system->monitor = std::move(monitors.front());
@@ -97,18 +100,18 @@ std::unique_ptr<GameArena> GameArena::of(const ConditionSite &site, Lowering &lo
 
 GameArena::GameArena(const ConditionSite &site, ProgramSystem source, std::optional<Network> origin)
     : site(site), system(std::move(source)), network(std::move(origin)) {
-  constexpr uint64_t TransitionWork = 8;
   for (size_t i = 0; i < initialPlace(system).size(); ++i)
-    work += TransitionWork * programAt(system, i).transitions.size();
+    work += tuning::WorkPerArenaTransition * programAt(system, i).transitions.size();
 }
 
-/// Finds the variables and transitions of the instrumented condition (the probe). Returns false if the probe is hidden, or is inside a precompiled composition with other processes.
+/// Finds the variables and transitions of the instrumented condition (the probe). Returns false if the probe is hidden,
+/// or is inside a precompiled composition with other processes.
 bool GameArena::findProbes() {
   DenseSet<VariableId> noticed;
   for (auto [id, variable] : enumerate(system.variables)) {
-    StringRef suffix = StringRef(variable.name).rsplit(SiteProbe).second;
+    StringRef suffix = StringRef(variable.name).rsplit(ConditionProbePrefix).second;
     if (suffix.starts_with("free"))
-      choices.push_back(id);
+      choiceVariables.push_back(id);
     else if (size_t position = 0; !suffix.consumeInteger(10, position) && position <= site.terms.size())
       termIndexOf[id] = position;
     if (!suffix.empty() || termIndexOf.contains(id))
@@ -120,31 +123,33 @@ bool GameArena::findProbes() {
       noticed.insert(id);
   for (VariableId id : observedVariables(system))
     noticed.insert(id);
-  auto isProbe = [&](LabelId label) { return is_contained(system.labels->path(label), PathPart(SiteProbeGap)); };
-  bool isShown = !choices.empty();
+  auto isProbe = [&](LabelId label) { return is_contained(system.labels->path(label), PathPart(ProbeValueSeparator)); };
+  bool isShown = !choiceVariables.empty();
   for (const Program &program : system.components) {
     isShown |= any_of(program.events, isProbe);
     bool alwaysAccepts = all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
     for (auto &&[location, station] : enumerate(locationRoles.emplace_back(program.locations.size()))) {
-      ArrayRef<ProgramTransition> steps = program.from(location);
-      station.isPrivate = program.process.empty() && alwaysAccepts && !steps.empty();
+      ArrayRef<ProgramTransition> steps = program.transitionsFrom(location);
+      station.hasOnlyInvisibleSteps = program.sourceLtsName.empty() && alwaysAccepts && !steps.empty();
       for (const ProgramTransition &step : steps) {
-        bool isDeciding = any_of(step.action.variablesRead(), [&](VariableId id) { return is_contained(choices, id); });
+        bool isDeciding =
+            any_of(step.action.variablesRead(), [&](VariableId id) { return is_contained(choiceVariables, id); });
         if (isDeciding)
           choiceTransitions.insert(&step);
         station.readsChoice |= isDeciding;
-        station.isPrivate &= step.action.label == LabelTable::Tau && !step.isAccess() && !isDeciding &&
-                             none_of(step.action.stores, [&](const auto &s) { return noticed.contains(s.variable); });
+        station.hasOnlyInvisibleSteps &=
+            step.action.label == LabelTable::Tau && !step.isSilentSharedAccess() && !isDeciding &&
+            none_of(step.action.stores, [&](const auto &s) { return noticed.contains(s.variable); });
         if (isProbe(step.action.label))
-          station.probe.emplace_back(decisionIn(system.labels->path(step.action.label)), step.to);
+          station.probeBranches.emplace_back(decodeProbeLabel(system.labels->path(step.action.label)), step.to);
       }
-      if (!station.probe.empty() && any_of(steps, [&](const ProgramTransition &step) {
+      if (!station.probeBranches.empty() && any_of(steps, [&](const ProgramTransition &step) {
             return !isProbe(step.action.label) && !step.onlyPassesValue;
           }))
         return false;
       // Remove duplicates, since a shared process (`::`) has a copy of the probe for each prefix.
-      llvm::sort(station.probe);
-      station.probe.erase(llvm::unique(station.probe), station.probe.end());
+      llvm::sort(station.probeBranches);
+      station.probeBranches.erase(llvm::unique(station.probeBranches), station.probeBranches.end());
     }
   }
   return isShown;
@@ -157,10 +162,10 @@ GameArena::Decision GameArena::decisionFor(const Valuation &valuation, bool hold
   return 2 * entry->second + Decision(holds);
 }
 
-GameArena::Decision GameArena::decisionIn(LabelPath label) {
+GameArena::Decision GameArena::decodeProbeLabel(LabelPath label) {
   SmallVector<PathBuffer> values(1);
   for (const PathPart &part : label)
-    if (part.text() == SiteProbeGap)
+    if (part.text() == ProbeValueSeparator)
       values.emplace_back();
     else
       values.back().push_back(part);
@@ -168,7 +173,7 @@ GameArena::Decision GameArena::decisionIn(LabelPath label) {
   for (auto [term, value] : zip(site.terms, drop_begin(values, 2)))
     valuation.push_back(value.size() == 1 && value.front().isNumber()
                             ? *value.front().number()
-                            : find(term.members, "'" + dottedText(value)) - term.members.begin());
+                            : find(term.enumMembers, "'" + dottedText(value)) - term.enumMembers.begin());
   return decisionFor(valuation, values[0].back().number() == 1);
 }
 
@@ -182,45 +187,48 @@ FiniteStates::UnstoredState GameArena::stateOf(StateId state) const {
   return {Place(key.begin(), values), {values, key.end()}};
 }
 
-bool GameArena::isAtRest(StateId state) {
+bool GameArena::isValidEndState(StateId state) {
   // With a partial monitor, a state without moves need not be a deadlock, since the monitor may block enabled steps.
-  return state == 0 || (system.monitor && system.monitor->partial && !system.monitor->program.events.empty()) ||
-         rest.contains(stateOf(state).place);
+  return state == 0 || (system.monitor && system.monitor->isObserver && !system.monitor->program.events.empty()) ||
+         validEndLocations.contains(stateOf(state).place);
 }
 
-Extent GameArena::expand(StateId state, std::vector<GameMove> &moves) {
-  Extent tried = Extent::Whole;
+EdgeCoverage GameArena::expand(StateId state, std::vector<GameMove> &moves) {
+  EdgeCoverage tried = EdgeCoverage::Complete;
   if (state == 0) {
-    tried = start();
+    tried = addInitialMoves();
   } else {
     PartialMove from{stateOf(state)};
     extendMove(from);
   }
-  while (!pending.empty() && work <= maxWork) {
-    PartialMove next = std::move(pending.back());
-    pending.pop_back();
+  while (!pendingMoves.empty() && work <= maxWork) {
+    PartialMove next = std::move(pendingMoves.back());
+    pendingMoves.pop_back();
     if (!extendMove(next) && next.probedValues.empty())
       finishMove(next);
   }
-  pending.clear();
-  auto isViolated = [](const GameMove &move) { return move.kind == GameMove::Verdict && move.target == ErrorState; };
+  pendingMoves.clear();
+  auto isViolated = [](const GameMove &move) {
+    return move.kind == GameMove::MonitorMoveKind && move.target == ErrorState;
+  };
   if (auto verdict = find_if(foundMoves, isViolated); verdict != foundMoves.end())
     foundMoves = {*verdict};
   moves.swap(foundMoves);
-  return work > maxWork || states.hasOverflowed() ? Extent::Cut : tried;
+  return work > maxWork || states.hasOverflowed() ? EdgeCoverage::Truncated : tried;
 }
 
-Extent GameArena::start() {
-  if (states.initialCount() <= MaxArenaChoices) {
-    states.initialStates([&](uint32_t first) {
-      passProcessProbes({{states.place(first), states.row(first)}});
+EdgeCoverage GameArena::addInitialMoves() {
+  if (states.initialValuationCount() <= MaxArenaChoices) {
+    states.forEachInitialState([&](uint32_t first) {
+      advanceThroughProbes({{states.place(first), states.row(first)}});
       return true;
     });
-    return Extent::Whole;
+    return EdgeCoverage::Complete;
   }
-  if (PartialMove first; states.start([](SmallDomain d) { return std::clamp<int64_t>(0, d.low, d.high); }, first.state))
-    passProcessProbes(std::move(first));
-  return Extent::Sampled;
+  if (PartialMove first;
+      states.makeInitialState([](SmallDomain d) { return std::clamp<int64_t>(0, d.low, d.high); }, first.state))
+    advanceThroughProbes(std::move(first));
+  return EdgeCoverage::Sampled;
 }
 
 /// Extends the move `from` by each possible next step. Returns false if there is none.
@@ -231,20 +239,21 @@ bool GameArena::extendMove(PartialMove &from) {
   for (bool choice : {true, false}) {
     if (!choice && !mayDecide)
       break;
-    for (VariableId id : choices)
+    for (VariableId id : choiceVariables)
       from.state.row[layout.offset(id)] = choice;
-    work += 1 + states.offers(from.state, offers) / 8;
-    for (const FiniteStates::Offer &offer : offers) {
-      if ((from.mover != Nobody && !is_contained(make_first_range(offer.movers), from.mover)) ||
+    work += 1 + states.listCandidateSteps(from.state, offers) / 8;
+    for (const FiniteStates::CandidateStep &offer : offers) {
+      if ((from.continuingComponent != NoComponent &&
+           !is_contained(make_first_range(offer.movers), from.continuingComponent)) ||
           (!choice && none_of(offer.movers, [&](auto mover) { return readsChoice(mover); })))
         continue;
       if (countValues(offer.inputs) > MaxArenaChoices) {
-        isUnbounded = true;
+        hasTooManyInputValues = true;
         maxWork = 0;
         continue;
       }
       forEachValue(offer.inputs, [&](ArrayRef<DataValue> inputs) {
-        if (offer.mayRejectInputs && !states.admits(offer, inputs))
+        if (offer.mayRejectInputs && !states.isEnabledWith(offer, inputs))
           return;
         isStuck = false;
         takeStep(from, offer, inputs, choice);
@@ -254,21 +263,21 @@ bool GameArena::extendMove(PartialMove &from) {
   return !isStuck;
 }
 
-void GameArena::takeStep(const PartialMove &from, const FiniteStates::Offer &offer, ArrayRef<DataValue> inputs,
+void GameArena::takeStep(const PartialMove &from, const FiniteStates::CandidateStep &offer, ArrayRef<DataValue> inputs,
                          bool choice) {
-  constexpr uint64_t StepWork = 3;
-  work += StepWork;
-  PartialMove next{{}, from.move, Nobody, {}, from.passedHash};
-  if (!states.follow(offer, inputs, next.state))
+  work += tuning::WorkPerArenaStep;
+  PartialMove next{{}, from.move, NoComponent, {}, from.visitedLocationBits};
+  if (!states.computeSuccessor(offer, inputs, next.state))
     return;
   for (auto [who, mover] : enumerate(offer.movers)) {
-    Valuation valuation = mover.first == from.mover ? from.probedValues : Valuation();
+    Valuation valuation = mover.first == from.continuingComponent ? from.probedValues : Valuation();
     readProbeValues(offer, who, inputs, from.state.row, valuation);
-    // If the instrumented condition has recorded its terms but not yet chosen its outcome, the same component must continue. A restart also writes the recording variables, but only zeros.
+    // If the instrumented condition has recorded its terms but not yet chosen its outcome, the same component must
+    // continue. A restart also writes the recording variables, but only zeros.
     if (!readsChoice(mover) && !valuation.empty() && valuation.front() != 0) {
-      if (offer.fails && !from.probedValues.empty())
+      if (offer.leadsToError && !from.probedValues.empty())
         return; // Evaluating a term failed, which is not a failure of the model.
-      next.mover = mover.first;
+      next.continuingComponent = mover.first;
       next.probedValues = std::move(valuation);
     } else if (!valuation.empty() && valuation.front()-- > 0) {
       next.move.requiredDecisions.push_back(decisionFor(valuation, choice));
@@ -278,19 +287,21 @@ void GameArena::takeStep(const PartialMove &from, const FiniteStates::Offer &off
   }
   LabelId label = offer.action->label;
   if (offer.movers.front().first < system.components.size() &&
-      (from.mover == Nobody || label != LabelTable::Tau || offer.fails ||
-       transitionAt(system, offer.movers.front()).isAccess()))
-    next.move.kind = kinds
-                         .try_emplace(label == LabelTable::Tau ? offer.movers.front() : std::pair(Nobody - 2, label),
-                                      kinds.size() + 1)
-                         .first->second;
-  next.move.isLow = network && network->isLow(label);
-  passProcessProbes(std::move(next));
+      (from.continuingComponent == NoComponent || label != LabelTable::Tau || offer.leadsToError ||
+       transitionAt(system, offer.movers.front()).isSilentSharedAccess()))
+    next.move.kind =
+        moveKindByKey
+            .try_emplace(label == LabelTable::Tau ? offer.movers.front() : std::pair(NoComponent - 2, label),
+                         moveKindByKey.size() + 1)
+            .first->second;
+  next.move.hasLowPriority = network && network->hasLowPriority(label);
+  advanceThroughProbes(std::move(next));
 }
 
-/// Copies into `valuation` the term values that participant `who` of the step records for the instrumented condition. They cannot be read from the successor state, because a failing step stores nothing.
-void GameArena::readProbeValues(const FiniteStates::Offer &offer, size_t who, ArrayRef<DataValue> inputs, ValueRow row,
-                                Valuation &valuation) {
+/// Copies into `valuation` the term values that participant `who` of the step records for the instrumented condition.
+/// They cannot be read from the successor state, because a failing step stores nothing.
+void GameArena::readProbeValues(const FiniteStates::CandidateStep &offer, size_t who, ArrayRef<DataValue> inputs,
+                                ValueRow row, Valuation &valuation) {
   const ProgramAction &action = transitionAt(system, offer.movers[who]).action;
   if (none_of(action.stores, [&](const ProgramAction::Store &store) { return termIndexOf.contains(store.variable); }))
     return;
@@ -301,8 +312,8 @@ void GameArena::readProbeValues(const FiniteStates::Offer &offer, size_t who, Ar
   auto pass = [&](const ProgramAction &sender) {
     evaluator.setInputs(received);
     std::vector<DataValue> sent;
-    sent.reserve(sender.sent.size());
-    for (Term term : sender.sent)
+    sent.reserve(sender.sentValues.size());
+    for (Term term : sender.sentValues)
       sent.push_back(evaluator.evaluate(term, row));
     received = std::move(sent);
   };
@@ -317,26 +328,26 @@ void GameArena::readProbeValues(const FiniteStates::Offer &offer, size_t who, Ar
   for (const ProgramAction::Store &store : action.stores)
     if (termIndexOf.contains(store.variable) &&
         (received.size() >= action.inputs.size() || !mentionsInputs(store.value)))
-      valuation[termIndexOf[store.variable]] = static_cast<int64_t>(
-          std::clamp(evaluator.scalar(store.value, row).numerator, DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
+      valuation[termIndexOf[store.variable]] = static_cast<int64_t>(std::clamp(
+          evaluator.evaluateScalar(store.value, row).numerator, DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
 }
 
-/// Advances each process that is at the instrumented condition, once for each possible outcome. Then finishes the move, or queues it if a component has invisible steps to append.
-void GameArena::passProcessProbes(PartialMove next) {
-  constexpr size_t MaxNeeds = 64;
+/// Advances each process that is at the instrumented condition, once for each possible outcome. Then finishes the move,
+/// or queues it if a component has invisible steps to append.
+void GameArena::advanceThroughProbes(PartialMove next) {
   for (VariableId id : make_first_range(termIndexOf))
     next.state.row[layout.offset(id)] = 0;
   Place &place = next.state.place;
   for (size_t i = 0; i < locationRoles.size(); ++i) {
-    if (place[i] == ErrorLocation || locationRoles[i][place[i]].probe.empty())
+    if (place[i] == ErrorLocation || locationRoles[i][place[i]].probeBranches.empty())
       continue;
-    for (auto [decision, target] : locationRoles[i][place[i]].probe)
-      if (!is_contained(next.move.requiredDecisions, decision ^ 1) && next.move.requiredDecisions.size() < MaxNeeds &&
-          ++work <= maxWork) {
-        PartialMove way = next;
-        way.state.place[i] = target;
-        way.move.requiredDecisions.push_back(decision);
-        passProcessProbes(std::move(way));
+    for (auto [decision, target] : locationRoles[i][place[i]].probeBranches)
+      if (!is_contained(next.move.requiredDecisions, decision ^ 1) &&
+          next.move.requiredDecisions.size() < tuning::MaxDecisionsPerGameMove && ++work <= maxWork) {
+        PartialMove branch = next;
+        branch.state.place[i] = target;
+        branch.move.requiredDecisions.push_back(decision);
+        advanceThroughProbes(std::move(branch));
       }
     return;
   }
@@ -344,20 +355,20 @@ void GameArena::passProcessProbes(PartialMove next) {
     foundMoves.emplace_back(std::move(next.move)).target = ErrorState;
     return;
   }
-  for (uint32_t i = 0; i < locationRoles.size() && next.mover == Nobody; ++i)
+  for (uint32_t i = 0; i < locationRoles.size() && next.continuingComponent == NoComponent; ++i)
     if (uint64_t bit = uint64_t(1) << (place[i] + 17 * i) % 64;
-        locationRoles[i][place[i]].isPrivate && !(next.passedHash & bit)) {
-      next.passedHash |= bit;
-      next.mover = i;
+        locationRoles[i][place[i]].hasOnlyInvisibleSteps && !(next.visitedLocationBits & bit)) {
+      next.visitedLocationBits |= bit;
+      next.continuingComponent = i;
     }
-  if (next.mover == Nobody)
+  if (next.continuingComponent == NoComponent)
     finishMove(next);
   else
-    pending.push_back(std::move(next));
+    pendingMoves.push_back(std::move(next));
 }
 
 void GameArena::finishMove(PartialMove &next) {
-  for (VariableId id : choices)
+  for (VariableId id : choiceVariables)
     next.state.row[layout.offset(id)] = 0;
   StateKey key(next.state.place.begin(), next.state.place.end());
   append_range(key, next.state.row);

@@ -14,7 +14,8 @@ namespace tenon {
 /// whose result is unused counts as a store.
 static const char *targetOfStore(const CodeItem &item) {
   using Form = ast::SimpleStatement::Kind;
-  const auto *statement = item.kind == CodeItem::Kind::Work ? dyn_cast<ast::StepStatement>(item.statement) : nullptr;
+  const auto *statement =
+      item.kind == CodeItem::Kind::StoreMessageOrCall ? dyn_cast<ast::StepStatement>(item.statement) : nullptr;
   if (!statement)
     return nullptr;
   const ast::SimpleStatement &step = statement->step;
@@ -40,9 +41,9 @@ public:
           is_contained({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function},
                        items.symbols[name.symbol].kind))
         addUse(name);
-    judgedDirectly = checkedVariables;
-    spread(checkedVariables);
-    spread(controlVariables);
+    directlyCheckedSymbols = checkedVariables;
+    addTransitiveSources(checkedVariables);
+    addTransitiveSources(controlVariables);
   }
 
   std::optional<SymbolId> symbolAt(const char *name) const {
@@ -51,21 +52,21 @@ public:
   }
 
   /// The symbols that a goal or an assertion reads, directly and transitively.
-  DenseSet<SymbolId> judgedDirectly, checkedVariables;
+  DenseSet<SymbolId> directlyCheckedSymbols, checkedVariables;
   DenseSet<SymbolId>
       controlVariables; ///< The symbols whose values reach a condition, a message or a call of the program.
 
 private:
   void addUse(const Occurrence &name) {
     SMLoc place = name.range.Start;
-    auto item = find_if(items.all, [&](const CodeItem &one) { return liesWithin(place, one.range); });
-    if (item == items.all.end())
+    auto item = find_if(items.itemList, [&](const CodeItem &one) { return liesWithin(place, one.range); });
+    if (item == items.itemList.end())
       return addUseOutsideOfStatements(name);
     if (item->kind == CodeItem::Kind::Assertion)
       checkedVariables.insert(name.symbol);
-    else if (std::optional<SymbolId> receiver = receiverOf(place, *item))
-      sources[*receiver].push_back(name.symbol);
-    else if (!isReceived(place, *item))
+    else if (std::optional<SymbolId> receiver = flowTargetOf(place, *item))
+      sourcesOfSymbol[*receiver].push_back(name.symbol);
+    else if (!isReceiveTarget(place, *item))
       controlVariables.insert(name.symbol);
   }
 
@@ -79,13 +80,14 @@ private:
         checkedVariables.insert(name.symbol);
   }
 
-  static bool isReceived(SMLoc place, const CodeItem &item) {
+  static bool isReceiveTarget(SMLoc place, const CodeItem &item) {
     const auto *statement = dyn_cast_or_null<ast::StepStatement>(item.statement);
     return statement && statement->step.place && statement->step.place->range.Start == place;
   }
 
-  /// Returns the symbol that the value read at `place` flows into: the assigned variable, or else the enclosing function, whose result may depend on the value.
-  std::optional<SymbolId> receiverOf(SMLoc place, const CodeItem &item) const {
+  /// Returns the symbol that the value read at `place` flows into: the assigned variable, or else the enclosing
+  /// function, whose result may depend on the value.
+  std::optional<SymbolId> flowTargetOf(SMLoc place, const CodeItem &item) const {
     const Occurrence &name = *items.symbols.find(place);
     // A call within a store may have side effects, so its operands do not just flow into the target.
     bool isCall = items.symbols[name.symbol].kind == SymbolKind::Function;
@@ -109,15 +111,15 @@ private:
     });
   }
 
-  void spread(DenseSet<SymbolId> &reached) const {
+  void addTransitiveSources(DenseSet<SymbolId> &reached) const {
     for (SmallVector<SymbolId> pending(reached.begin(), reached.end()); !pending.empty();)
-      for (SymbolId source : sources.lookup(pending.pop_back_val()))
+      for (SymbolId source : sourcesOfSymbol.lookup(pending.pop_back_val()))
         if (reached.insert(source).second)
           pending.push_back(source);
   }
 
   const CodeItems &items;
-  DenseMap<SymbolId, SmallVector<SymbolId>> sources; ///< The symbols that each symbol's value is computed from.
+  DenseMap<SymbolId, SmallVector<SymbolId>> sourcesOfSymbol; ///< The symbols that each symbol's value is computed from.
 };
 
 } // namespace
@@ -132,39 +134,41 @@ static bool shareVariable(const CodeItem &one, const CodeItem &other, const Code
   });
 }
 
-static std::set<std::string> awaitedAssertionsOf(const CodeItems &items) {
+static std::set<std::string> findAssertionsAfterWaits(const CodeItems &items) {
   std::set<std::string> assertions;
   const CodeItem *previous = nullptr;
-  for (const CodeItem &item : items.all) {
+  for (const CodeItem &item : items.itemList) {
     if (item.kind == CodeItem::Kind::Assertion && previous && previous->kind == CodeItem::Kind::Guard &&
         shareVariable(*previous, item, items))
       assertions.insert(quotedCode(spellingOf(item.range)));
-    if (item.kind != CodeItem::Kind::Bracket)
+    if (item.kind != CodeItem::Kind::LockOrAtomicBoundary)
       previous = &item;
   }
   return assertions;
 }
 
-GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertionsOf(items)) {
+GhostCode::GhostCode(const CodeItems &items) : assertionsAfterWaits(findAssertionsAfterWaits(items)) {
   ValueFlow flow(items);
   // A local variable is a ghost only if a goal or an assertion reads it directly. Otherwise it is just a temporary.
   auto isGhost = [&](SymbolId id) {
     bool isShared = items.symbols[id].kind == SymbolKind::SharedVariable;
-    return !flow.controlVariables.contains(id) && (isShared ? flow.checkedVariables : flow.judgedDirectly).contains(id);
+    return !flow.controlVariables.contains(id) &&
+           (isShared ? flow.checkedVariables : flow.directlyCheckedSymbols).contains(id);
   };
-  for (const CodeItem &item : items.all)
+  for (const CodeItem &item : items.itemList)
     if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item))) {
-      stores[items.symbols[*target].name].insert(item.code);
-      if (item.parent->kind == CodeItem::Kind::Head && !items.neighborOf(item, -1) && !items.neighborOf(item, 1))
+      storeCodeByVariable[items.symbols[*target].name].insert(item.code);
+      if (item.parent->kind == CodeItem::Kind::CompoundHead && !items.neighborOf(item, -1) &&
+          !items.neighborOf(item, 1))
         storeConditions[items.symbols[*target].name].insert(item.parent->code);
     }
-  for (const CodeItem &item : items.all)
+  for (const CodeItem &item : items.itemList)
     if (const auto *declare = dyn_cast_or_null<ast::DeclareStatement>(item.statement))
       for (const ast::Declarator &variable : declare->declaration.items)
         if (variable.initial)
-          stores[variable.name.name].insert(codeOf(spellingOf(variable.initial->range)));
+          storeCodeByVariable[variable.name.name].insert(codeWithoutLayout(spellingOf(variable.initial->range)));
   for (bool isGiven : {true, false})
-    for (const CodeItem &item : items.all) {
+    for (const CodeItem &item : items.itemList) {
       std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item));
       if (!target || items.symbols[*target].kind != SymbolKind::SharedVariable || item.definition->given != isGiven)
         continue;
@@ -179,7 +183,7 @@ GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertio
     if (symbol.kind != SymbolKind::Function && flow.checkedVariables.contains(id))
       checkedVariables.insert(symbol.name);
     if (symbol.kind != SymbolKind::Function && isGhost(id))
-      ghosts.insert(symbol.name);
+      ghostVariables.insert(symbol.name);
     if (const auto *function = symbol.as<ast::FunctionStatement>();
         function && function->result.kind == ast::TypeName::Kind::Bool && isGhost(id))
       predicates.insert(symbol.name);
@@ -187,20 +191,24 @@ GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertio
 }
 
 void GhostCode::compareWith(const GhostCode &version, Comparison &comparison) const {
-  for (const std::string &assertion : version.awaitedAssertions)
-    if (!awaitedAssertions.contains(assertion))
-      comparison.add(Difference::Kind::GhostTest, "the program now waits for what " + assertion + " tests");
-  for (StringRef ghost : ghosts)
+  for (const std::string &assertion : version.assertionsAfterWaits)
+    if (!assertionsAfterWaits.contains(assertion))
+      comparison.addDifference(Difference::Kind::GhostConditionChanged,
+                               "the program now waits for what " + assertion + " tests");
+  for (StringRef ghost : ghostVariables)
     if (version.controlVariables.contains(ghost) && !controlVariables.contains(ghost))
-      comparison.add(Difference::Kind::GhostRead,
-                     join_items("", "the program now reads `", ghost, "`, which only goals and assertions read"));
-    else if (!controlVariables.contains(ghost) && stores.lookup(ghost) != version.stores.lookup(ghost))
-      comparison.add(Difference::Kind::GhostStore,
-                     join_items("", "the stores to `", ghost, "` have changed, which only goals and assertions read"));
+      comparison.addDifference(Difference::Kind::GhostRead, join_items("", "the program now reads `", ghost,
+                                                                       "`, which only goals and assertions read"));
+    else if (!controlVariables.contains(ghost) &&
+             storeCodeByVariable.lookup(ghost) != version.storeCodeByVariable.lookup(ghost))
+      comparison.addDifference(
+          Difference::Kind::GhostStoresChanged,
+          join_items("", "the stores to `", ghost, "` have changed, which only goals and assertions read"));
     else if (!controlVariables.contains(ghost) &&
              storeConditions.lookup(ghost) != version.storeConditions.lookup(ghost))
-      comparison.add(Difference::Kind::GhostTest, join_items("", "another condition decides on a store to `", ghost,
-                                                             "`, which only goals and assertions read"));
+      comparison.addDifference(Difference::Kind::GhostConditionChanged,
+                               join_items("", "another condition decides on a store to `", ghost,
+                                          "`, which only goals and assertions read"));
 }
 
 } // namespace tenon

@@ -17,7 +17,9 @@ class GhostCode {
 public:
   explicit GhostCode(const CodeItems &items);
 
-  /// Adds a difference for each ghost variable that `version` reads in program code, or stores to with different statements or under different conditions. Also adds one if `version` newly waits, right before an assertion, on a variable that the assertion tests.
+  /// Adds a difference for each ghost variable that `version` reads in program code, or stores to with different
+  /// statements or under different conditions. Also adds one if `version` newly waits, right before an assertion, on a
+  /// variable that the assertion tests.
   void compareWith(const GhostCode &version, Comparison &comparison) const;
   /// Returns the names of the variables whose values flow into a goal or an assertion.
   const llvm::StringSet<> &variablesReadByGoals() const { return checkedVariables; }
@@ -27,12 +29,13 @@ public:
   bool isPredicate(llvm::StringRef function) const { return predicates.contains(function); }
 
 private:
-  std::set<llvm::StringRef> ghosts;
+  std::set<llvm::StringRef> ghostVariables;
   llvm::StringSet<> checkedVariables, controlVariables, predicates, storedOnlyByGiven;
-  llvm::StringMap<std::multiset<std::string>> stores; ///< The code of the stores to each variable.
+  llvm::StringMap<std::multiset<std::string>> storeCodeByVariable; ///< The code of the stores to each variable.
   /// For each variable, the code of the `if` and loop heads that guard nothing but a store to it.
   llvm::StringMap<std::multiset<std::string>> storeConditions;
-  std::set<std::string> awaitedAssertions; ///< The assertions that directly follow a wait for one of their variables.
+  std::set<std::string>
+      assertionsAfterWaits; ///< The assertions that directly follow a wait for one of their variables.
 };
 
 } // namespace tenon

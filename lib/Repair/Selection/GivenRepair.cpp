@@ -14,24 +14,24 @@ Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef aft
                                                  const Budget &budget) {
   uint64_t work = 0;
   FaultyModel faulty(before, file, question, settings, budget, work);
-  if (Error error = faulty.prepare())
+  if (Error error = faulty.checkOriginalGoals())
     return error;
   TextProver prover(faulty);
   Revision revision;
   revision.repair.text = after;
   prover.proveWithin(revision, budget);
   logRepair([&] { return "checked in full: " + describeRevision(revision); });
-  revision.repair.counts = revision.counts();
+  revision.repair.isAcceptable = revision.isAcceptable();
   if (revision.outcome != Assessment::Outcome::Proved)
     return std::nullopt;
   // Skip the comparison of runs if the repaired system is still unbounded. It would take seconds and be undecided.
   LoadedModel repaired = faulty.load(after);
-  const SystemModel *data = repaired.isGood() ? repaired.theModel().findSystem(question.system) : nullptr;
+  const SystemModel *data = repaired.isLoaded() ? repaired.theModel().findSystem(question.system) : nullptr;
   if (data && !revision.repair.isFullyCompared && !whyUnbounded(*data, repaired.lowering()).empty()) {
     revision.repair.kind = RepairKind::Guess;
-    revision.repair.grounds = {"there are too many states or values to show that it keeps the passing runs"};
+    revision.repair.justification = {"there are too many states or values to show that it keeps the passing runs"};
   } else {
-    faulty.claims().finalizeClaim(revision.repair);
+    faulty.claimProver().finalizeClaim(revision.repair);
   }
   return prover.certify(revision.repair) ? std::optional(revision.repair) : std::nullopt;
 }

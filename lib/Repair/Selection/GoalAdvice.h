@@ -7,7 +7,8 @@
 
 namespace tenon {
 
-/// Returns advice on adding a goal that would detect how the model text `version` differs from the faulty model. Quotes a concrete goal only if `version` violates it, which takes one or two short checks.
+/// Returns advice on adding a goal that would detect how the model text `version` differs from the faulty model. Quotes
+/// a concrete goal only if `version` violates it, which takes one or two short checks.
 std::string adviceOn(const MissingGoal &goal, FaultyModel &faulty, llvm::StringRef version);
 
 } // namespace tenon

@@ -7,17 +7,17 @@ using namespace llvm;
 namespace tenon {
 
 bool GuaranteedActions::isGuaranteed(LabelId action) const {
-  return any_of(guaranteed, [&](LabelId label) { return faulty.labels->covers(action, label); });
+  return any_of(guaranteeLabels, [&](LabelId label) { return faultySpace.labels->covers(action, label); });
 }
 
-bool GuaranteedActions::isOutOfRange(LabelId action) const {
+bool GuaranteedActions::hasUnguaranteedValue(LabelId action) const {
   auto withoutValue = [&](LabelId label) {
-    LabelPath path = faulty.labels->path(label);
-    return path.back().isNumber() && !faulty.labels->isTagged(label) ? path.drop_back() : LabelPath();
+    LabelPath path = faultySpace.labels->path(label);
+    return path.back().isNumber() && !faultySpace.labels->isTagged(label) ? path.drop_back() : LabelPath();
   };
   LabelPath own = withoutValue(action);
   return !own.empty() && !isGuaranteed(action) &&
-         count_if(guaranteed, [&](LabelId label) { return withoutValue(label) == own; }) > 1;
+         count_if(guaranteeLabels, [&](LabelId label) { return withoutValue(label) == own; }) > 1;
 }
 
 } // namespace tenon

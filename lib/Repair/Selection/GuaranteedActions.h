@@ -11,18 +11,20 @@ namespace tenon {
 /// guarantees which actions the partners would have.
 class GuaranteedActions {
 public:
-  /// `faulty` is the state space of the isolated definition, and must outlive this object. `watched` holds the labels that the contract's guarantees mention.
+  /// `faulty` is the state space of the isolated definition, and must outlive this object. `watched` holds the labels
+  /// that the contract's guarantees mention.
   GuaranteedActions(const StateSpace &faulty, const llvm::DenseSet<LabelId> &watched)
-      : faulty(faulty), guaranteed(watched.begin(), watched.end()) {}
+      : faultySpace(faulty), guaranteeLabels(watched.begin(), watched.end()) {}
 
   /// Returns true if a guarantee names the action, or one of its values.
   bool isGuaranteed(LabelId action) const;
-  /// Returns true if the guarantees mention several values of the action but not this one, such as `put.0` and `put.1` for `put.2`. In a whole system, that value would have no partner.
-  bool isOutOfRange(LabelId action) const;
+  /// Returns true if the guarantees mention several values of the action but not this one, such as `put.0` and `put.1`
+  /// for `put.2`. In a whole system, that value would have no partner.
+  bool hasUnguaranteedValue(LabelId action) const;
 
 private:
-  const StateSpace &faulty;
-  std::vector<LabelId> guaranteed;
+  const StateSpace &faultySpace;
+  std::vector<LabelId> guaranteeLabels;
 };
 
 } // namespace tenon

@@ -27,13 +27,13 @@ public:
   void run() {
     if (judge.questions.empty() && sketch.draft->frontend().diagnosticEngine().hasErrors())
       return sketch.adoptDiagnostics(*sketch.draft, sketch.draftFilling);
-    if (!checkGoals())
+    if (!checkHolesAreConstrained())
       return;
     result.system = join(judge.systems, ", ");
-    result.property = judge.questions.size() == 1 ? judge.questions.front().aim() : "all goals";
+    result.property = judge.questions.size() == 1 ? judge.questions.front().goalText() : "all goals";
     FillingSearchResult found = searchFillings(sketch, judge, settings, budget);
     Budget::Limit reachedLimit = budget.exceeded();
-    report.details = {formatv("{0} fillings tried, {1} checked in full", found.tried, found.proofs)};
+    report.details = {formatv("{0} fillings tried, {1} checked in full", found.triedCount, found.proofAttemptCount)};
     if (found.fillings.empty())
       return reportFailure(found, reachedLimit);
     if (!certify(found.fillings.front().texts)) {
@@ -72,7 +72,7 @@ private:
 
   /// Reports an error for each hole that no goal constrains, or that is part of a specification. Returns true if there
   /// is none.
-  bool checkGoals() {
+  bool checkHolesAreConstrained() {
     DefinitionGraph mentions(*sketch.draft);
     DiagnosticEngine &diagnostics = sketch.frontend.diagnosticEngine();
     for (const Fillings &fillings : sketch.holes) {
@@ -92,7 +92,7 @@ private:
   bool certify(const HoleFilling &filling) {
     if (budget.exceeded() != Budget::Limit::None)
       return true;
-    LoadedModel filled(sketch.textWith(filling), sketch.file, settings.sema, budget);
+    LoadedModel filled(sketch.filledText(filling), sketch.file, settings.sema, budget);
     Answer all = judge.checkAllGoals(filled, /*certifies=*/true);
     sketch.adoptDiagnostics(filled, filling);
     if (all.verdict == Verdict::Violated)
@@ -105,7 +105,7 @@ private:
   void reportFailure(const FillingSearchResult &found, Budget::Limit reachedLimit) {
     if (reachedLimit != Budget::Limit::None) {
       result.reason = budget.describe(reachedLimit);
-    } else if (found.undecided > 0) {
+    } else if (found.undecidedCount > 0) {
       result.reason = "some fillings might meet the goals, but none could be proved";
     } else {
       result.verdict = Verdict::Violated;
@@ -113,50 +113,50 @@ private:
       result.reason = "no filling was found that meets the goals";
       if (!found.trivialFillingNote.empty())
         report.diagnosis.push_back(found.trivialFillingNote);
-      if (std::string goal = judge.hardestGoal(); !goal.empty())
+      if (std::string goal = judge.mostOftenViolatedGoal(); !goal.empty())
         report.diagnosis.push_back(formatv(
-            "{0} short fillings were tried, and the goal that ruled out the most is that {1}", found.tried, goal));
+            "{0} short fillings were tried, and the goal that ruled out the most is that {1}", found.triedCount, goal));
       report.diagnosis.emplace_back("the fault may lie elsewhere, or the text may be too long to find: write out a "
                                     "part of it, as in `?? && n > 0`");
     }
-    if (found.compiled == 0 && reachedLimit == Budget::Limit::None) {
+    if (found.compiledCount == 0 && reachedLimit == Budget::Limit::None) {
       Checker(sketch.draft->lowering(), settings.check).run();
       sketch.adoptDiagnostics(*sketch.draft, sketch.draftFilling);
     }
   }
 
-  static std::string worded(const Fillings::Text *filling) { return "`" + filling->text + "`"; }
+  static std::string quotedTextOf(const Fillings::Candidate *filling) { return "`" + filling->text + "`"; }
 
   RepairReport::Alternative describe(const ProvedFilling &filling) const {
     RepairReport::Alternative alternative;
-    alternative.source = sketch.textWith(filling.texts);
+    alternative.source = sketch.filledText(filling.texts);
     alternative.diff = diffOfFiles(FileChange{sketch.file, sketch.text, alternative.source});
-    alternative.costs = filling.flaws;
+    alternative.sideEffects = filling.flaws;
     std::string met = "all goals are met";
     for (const RepairQuestion &question : judge.questions)
       if (judge.expectedVerdictOf(question) == Verdict::Violated) {
-        alternative.costs.push_back("it does not hold that " + question.statement() +
-                                    ", since that goal says `expect violated`");
+        alternative.sideEffects.push_back("it does not hold that " + question.statement() +
+                                          ", since that goal says `expect violated`");
       } else if (judge.expectsViolation(question)) {
-        alternative.costs.push_back("it holds that " + question.statement() +
-                                    ", as one goal asks, although another says `expect violated`");
+        alternative.sideEffects.push_back("it holds that " + question.statement() +
+                                          ", as one goal asks, although another says `expect violated`");
         met = "all other goals are met";
       }
     alternative.kind = RepairKind::Hole;
-    alternative.grounds = {met + ", and nothing but the holes has changed"};
-    if (!filling.difference.empty())
-      alternative.difference = "unlike the first repair, it " + filling.difference;
+    alternative.justification = {met + ", and nothing but the holes has changed"};
+    if (!filling.differenceFromBest.empty())
+      alternative.differenceFromBest = "unlike the first repair, it " + filling.differenceFromBest;
     for (auto [fillings, text] : zip(sketch.holes, filling.texts)) {
       unsigned line = sketch.frontend.sourceManager().FindLineNumber(fillings.hole.range.Start);
-      alternative.lines.push_back(line);
-      alternative.changes.push_back(
-          formatv("in {0}, `??` becomes {2} (line {1})", fillings.hole.definition->name.name, line, worded(text)));
+      alternative.changedLines.push_back(line);
+      alternative.changes.push_back(formatv("in {0}, `??` becomes {2} (line {1})", fillings.hole.definition->name.name,
+                                            line, quotedTextOf(text)));
     }
     return alternative;
   }
 
   void reportFillings(ArrayRef<ProvedFilling> fillings) {
-    for (const ProvedFilling &filling : fillings.take_front(std::max(settings.alternatives, 1U)))
+    for (const ProvedFilling &filling : fillings.take_front(std::max(settings.maxAlternatives, 1U)))
       report.alternatives.push_back(describe(filling));
     const RepairReport::Alternative &best = report.alternatives.front();
     result.verdict = Verdict::Holds;
@@ -165,14 +165,14 @@ private:
     report.source = best.source;
     report.diff = best.diff;
     report.remarks = best.changes;
-    report.costs = best.costs;
+    report.sideEffects = best.sideEffects;
     append_range(result.notes, best.changes);
-    append_range(result.notes, best.costs);
-    result.notes.push_back("hole: " + best.grounds.front());
+    append_range(result.notes, best.sideEffects);
+    result.notes.push_back("hole: " + best.justification.front());
     if (fillings.size() > 1)
       result.notes.push_back(formatv("the goals allow fillings that behave differently: with {0}, a run {1}",
-                                     join(to_vector(map_range(fillings[1].texts, worded)), " and "),
-                                     fillings[1].difference));
+                                     join(to_vector(map_range(fillings[1].texts, quotedTextOf)), " and "),
+                                     fillings[1].differenceFromBest));
   }
 
   HoleSketch &sketch;
@@ -188,7 +188,7 @@ private:
 std::optional<Answer> fillHoles(Frontend &frontend, RepairSettings settings, const Budget &budget) {
   Stopwatch watch;
   HoleSketch sketch(frontend);
-  bool isRead = sketch.read(settings.sema, budget);
+  bool isRead = sketch.findHolesAndMakeDraft(settings.sema, budget);
   SetVector<StringRef> definitions;
   for (const Fillings &fillings : sketch.holes)
     definitions.insert(fillings.hole.definition->name.name);

@@ -4,6 +4,7 @@
 
 #include "tenon/Repair/Edits/ModelEdits.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseSet.h"
 
@@ -20,8 +21,9 @@ bool hasHoles(Frontend &frontend) {
          any_of(frontend.diagnosticEngine().all(), isAtHole);
 }
 
-/// Removes the errors that merely report a hole (`??`), and returns their ranges. The parser emits these first, so a second error at the same hole is a real one and is kept.
-static std::vector<SMRange> takeHoles(DiagnosticEngine &diagnostics) {
+/// Removes the errors that merely report a hole (`??`), and returns their ranges. The parser emits these first, so a
+/// second error at the same hole is a real one and is kept.
+static std::vector<SMRange> extractHoleErrors(DiagnosticEngine &diagnostics) {
   std::vector<SMRange> places;
   DenseSet<const char *> seen;
   for (const Diagnostic &diagnostic : diagnostics.takeSince(0))
@@ -68,14 +70,14 @@ HoleSketch::HoleSketch(Frontend &frontend) : frontend(frontend) {
   file = buffer.getBufferIdentifier();
 }
 
-bool HoleSketch::read(const SemaOptions &options, const Budget &budget) {
+bool HoleSketch::findHolesAndMakeDraft(const SemaOptions &options, const Budget &budget) {
   return locateHoles(options) && makeDraft(options, budget);
 }
 
 bool HoleSketch::locateHoles(SemaOptions options) {
   constexpr size_t MaxHoles = 32;
   DiagnosticEngine &diagnostics = frontend.diagnosticEngine();
-  std::vector<SMRange> places = takeHoles(diagnostics);
+  std::vector<SMRange> places = extractHoleErrors(diagnostics);
   if (places.size() > MaxHoles)
     diagnostics.error(places[MaxHoles], "a file can have at most " + Twine(MaxHoles) + " holes")
         .note("each hole multiplies the search, so write out those that you know");
@@ -97,12 +99,11 @@ bool HoleSketch::locateHoles(SemaOptions options) {
 /// Searches greedily for a filling that compiles. It starts with the shortest texts, and changes one hole at a time if
 /// that reduces the errors.
 bool HoleSketch::makeDraft(const SemaOptions &options, const Budget &budget) {
-  constexpr size_t MaxTries = 40, LargestTried = 3;
-  std::vector<std::vector<const Fillings::Text *>> tries;
+  std::vector<std::vector<const Fillings::Candidate *>> tries;
   for (Fillings &fillings : holes) {
-    std::vector<const Fillings::Text *> &own = tries.emplace_back();
-    for (unsigned size = 0; size <= LargestTried; ++size)
-      for (const Fillings::Text &one : fillings.ofSize(size).take_front(MaxTries))
+    std::vector<const Fillings::Candidate *> &own = tries.emplace_back();
+    for (unsigned size = 0; size <= tuning::MaxDraftTextSize; ++size)
+      for (const Fillings::Candidate &one : fillings.candidatesOfSize(size).take_front(tuning::MaxDraftTextsPerSize))
         own.push_back(&one);
     if (own.empty()) {
       frontend.diagnosticEngine()
@@ -120,49 +121,49 @@ bool HoleSketch::makeDraft(const SemaOptions &options, const Budget &budget) {
     for (const Diagnostic &one : found.all())
       if (one.severity == Severity::Error &&
           sources.FindBufferContainingLoc(one.range.Start) == sources.getMainFileID())
-        rests.push_back(text.end() - originOf(one.range.Start, sources, filling).getPointer());
+        rests.push_back(text.end() - locationInSketch(one.range.Start, sources, filling).getPointer());
     return std::pair(found.errorCount(), rests);
   };
-  draft = std::make_unique<LoadedModel>(textWith(draftFilling), file, options, budget);
+  draft = std::make_unique<LoadedModel>(filledText(draftFilling), file, options, budget);
   for (auto [hole, own] : enumerate(tries))
-    for (size_t next = 1; next < own.size() && !draft->isGood(); ++next) {
+    for (size_t next = 1; next < own.size() && !draft->isLoaded(); ++next) {
       if (budget.exceeded() != Budget::Limit::None)
         return false;
       HoleFilling other = draftFilling;
       other[hole] = own[next];
-      auto loaded = std::make_unique<LoadedModel>(textWith(other), file, options, budget);
+      auto loaded = std::make_unique<LoadedModel>(filledText(other), file, options, budget);
       if (badness(*loaded, other) < badness(*draft, draftFilling)) {
         draft = std::move(loaded);
         draftFilling = other;
       }
     }
-  if (!draft->isGood())
+  if (!draft->isLoaded())
     adoptDiagnostics(*draft, draftFilling);
-  return draft->isGood();
+  return draft->isLoaded();
 }
 
 /// Returns the offset of a hole's text in the filled source.
 size_t HoleSketch::offsetOf(size_t hole, const HoleFilling &filling) const {
   size_t offset = holes[hole].hole.range.Start.getPointer() - text.begin();
-  for (const Fillings::Text *earlier : ArrayRef(filling).take_front(hole))
+  for (const Fillings::Candidate *earlier : ArrayRef(filling).take_front(hole))
     offset = offset + earlier->text.size() - HoleSpelling.size();
   return offset;
 }
 
-std::string HoleSketch::textWith(const HoleFilling &filling) const {
+std::string HoleSketch::filledText(const HoleFilling &filling) const {
   std::string filled = text.str();
   for (auto [hole, one] : enumerate(filling))
     filled.replace(offsetOf(hole, filling), HoleSpelling.size(), one->text);
   return filled;
 }
 
-SourceEdit HoleSketch::editOfDraft(size_t hole, const Fillings::Text &other) const {
+SourceEdit HoleSketch::editOfDraft(size_t hole, const Fillings::Candidate &other) const {
   return {offsetOf(hole, draftFilling), draftFilling[hole]->text.size(), other.text};
 }
 
 /// Maps a location in the filled source back to the source with holes. Both include the same files in the same order.
 /// Returns an invalid location for an imported file.
-SMLoc HoleSketch::originOf(SMLoc place, const SourceMgr &filled, const HoleFilling &filling) const {
+SMLoc HoleSketch::locationInSketch(SMLoc place, const SourceMgr &filled, const HoleFilling &filling) const {
   unsigned id = filled.FindBufferContainingLoc(place);
   if (id == 0 || id > frontend.sourceManager().getNumBuffers())
     return {};
@@ -179,8 +180,8 @@ SMLoc HoleSketch::originOf(SMLoc place, const SourceMgr &filled, const HoleFilli
 void HoleSketch::adoptDiagnostics(LoadedModel &filled, const HoleFilling &filling) {
   const DiagnosticEngine &found = filled.frontend().diagnosticEngine();
   auto relocate = [&](Diagnostic &diagnostic) {
-    diagnostic.range = {originOf(diagnostic.range.Start, found.sourceManager(), filling),
-                        originOf(diagnostic.range.End, found.sourceManager(), filling)};
+    diagnostic.range = {locationInSketch(diagnostic.range.Start, found.sourceManager(), filling),
+                        locationInSketch(diagnostic.range.End, found.sourceManager(), filling)};
   };
   frontend.diagnosticEngine().takeSince(0); // Drop the parser's warnings, which the filled text repeats.
   for (Diagnostic diagnostic : found.all()) {

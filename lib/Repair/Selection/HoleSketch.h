@@ -10,7 +10,7 @@
 namespace tenon {
 
 /// The replacement text chosen for each hole (`??`), in source order.
-using HoleFilling = std::vector<const Fillings::Text *>;
+using HoleFilling = std::vector<const Fillings::Candidate *>;
 
 /// The holes of a file, and a *draft*: the model with an arbitrary filling that compiles.
 class HoleSketch {
@@ -18,11 +18,11 @@ public:
   explicit HoleSketch(Frontend &frontend);
 
   /// Finds the holes and makes the draft. Returns false after an error, or at the end of the budget.
-  bool read(const SemaOptions &options, const Budget &budget);
+  bool findHolesAndMakeDraft(const SemaOptions &options, const Budget &budget);
 
-  std::string textWith(const HoleFilling &filling) const;
+  std::string filledText(const HoleFilling &filling) const;
   /// Returns the edit of the draft model that replaces the text in hole number `hole` with `other`.
-  SourceEdit editOfDraft(size_t hole, const Fillings::Text &other) const;
+  SourceEdit editOfDraft(size_t hole, const Fillings::Candidate &other) const;
   /// Copies the diagnostics of a filled model to `frontend`, with their positions mapped back to the text with holes.
   void adoptDiagnostics(LoadedModel &filled, const HoleFilling &filling);
 
@@ -37,7 +37,7 @@ private:
   bool locateHoles(SemaOptions options);
   bool makeDraft(const SemaOptions &options, const Budget &budget);
   size_t offsetOf(size_t hole, const HoleFilling &filling) const;
-  llvm::SMLoc originOf(llvm::SMLoc place, const llvm::SourceMgr &filled, const HoleFilling &filling) const;
+  llvm::SMLoc locationInSketch(llvm::SMLoc place, const llvm::SourceMgr &filled, const HoleFilling &filling) const;
 };
 
 } // namespace tenon

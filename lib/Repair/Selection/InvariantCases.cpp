@@ -14,7 +14,7 @@ InvariantCases countInvariantCases(StateSpace &space, uint64_t maxWork, size_t e
   while (!pending.empty() && cases.size() < enough && space.work <= maxWork) {
     StateId state = pending.back();
     pending.pop_back();
-    std::vector<bool> truths = space.invariantAtoms(state);
+    std::vector<bool> truths = space.invariantAtomValues(state);
     if (truths.empty() && state != 0)
       continue;
     for (size_t part = 0; part < truths.size(); ++part)

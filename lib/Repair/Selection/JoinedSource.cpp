@@ -17,7 +17,7 @@ namespace tenon {
 
 /// Rewrites the path `name`, as written in `file`, so that it is relative to the main file. The front end has built the
 /// path `file` from the main file's folder.
-static std::string nameFromMain(StringRef name, StringRef file, StringRef main) {
+static std::string pathRelativeToMain(StringRef name, StringRef file, StringRef main) {
   StringRef home = sys::path::parent_path(main), folder = sys::path::parent_path(file);
   if (!home.empty() && isWithin(folder, home))
     folder = folder.substr(home.size()).ltrim('/');
@@ -46,7 +46,7 @@ JoinedSource::JoinedSource(const Frontend &frontend) {
   }
   if (!hasIncludes()) {
     files.back().path = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
-    joined = files.back().text;
+    joinedText = files.back().text;
     return;
   }
   realPaths.erase("");
@@ -54,24 +54,24 @@ JoinedSource::JoinedSource(const Frontend &frontend) {
   auto newMark = [&] { return formatv("/*{0}#{1}*/", word, marks++).str(); };
   for (auto [file, source] : zip(files, parsed)) {
     StringRef text = sources.getMemoryBuffer(source->bufferId)->getBuffer();
-    file.mark = formatv("\n{0}\n", newMark());
-    std::vector<SourceEdit> edits{{0, 0, file.mark}};
+    file.startMarker = formatv("\n{0}\n", newMark());
+    std::vector<SourceEdit> edits{{0, 0, file.startMarker}};
     for (const ast::Definition *definition : source->definitions) {
       const auto *include = dyn_cast<ast::IncludeDefinition>(definition);
       const auto *import = dyn_cast<ast::ImportDefinition>(definition);
       if (!import && (!include || include->isLibrary))
         continue;
       const ast::Identifier &name = include ? include->file : import->file;
-      bool isJoined = include && realPaths.contains(realPathOf(nameFromMain(name.name, file.path, "")));
+      bool isJoined = include && realPaths.contains(realPathOf(pathRelativeToMain(name.name, file.path, "")));
       SMRange range = isJoined ? definition->range : name.range;
       StringRef old(range.Start.getPointer(), range.End.getPointer() - range.Start.getPointer());
       std::string own = newMark();
       own += isJoined ? std::string(old.count('\n'), '\n')
-                      : formatv("\"{0}\"", nameFromMain(name.name, file.path, files.back().path)).str();
+                      : formatv("\"{0}\"", pathRelativeToMain(name.name, file.path, files.back().path)).str();
       edits.push_back({static_cast<size_t>(old.begin() - text.begin()), old.size(), own});
-      file.statements.emplace_back(own, old);
+      file.rewrittenIncludes.emplace_back(own, old);
     }
-    joined += applyEdits(text, edits);
+    joinedText += applyEdits(text, edits);
   }
 }
 
@@ -80,11 +80,11 @@ std::vector<std::string> JoinedSource::split(StringRef version) const {
     return {version.str()};
   std::vector<std::string> texts(files.size());
   for (auto [file, text] : zip(reverse(files), reverse(texts))) {
-    size_t begin = version.rfind(file.mark);
+    size_t begin = version.rfind(file.startMarker);
     assert(begin != StringRef::npos && "a repair changes only definitions");
-    StringRef rest = version.substr(begin + file.mark.size());
+    StringRef rest = version.substr(begin + file.startMarker.size());
     version = version.take_front(begin);
-    for (const auto &[own, old] : file.statements) {
+    for (const auto &[own, old] : file.rewrittenIncludes) {
       assert(rest.contains(own) && "a repair changes no include and no import");
       auto [head, tail] = rest.split(own);
       (text += head) += old;
@@ -116,7 +116,8 @@ SourcePlace JoinedSource::placeOfLine(size_t line, StringRef version) const {
   if (!hasIncludes())
     return {.line = line};
   for (const File &file : reverse(files))
-    if (size_t earlier = version.take_front(version.rfind(file.mark) + file.mark.size()).count('\n'); earlier < line)
+    if (size_t earlier = version.take_front(version.rfind(file.startMarker) + file.startMarker.size()).count('\n');
+        earlier < line)
       return SourcePlace{{}, file.path, line - earlier, /*isIncluded=*/&file != &files.back()};
   return {.line = line};
 }
@@ -127,10 +128,10 @@ void JoinedSource::splitResultIntoFiles(Answer &result, StringRef before) const 
   auto &report = std::get<RepairReport>(result.evidence);
   auto separateText = [&](auto &repair) {
     repair.diff = diff(before, repair.source);
-    repair.source = mainOf(repair.source);
+    repair.source = mainFileTextOf(repair.source);
   };
   for (RepairReport::Alternative &alternative : report.alternatives) {
-    for (unsigned &line : alternative.lines)
+    for (unsigned &line : alternative.changedLines)
       line = placeOfLine(line, before).line;
     separateText(alternative);
   }

@@ -26,7 +26,7 @@ static std::vector<StateId> reachableIn(StateSpace &space, uint64_t maxWork) {
   return states;
 }
 
-std::optional<StateId> exploreWhole(StateSpace &space, uint64_t maxWork) {
+std::optional<StateId> exploreAllStates(StateSpace &space, uint64_t maxWork) {
   std::vector<StateId> states = reachableIn(space, maxWork);
   if (space.work > maxWork || !space.isExact())
     return std::nullopt;
@@ -45,23 +45,23 @@ static void addStates(EventGraph &graph, StateSpace &space, StateId count,
     if (!isReachable[state])
       continue;
     ArrayRef<SpaceEdge> edges = space.edges(state);
-    made.resting = threadsOf(space.resting(state));
-    made.isProperEnd = edges.empty() && space.mayRest(state);
-    made.isViolation = space.breaksInvariant(state);
+    made.endedOrIdleThreads = threadsOf(space.endedOrIdleThreads(state));
+    made.isProperTermination = edges.empty() && space.mayBeValidEndState(state);
+    made.isViolation = space.violatesInvariant(state);
     made.isQuiescent = space.isQuiescent(state);
     for (const SpaceEdge &edge : edges)
       graph.edges.push_back({edge.target, stepOf(edge)});
   }
-  graph.fairThreads = threadsOf(maskTrailingOnes<uint64_t>(space.threads.size()));
+  graph.fairThreads = threadsOf(maskTrailingOnes<uint64_t>(space.threadNames.size()));
 }
 
 EventGraph graphWithoutEvents(StateSpace &space, StateId count) {
   EventGraph graph;
   std::map<uint64_t, uint32_t> numbers;
   auto stepOf = [&](const SpaceEdge &edge) {
-    auto [entry, isNew] = numbers.try_emplace(edge.movers, graph.steps.size());
+    auto [entry, isNew] = numbers.try_emplace(edge.threadMask, graph.steps.size());
     if (isNew)
-      graph.steps.push_back({edge.movers});
+      graph.steps.push_back({edge.threadMask});
     return entry->second;
   };
   addStates(graph, space, count, stepOf, std::identity());
@@ -86,7 +86,8 @@ static std::vector<StringRef> simpleStatementsOf(const Model &model, function_re
   return statements;
 }
 
-/// Fills in EventGraph::statements, and the statements that each step executes. Those are the ones whose source overlaps the step's entry in `textsOfSteps`.
+/// Fills in EventGraph::statements, and the statements that each step executes. Those are the ones whose source
+/// overlaps the step's entry in `textsOfSteps`.
 static void addStatements(EventGraph &graph, ArrayRef<SmallVector<StringRef, 2>> textsOfSteps, LoadedModel &loaded) {
   SetVector<StringRef> texts;
   for (ArrayRef<StringRef> ofStep : textsOfSteps)
@@ -99,7 +100,8 @@ static void addStatements(EventGraph &graph, ArrayRef<SmallVector<StringRef, 2>>
   const SourceMgr &sources = loaded.frontend().sourceManager();
   for (StringRef statement : statements) {
     unsigned line = sources.FindLineNumber(SMLoc::getFromPointer(statement.begin()));
-    graph.statements.push_back({codeOf(statement), quotedCode(statement) + " (line " + std::to_string(line) + ")"});
+    graph.statements.push_back(
+        {codeWithoutLayout(statement), quotedCode(statement) + " (line " + std::to_string(line) + ")"});
   }
   for (auto [step, ofStep] : zip(graph.steps, textsOfSteps))
     for (auto [number, statement] : enumerate(statements))
@@ -108,17 +110,19 @@ static void addStatements(EventGraph &graph, ArrayRef<SmallVector<StringRef, 2>>
         step.statements.push_back(static_cast<uint32_t>(number));
 }
 
-static bool isUsersTest(const ProgramTransition &step, const Program &program) {
+static bool isUserWrittenCondition(const ProgramTransition &step, const Program &program) {
   return step.action.kind == ActionKind::Constraint && step.range.isValid() && !step.text.empty() && !program.isLibrary;
 }
 
-/// Adds a pseudo-statement for each branch outcome that some step takes, so that coverage also counts the false outcome of an `if` without `else`.
-static void addCases(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, const SourceMgr &sources) {
+/// Adds a pseudo-statement for each branch outcome that some step takes, so that coverage also counts the false outcome
+/// of an `if` without `else`.
+static void addBranchOutcomeStatements(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps,
+                                       const SourceMgr &sources) {
   StringMap<uint32_t> numbers;
   for (auto [step, test] : zip(graph.steps, testsOfSteps)) {
     if (!test)
       continue;
-    auto [entry, isNew] = numbers.try_emplace(codeOf(test->text), graph.statements.size());
+    auto [entry, isNew] = numbers.try_emplace(codeWithoutLayout(test->text), graph.statements.size());
     if (isNew)
       graph.statements.push_back({entry->first().str(), formatv("the case `{0}` (line {1})", test->text,
                                                                 sources.FindLineNumber(test->range.Start))});
@@ -128,11 +132,11 @@ static void addCases(EventGraph &graph, ArrayRef<const ProgramTransition *> test
 
 /// Adds a pseudo-statement that never runs for each new `if` whose condition always has the same outcome, as when it
 /// tests only a constant.
-static void addOneSidedTests(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, LoadedModel &loaded,
-                             ModelEvents &events) {
+static void addUntakenBranchStatements(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps,
+                                       LoadedModel &loaded, ModelEvents &events) {
   auto addIfOneSided = [&](const ast::IfStatement::Branch &branch) {
     StringRef head = spellingOf(branch.head), condition = spellingOf(branch.condition->range);
-    if (!events.isNew("(" + codeOf(condition) + ")"))
+    if (!events.isNameAddedByFix("(" + codeWithoutLayout(condition) + ")"))
       return;
     StringSet<> outcomes;
     for (const ProgramTransition *test : testsOfSteps)
@@ -140,8 +144,8 @@ static void addOneSidedTests(EventGraph &graph, ArrayRef<const ProgramTransition
         outcomes.insert(test->text);
     if (outcomes.size() < 2)
       graph.statements.push_back(
-          {codeOf(head), formatv("one case of {0} (line {1})", quotedCode(head),
-                                 loaded.frontend().sourceManager().FindLineNumber(branch.head.Start))});
+          {codeWithoutLayout(head), formatv("one case of {0} (line {1})", quotedCode(head),
+                                            loaded.frontend().sourceManager().FindLineNumber(branch.head.Start))});
   };
   for (const ast::Definition *definition : loaded.theModel().source.definitions)
     ast::walk(definition, [&](ast::Node node) {
@@ -151,9 +155,9 @@ static void addOneSidedTests(EventGraph &graph, ArrayRef<const ProgramTransition
     });
 }
 
-static StringSet<> jointWordsOf(const StateSpace &space) {
+static StringSet<> jointActionNamesOf(const StateSpace &space) {
   StringSet<> words;
-  for (auto [action, partners] : space.partners)
+  for (auto [action, partners] : space.participantCountOfAction)
     if (partners > 1)
       words.insert(lastWordOf(space.labels->path(action)));
   return words;
@@ -161,17 +165,17 @@ static StringSet<> jointWordsOf(const StateSpace &space) {
 
 std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request, ModelEvents &events, uint64_t &work) {
   auto recorder = std::make_shared<EventRecorder>(events, *loaded.theModel().labels);
-  request.space.observer = recorder;
-  std::unique_ptr<StateSpace> space = spaceOf(request.system, loaded.lowering(), request.space);
+  request.spaceOptions.observer = recorder;
+  std::unique_ptr<StateSpace> space = stateSpaceOf(request.system, loaded.lowering(), request.spaceOptions);
   if (!space)
     return std::nullopt;
   const ProgramSystem *programs = space->programs();
   if (!programs)
-    recorder->begin(space->processes);
-  recorder->lockActionNames = actionsOfProcessLocks(request.system, jointWordsOf(*space), loaded.lowering());
-  std::optional<StateId> count = exploreWhole(*space, request.maxWork);
+    recorder->begin(space->processNames);
+  recorder->lockActionNames = actionsOfProcessLocks(request.system, jointActionNamesOf(*space), loaded.lowering());
+  std::optional<StateId> count = exploreAllStates(*space, request.maxWork);
   // Add a fixed charge for parsing and lowering the text.
-  work += space->work + WholeSystemWork / 100;
+  work += space->work + FullExplorationWork / 100;
   if (!count)
     return std::nullopt;
 
@@ -181,20 +185,20 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
   DenseMap<std::tuple<uint32_t, uint32_t, LabelId, unsigned>, uint32_t> numbers;
   auto stepOf = [&](const SpaceEdge &edge) {
     auto [entry, isNew] =
-        numbers.try_emplace({edge.step, edge.note, edge.label, edge.target == ErrorState}, graph.steps.size());
+        numbers.try_emplace({edge.stepId, edge.observerTag, edge.label, edge.target == ErrorState}, graph.steps.size());
     if (!isNew)
       return entry->second;
-    ArrayRef<EventRecorder::Mover> movers = space->transitionsOf(edge.step);
+    ArrayRef<EventRecorder::Mover> movers = space->transitionsOf(edge.stepId);
     EventGraph::Step &step = graph.steps.emplace_back(EventGraph::Step{recorder->threadsOf(movers)});
     append_range(step.events, recorder->eventsOf(edge, movers));
-    step.onlyPolls = none_of(step.events, [&](EventId id) {
-      return events.table[id].kind <= RunEvent::Kind::Store && !events.table[id].isLocal;
+    step.hasNoObservableWork = none_of(step.events, [&](EventId id) {
+      return events.eventTable[id].kind <= RunEvent::Kind::Store && !events.eventTable[id].isThreadLocal;
     });
-    step.spawns = any_of(movers, [&](EventRecorder::Mover mover) { return recorder->spawns(mover); });
+    step.spawnsThread = any_of(movers, [&](EventRecorder::Mover mover) { return recorder->spawnsThread(mover); });
     step.isOptional = edge.isCrash || edge.isSpurious;
-    step.isRacy = request.hasRaces && edge.isQuiet && !step.spawns && none_of(step.events, [&](EventId id) {
-                    return events.table[id].kind == RunEvent::Kind::Synchronization;
-                  });
+    step.endsInRacyAccess =
+        request.hasRaces && edge.isInternalOrCall && !step.spawnsThread &&
+        none_of(step.events, [&](EventId id) { return events.eventTable[id].kind == RunEvent::Kind::Synchronization; });
     SmallVector<StringRef, 2> &texts = textsOfSteps.emplace_back();
     for (EventRecorder::Mover mover : programs ? movers : ArrayRef<EventRecorder::Mover>())
       if (SMRange range = transitionAt(*programs, mover).range; range.isValid())
@@ -202,12 +206,13 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
     // The monitor, whose index follows those of the components, can take a step alone.
     bool isLedByComponent = programs && !movers.empty() && movers.front().first < programs->components.size();
     const ProgramTransition *lead = isLedByComponent ? &transitionAt(*programs, movers.front()) : nullptr;
-    testsOfSteps.push_back(lead && isUsersTest(*lead, programs->components[movers.front().first]) ? lead : nullptr);
+    testsOfSteps.push_back(lead && isUserWrittenCondition(*lead, programs->components[movers.front().first]) ? lead
+                                                                                                             : nullptr);
     return entry->second;
   };
   std::vector<ThreadSet> bits;
-  for (const std::string &thread : space->threads)
-    bits.push_back(events.bitOf(thread, thread));
+  for (const std::string &thread : space->threadNames)
+    bits.push_back(events.threadBitOf(thread, thread));
   auto threadsOf = [&](uint64_t ofSpace) {
     ThreadSet threads = 0;
     for (; ofSpace != 0; ofSpace &= ofSpace - 1)
@@ -216,8 +221,8 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
   };
   addStates(graph, *space, *count, stepOf, threadsOf);
   addStatements(graph, textsOfSteps, loaded);
-  addCases(graph, testsOfSteps, loaded.frontend().sourceManager());
-  addOneSidedTests(graph, testsOfSteps, loaded, events);
+  addBranchOutcomeStatements(graph, testsOfSteps, loaded.frontend().sourceManager());
+  addUntakenBranchStatements(graph, testsOfSteps, loaded, events);
   return graph;
 }
 

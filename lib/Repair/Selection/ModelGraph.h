@@ -12,14 +12,14 @@ namespace tenon {
 
 /// Expands all states of a space, and returns their greatest ID plus one. Returns nullopt if the space's work would
 /// exceed `maxWork`, or if some values are only sampled.
-std::optional<StateId> exploreWhole(StateSpace &space, uint64_t maxWork);
+std::optional<StateId> exploreAllStates(StateSpace &space, uint64_t maxWork);
 
 /// Returns the graph of a fully explored space, with the same state IDs, but without events.
 EventGraph graphWithoutEvents(StateSpace &space, StateId count);
 
 struct GraphRequest {
   llvm::StringRef system;
-  SpaceOptions space;
+  SpaceOptions spaceOptions;
   bool hasRaces = false; ///< True if a goal forbids data races, and the system has some.
   uint64_t maxWork = 0;
 };

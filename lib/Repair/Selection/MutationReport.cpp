@@ -29,22 +29,24 @@ std::string describeOtherRepairs(const MutationReport &report, const MutationSea
   if (!isNone && report.repairs.size() == options.maxRepairs)
     return "; there may be others";
   std::string text = isNone ? "no repair found" : "; others are possible";
-  if (report.exhaustedSize)
+  if (report.maxFullySearchedSize)
     text = formatv(isNone ? "no repair with at most {0}" : "; there are no others with at most {0}",
-                   countOf(report.exhaustedSize, "change"));
+                   countWithNoun(report.maxFullySearchedSize, "change"));
   if (!limit.empty())
     text += "; " + limit;
-  if (report.statistics.undecided)
-    text += "; " + countOf(report.statistics.undecided, "candidate") + " undecided";
+  if (report.statistics.undecidedCount)
+    text += "; " + countWithNoun(report.statistics.undecidedCount, "candidate") + " undecided";
   if (report.statistics.inexpressibleRepairs)
-    text += "; " + countOf(report.statistics.inexpressibleRepairs, "other") +
+    text += "; " + countWithNoun(report.statistics.inexpressibleRepairs, "other") +
             " cannot be written where it would have to stand";
-  if (report.statistics.boundArtifacts)
-    text += "; " + countOf(report.statistics.boundArtifacts, "candidate") + " would fail or not end beyond the bound";
-  if (report.statistics.assertionEvasions)
-    text += "; " + countOf(report.statistics.assertionEvasions, "candidate") + " would make an assertion unreachable";
-  if (report.trivial && isNone)
-    text += "; " + countOf(report.trivial, "candidate") + " would cost too much" +
+  if (report.statistics.failingBeyondBoundCount)
+    text += "; " + countWithNoun(report.statistics.failingBeyondBoundCount, "candidate") +
+            " would fail or not end beyond the bound";
+  if (report.statistics.assertionSkippingCount)
+    text += "; " + countWithNoun(report.statistics.assertionSkippingCount, "candidate") +
+            " would make an assertion unreachable";
+  if (report.unacceptableCount && isNone)
+    text += "; " + countWithNoun(report.unacceptableCount, "candidate") + " would cost too much" +
             optionAdvice(" (--allow-trivial takes the best)");
   return text;
 }
@@ -60,44 +62,45 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
   MutationReport report;
   report.files = {{file.str(), text}};
   report.system = question.system;
-  report.property = question.aim();
-  report.component = !found->repairs.empty()       ? found->repairs.front().changes.front().definition
-                     : found->editable.size() == 1 ? found->editable.front()
-                                                   : question.system;
-  report.trivial = found->trivial;
-  report.exhaustedSize = found->triedAll && (!options.maxRepairs || found->repairs.size() < options.maxRepairs) ? 1 : 0;
-  if (options.explain && found->triedAll && !found->suspectLines.empty()) {
-    report.refuted.push_back({report.component, {}});
+  report.property = question.goalText();
+  report.component = !found->repairs.empty()                  ? found->repairs.front().changes.front().definition
+                     : found->editableDefinitions.size() == 1 ? found->editableDefinitions.front()
+                                                              : question.system;
+  report.unacceptableCount = found->unacceptableCount;
+  report.maxFullySearchedSize =
+      found->hasTriedAllSingleEdits && (!options.maxRepairs || found->repairs.size() < options.maxRepairs) ? 1 : 0;
+  if (options.explainsRefutations && found->hasTriedAllSingleEdits && !found->suspectLines.empty()) {
+    report.refutedCandidates.push_back({report.component, {}});
     for (unsigned line : found->suspectLines)
-      addPlace(report.refuted.back().places, file, line);
+      addPlace(report.refutedCandidates.back().suspectLocations, file, line);
   }
   for (const FoundRepair &repair : found->repairs) {
     auto whole = [](double runs) { return static_cast<size_t>(std::min(runs, 1e18)); };
     report.repairs.push_back({repair.changes.size(),
-                              whole(repair.runs.kept),
-                              whole(repair.runs.kept + repair.runs.lost),
+                              whole(repair.runCounts.keptRunCount),
+                              whole(repair.runCounts.keptRunCount + repair.runCounts.lostRunCount),
                               "",
                               repair.text,
                               diffOfFiles(FileChange{file, text, repair.text}),
                               {},
-                              repair.costs});
+                              repair.drawbacks});
     for (const FoundRepair::Change &change : repair.changes)
-      addPlace(report.repairs.back().places, file, change.line);
+      addPlace(report.repairs.back().changedLocations, file, change.line);
   }
   MutationStatistics &statistics = report.statistics;
-  statistics.units = found->editable.size();
-  statistics.mutations = statistics.candidates = found->candidates;
-  statistics.refutedByRuns = found->refuted;
-  statistics.solverCalls = found->proved;
-  statistics.undecided = found->undecided;
-  statistics.seconds = statistics.secondsToFirst = watch.seconds();
+  statistics.mutableUnitCount = found->editableDefinitions.size();
+  statistics.mutations = statistics.candidates = found->candidateCount;
+  statistics.refutedByRuns = found->refutedCount;
+  statistics.solverCalls = found->proofAttemptCount;
+  statistics.undecidedCount = found->undecidedCount;
+  statistics.seconds = statistics.secondsToFirstRepair = watch.seconds();
   std::string limit = found->originalAnswer.verdict == Verdict::Unknown ? found->originalAnswer.reason : "";
   if (budget.exceeded() != Budget::Limit::None)
     limit = budget.describe(budget.exceeded());
   report.isComplete = found->originalAnswer.verdict == Verdict::Holds;
   if (report.isComplete || !report.repairs.empty())
     report.verdict = Verdict::Holds;
-  else if (limit.empty() && !found->undecided)
+  else if (limit.empty() && !found->undecidedCount)
     report.verdict = found->originalAnswer.verdict;
   report.summary =
       report.isComplete ? question.statement() + ": nothing to repair" : describeOtherRepairs(report, options, limit);

@@ -21,18 +21,21 @@ class GhostCode;
 /// One difference in the specification or the environment between two versions of a model.
 struct QuestionChange {
   enum class Effect {
-    Other, ///< The change alters a goal or an assertion, and is rejected whether or not the fix needs it.
-    Easier, ///< The change restricts the environment or weakens the specification, so a fix must not rely on it.
-    Fair, ///< A fix may rely on the change, as on a larger buffer.
+    DifferentQuestion, ///< The change alters a goal or an assertion, and is rejected whether or not the fix needs it.
+    EasierQuestion,    ///< The change restricts the environment or weakens the specification, so a fix must not rely on
+                       ///< it.
+    Permitted,         ///< A fix may rely on the change, as on a larger buffer.
   };
   Effect effect;
-  std::string sentence;              ///< A description, such as "it changes Disk, which is given".
-  std::vector<SourceEdit> undo = {}; ///< Edits of the new text that undo the change. Empty if it cannot be undone.
-  /// True if the change is objectionable only when the faulty model has a passing run. Without one, the changed code may itself be the bug.
-  bool needsPassingRun = false;
+  std::string description;                ///< A description, such as "it changes Disk, which is given".
+  std::vector<SourceEdit> undoEdits = {}; ///< Edits of the new text that undo the change. Empty if it cannot be undone.
+  /// True if the change is objectionable only when the faulty model has a passing run. Without one, the changed code
+  /// may itself be the bug.
+  bool mattersOnlyIfRunsPass = false;
 };
 
-/// Returns the changes to the specification and the environment between two versions. `ghosts` belongs to the old version, and `system` is the one under repair. Removing `expect violated` from a goal does not count as a change.
+/// Returns the changes to the specification and the environment between two versions. `ghosts` belongs to the old
+/// version, and `system` is the one under repair. Removing `expect violated` from a goal does not count as a change.
 std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts,
                                               llvm::StringRef system);
 

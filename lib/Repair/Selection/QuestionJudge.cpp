@@ -4,6 +4,8 @@
 
 #include "RepairAnswers.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -27,49 +29,50 @@ static std::vector<SourceEdit> withoutOverlaps(std::vector<SourceEdit> edits) {
 bool QuestionJudge::meetsGoalsWithout(ArrayRef<const QuestionChange *> some) {
   std::vector<SourceEdit> edits;
   for (const QuestionChange *change : some) {
-    if (change->undo.empty())
+    if (change->undoEdits.empty())
       return false;
-    append_range(edits, change->undo);
+    append_range(edits, change->undoEdits);
   }
-  SubBudget allowance(faulty.budget, 4 * ProofSeconds, faulty.mayNeedSolver(faulty.goal.system));
+  SubBudget allowance(faulty.budget, 4 * tuning::RepairProofSeconds, faulty.mayNeedSolver(faulty.goal.system));
   LoadedModel undone(applyEdits(version.text(), withoutOverlaps(std::move(edits))), faulty.file, faulty.settings.sema,
                      allowance);
-  if (!undone.isGood())
+  if (!undone.isLoaded())
     return false;
   auto holds = [&](const RepairQuestion &question) {
-    faulty.work += QuickCheckWork;
+    faulty.work += tuning::RepairQuickCheckWork;
     std::optional<Answer> answer = worstResultOf(question, undone.lowering(), faulty.settings, false, false);
     return answer && answer->verdict == Verdict::Holds;
   };
   // First replay the known counterexamples, which is quick. Also recheck the goals that held before, since the change
   // could hide a fault that the fix introduced.
-  return (faulty.aims.empty() || !faulty.isRefutableByRun(faulty.goal) ||
-          !faulty.refute(faulty.aims.front(), undone.lowering())) &&
-         holds(faulty.goal) &&
-         all_of(faulty.aims, [&](const Aim &aim) { return aim.before != Verdict::Holds || holds(aim.question); });
+  return (faulty.trackedGoals.empty() || !faulty.isRefutableByRun(faulty.goal) ||
+          !faulty.findCounterexample(faulty.trackedGoals.front(), undone.lowering())) &&
+         holds(faulty.goal) && all_of(faulty.trackedGoals, [&](const TrackedGoal &aim) {
+           return aim.originalVerdict != Verdict::Holds || holds(aim.question);
+         });
 }
 
 void QuestionJudge::judgeChanges(Revision &revision) {
   using enum QuestionChange::Effect;
   constexpr const char *Needed = ", and the fix rests on that";
-  std::vector<std::string> &costs = revision.repair.costs;
+  std::vector<std::string> &costs = revision.repair.drawbacks;
   std::vector<const QuestionChange *> easier;
   for (const QuestionChange &change : questionChanges) {
-    if (change.needsPassingRun && !faulty.aims.empty() && !faulty.claims().mayHavePassingRuns())
+    if (change.mattersOnlyIfRunsPass && !faulty.trackedGoals.empty() && !faulty.claimProver().mayHavePassingRuns())
       continue;
-    revision.changesQuestion |= change.effect == Other;
-    if (change.effect == Easier)
+    revision.changesSpecification |= change.effect == DifferentQuestion;
+    if (change.effect == EasierQuestion)
       easier.push_back(&change);
-    else if (change.effect == Other)
-      costs.push_back(change.sentence);
+    else if (change.effect == DifferentQuestion)
+      costs.push_back(change.description);
   }
   // Undo all changes together first, since each of two changes may suffice on its own.
   bool needsSome = !easier.empty() && !meetsGoalsWithout(easier);
-  revision.changesQuestion |= needsSome;
+  revision.changesSpecification |= needsSome;
   for (const QuestionChange *change : easier) {
-    bool isNeeded = needsSome && !change->undo.empty() && (easier.size() == 1 || !meetsGoalsWithout(change));
-    const char *remark = isNeeded ? Needed : revision.changesQuestion ? "" : ", but the fix works without that";
-    costs.push_back(change->sentence + remark);
+    bool isNeeded = needsSome && !change->undoEdits.empty() && (easier.size() == 1 || !meetsGoalsWithout(change));
+    const char *remark = isNeeded ? Needed : revision.changesSpecification ? "" : ", but the fix works without that";
+    costs.push_back(change->description + remark);
   }
 }
 

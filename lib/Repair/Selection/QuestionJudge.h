@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// Checks whether a fix works only because it changes the specification or the environment (QuestionChanges.h). Used both by the search and for fixes that the user supplies.
+/// Checks whether a fix works only because it changes the specification or the environment (QuestionChanges.h). Used
+/// both by the search and for fixes that the user supplies.
 class QuestionJudge {
 public:
   /// Both models must be free of errors, and must outlive this object.
@@ -16,11 +17,13 @@ public:
 
   llvm::ArrayRef<QuestionChange> changes() const { return questionChanges; }
 
-  /// Undoes the fix's changes to the specification and checks the goals again. If they then fail, sets Revision::changesSpecification, and lists the changes that the fix relies on among its drawbacks.
+  /// Undoes the fix's changes to the specification and checks the goals again. If they then fail, sets
+  /// Revision::changesSpecification, and lists the changes that the fix relies on among its drawbacks.
   void judgeChanges(Revision &revision);
 
 private:
-  /// Returns true if the fix, with the changes in `some` undone, still meets the goal under repair and the goals that held before.
+  /// Returns true if the fix, with the changes in `some` undone, still meets the goal under repair and the goals that
+  /// held before.
   bool meetsGoalsWithout(llvm::ArrayRef<const QuestionChange *> some);
 
   FaultyModel &faulty;

@@ -35,8 +35,8 @@ Error checkNames(const RepairQuestion &question, const Model &model) {
   return Error::success();
 }
 
-RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded) {
-  if (question.kind != Goal::Kind::Simulates || question.component.empty() || !loaded.isGood())
+RepairQuestion withEditedSideAsSystem(RepairQuestion question, LoadedModel &loaded) {
+  if (question.kind != Goal::Kind::Simulates || question.component.empty() || !loaded.isLoaded())
     return question;
   DefinitionGraph mentions(loaded);
   auto hasComponent = [&](const RepairQuestion &side) {

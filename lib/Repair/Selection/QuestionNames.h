@@ -15,8 +15,9 @@ bool isAboutSafety(const RepairQuestion &question, const Model &model);
 /// Fails if the model does not have the question's system or property.
 llvm::Error checkNames(const RepairQuestion &question, const Model &model);
 
-/// For `A simulates B`, swaps the two sides if only B contains the component to repair, so that the edited side is always `system`. Returns other questions unchanged.
-RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded);
+/// For `A simulates B`, swaps the two sides if only B contains the component to repair, so that the edited side is
+/// always `system`. Returns other questions unchanged.
+RepairQuestion withEditedSideAsSystem(RepairQuestion question, LoadedModel &loaded);
 
 bool hasGoal(const RepairQuestion &question, const Model &model);
 

@@ -21,10 +21,10 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
   };
   auto leadsOnlyByFlaws = [&](const Revision &other) {
     return revision.isGuess() && revision.violatedGoalCount == other.violatedGoalCount &&
-           revision.faults() < other.faults() && revision.runDistance >= other.runDistance;
+           revision.remainingFaultCounts() < other.remainingFaultCounts() && revision.runDistance >= other.runDistance;
   };
   return all.size() > 1 && any_of(revisions, [&](const Revision &part) {
-           return part.outcome == Outcome::Proved && part.counts() && part.repair.changes.size() < all.size() &&
+           return part.outcome == Outcome::Proved && part.isAcceptable() && part.repair.changes.size() < all.size() &&
                   (all_of(part.repair.changes, isAmong) || leadsOnlyByFlaws(part));
          });
 }
@@ -38,67 +38,73 @@ bool Ranking::isRedundantGuess(const Revision &revision, ArrayRef<Revision *> ch
     return true;
   // Beside a verified repair, report one unverified guess, and only if the user asked for alternatives.
   if (!best.isGuess())
-    return chosen.size() > 1 || settings.alternatives == 1;
+    return chosen.size() > 1 || settings.maxAlternatives == 1;
   // If the best guess keeps all sampled passing runs, report only guesses that are equally good.
   if (keepsPassingRuns(best))
-    return revision.weight > best.weight || revision.runDistance > RunDistance();
-  // Drop a guess that is no smaller than the best and deviates more from the passing runs. A typo fix has no measured distance, so if the best is one, also require that the guess changes at least as many runs.
-  return best.runDistance && revision.runDistance > best.runDistance && revision.weight >= best.weight &&
-         (best.penalties.exceedsTypo || revision.penalties.changedRuns >= best.penalties.changedRuns);
+    return revision.editWeight > best.editWeight || revision.runDistance > RunDistance();
+  // Drop a guess that is no smaller than the best and deviates more from the passing runs. A typo fix has no measured
+  // distance, so if the best is one, also require that the guess changes at least as many runs.
+  return best.runDistance && revision.runDistance > best.runDistance && revision.editWeight >= best.editWeight &&
+         (best.penalties.isLargerThanTypoFix || revision.penalties.changedRuns >= best.penalties.changedRuns);
 }
 
-/// Returns true if a candidate is classified as a typo fix (a slip), but a smaller edit works too, which suggests that there was no typo.
+/// Returns true if a candidate is classified as a typo fix (a slip), but a smaller edit works too, which suggests that
+/// there was no typo.
 bool Ranking::isDoubtfulSlip(const Revision &revision) const {
   return revision.repair.kind == RepairKind::Slip && any_of(revisions, [&](const Revision &other) {
-           return other.outcome >= Outcome::Passes && other.counts() && other.weight < revision.weight &&
-                  other.faults() <= revision.faults();
+           return other.outcome >= Outcome::Passes && other.isAcceptable() && other.editWeight < revision.editWeight &&
+                  other.remainingFaultCounts() <= revision.remainingFaultCounts();
          });
 }
 
 /// Returns true if a new condition behaves like deleting its branch. Such a guard is never true, and counts as a guess.
 bool Ranking::onlyDisablesBranch(const Revision &revision) {
   return revision.repair.kind == RepairKind::Condition && any_of(revisions, [&](const Revision &other) {
-           return other.outcome >= Outcome::Passes && other.kinds.size() == 1 && other.has(EditKind::LeaveOut) &&
+           return other.outcome >= Outcome::Passes && other.editKinds.size() == 1 &&
+                  other.hasEditOfKind(EditKind::RemoveBranch) &&
                   other.repair.changes.front().definition == revision.repair.changes.front().definition &&
                   other.penalties.changedRuns == revision.penalties.changedRuns && !differInBehavior(&other, &revision);
          });
 }
 
 bool Ranking::differInBehavior(const Revision *better, const Revision *other) {
-  auto [entry, isNew] = differences.try_emplace({better, other});
+  auto [entry, isNew] = differenceCache.try_emplace({better, other});
   if (isNew)
-    entry->second = judge.difference(*better, *other);
+    entry->second = judge.describeDifference(*better, *other);
   return entry->second.has_value();
 }
 
-size_t Ranking::countLostOrders(const Revision &revision) {
-  auto [entry, isNew] = lostOrders.try_emplace(&revision);
+size_t Ranking::countLostInterleavings(const Revision &revision) {
+  auto [entry, isNew] = lostInterleavingCounts.try_emplace(&revision);
   if (isNew)
-    entry->second = judge.countLostOrders(revision);
+    entry->second = judge.countLostInterleavings(revision);
   return entry->second;
 }
 
-/// Returns the best of the `open` candidates. A new lock makes threads wait, so a larger lock-free synchronization is preferred to it, unless that loses more interleavings.
+/// Returns the best of the `open` candidates. A new lock makes threads wait, so a larger lock-free synchronization is
+/// preferred to it, unless that loses more interleavings.
 Revision &Ranking::bestOf(ArrayRef<Revision *> open) {
   Revision &first = **std::ranges::min_element(open, {}, &Revision::rank);
   if (!first.addsLock || first.isGuess())
     return first;
   std::vector<Revision *> rivals;
   copy_if(open, std::back_inserter(rivals), [&](const Revision *other) {
-    return other->repair.kind == RepairKind::Synchronization && !other->addsLock && other->faults() == first.faults();
+    return other->repair.kind == RepairKind::Synchronization && !other->addsLock &&
+           other->remainingFaultCounts() == first.remainingFaultCounts();
   });
   std::ranges::stable_sort(rivals, {}, &Revision::rank);
   for (Revision *rival : rivals)
-    if (countLostOrders(*rival) <= countLostOrders(first))
+    if (countLostInterleavings(*rival) <= countLostInterleavings(first))
       return *rival;
   return first;
 }
 
-/// Evaluates lazily: takes the top-ranked candidate, runs its next outstanding check, and ranks again, since the result may lower its rank.
+/// Evaluates lazily: takes the top-ranked candidate, runs its next outstanding check, and ranks again, since the result
+/// may lower its rank.
 std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool isPatient) {
   std::vector<Revision *> open, best;
   for (Revision &revision : revisions)
-    if (revision.outcome >= Outcome::Passes && revision.counts() == counts)
+    if (revision.outcome >= Outcome::Passes && revision.isAcceptable() == counts)
       open.push_back(&revision);
   for (uint64_t limit = judge.work + maxWork; !open.empty() && best.size() < wanted;) {
     Revision &revision = bestOf(open);
@@ -106,8 +112,9 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
       std::erase(open, &revision);
       continue;
     }
-    if (!revision.isGuess() && revision.repair.grounds.empty()) {
-      // Demote a candidate to a guess without a proof attempt if it is unacceptable, a doubtful typo fix, or only disables a branch.
+    if (!revision.isGuess() && revision.repair.justification.empty()) {
+      // Demote a candidate to a guess without a proof attempt if it is unacceptable, a doubtful typo fix, or only
+      // disables a branch.
       if (counts && !isDoubtfulSlip(revision) && !onlyDisablesBranch(revision))
         judge.proveClaim(revision);
       else
@@ -120,20 +127,21 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
       // Reserve half of the work for proofs. Revisions that are not measured by then rank last.
       revision.runDistance =
           hasWorkLeft(limit - maxWork / 2) ? judge.runDistanceOf(revision) : RunDistance{true, SIZE_MAX};
-      if (!revision.penalties.exceedsTypo)
-        revision.runDistance->steps = 0;
+      if (!revision.penalties.isLargerThanTypoFix)
+        revision.runDistance->meanEditDistance = 0;
       continue;
     }
     bool isDue = revision.outcome == Outcome::Passes ||
-                 (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
-    // A candidate that loses behavior was not checked against the other goals, so it may be ranked too high. Allow its proof only half of the work.
+                 (revision.outcome == Outcome::Undecided && isPatient && retriedRevisions.insert(&revision).second);
+    // A candidate that loses behavior was not checked against the other goals, so it may be ranked too high. Allow its
+    // proof only half of the work.
     uint64_t ownLimit = revision.losesBehavior ? limit - maxWork / 2 : limit;
-    bool isWanted = revision.counts() == counts &&
+    bool isWanted = revision.isAcceptable() == counts &&
                     (isDue ? hasWorkLeft(ownLimit) : revision.outcome == Outcome::Proved) &&
                     (settings.allowsGuess || !revision.isGuess()) && !hasNeedlessEdit(revision) &&
                     all_of(best, [&](const Revision *better) { return differInBehavior(better, &revision); });
     if (isWanted && isDue) {
-      ++proofs;
+      ++proofAttemptCount;
       judge.prove(revision, isPatient);
       logRepair([&] { return "checked in full: " + describeRevision(revision); });
       continue;
@@ -147,38 +155,39 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
 
 /// Explains for the log why proveBest() chose or rejected a passing revision. It does not call the judge, so logging
 /// cannot change the result.
-std::string Ranking::describeStanding(const Revision &revision, ArrayRef<Revision *> best) const {
+std::string Ranking::explainSelection(const Revision &revision, ArrayRef<Revision *> best) const {
   if (is_contained(best, &revision))
-    return revision.counts() ? "chosen" : "chosen for lack of one that counts";
-  if (!revision.counts())
+    return revision.isAcceptable() ? "chosen" : "chosen for lack of one that counts";
+  if (!revision.isAcceptable())
     return "does not count";
   if (hasNeedlessEdit(revision))
     return "a part of it is enough";
   if (isRedundantGuess(revision, best))
     return "a better one leaves no need for this guess";
   for (const Revision *better : best)
-    if (auto found = differences.find({better, &revision}); found != differences.end() && !found->second)
+    if (auto found = differenceCache.find({better, &revision}); found != differenceCache.end() && !found->second)
       return "behaves like a better one";
-  if (!best.empty() && best.back()->counts() && best.back()->rank() <= revision.rank())
+  if (!best.empty() && best.back()->isAcceptable() && best.back()->rank() <= revision.rank())
     return best.back()->rank() == revision.rank() ? "ties with one that was tried earlier" : "ranks lower";
-  if (revision.addsLock && lostOrders.contains(&revision))
+  if (revision.addsLock && lostInterleavingCounts.contains(&revision))
     return "another keeps as many runs without a lock";
   return "no proof within the work";
 }
 
-void Ranking::logOrder(ArrayRef<Revision *> best, uint64_t candidates) const {
+void Ranking::logRanking(ArrayRef<Revision *> best, uint64_t candidates) const {
   if (!isRepairLogged())
     return;
   std::vector<const Revision *> passing;
   for (const Revision &revision : revisions)
     if (revision.outcome >= Outcome::Passes)
       passing.push_back(&revision);
-  std::ranges::stable_sort(passing, {}, [](const Revision *one) { return std::pair(!one->counts(), one->rank()); });
+  std::ranges::stable_sort(passing, {},
+                           [](const Revision *one) { return std::pair(!one->isAcceptable(), one->rank()); });
   logRepair([&] { return formatv("final order of the {0} of {1} edits that pass", passing.size(), candidates).str(); });
   size_t place = 0;
   for (const Revision *revision : passing)
     logRepair([&] {
-      return formatv("place {0}, {1}: {2}", ++place, describeStanding(*revision, best), describeRevision(*revision))
+      return formatv("place {0}, {1}: {2}", ++place, explainSelection(*revision, best), describeRevision(*revision))
           .str();
     });
 }

@@ -7,6 +7,7 @@
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/BriefAnswers.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/Support/FormatVariadic.h"
 
@@ -16,10 +17,10 @@ namespace tenon {
 
 static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews = false, bool certifies = false) {
   CheckOptions options = settings.check;
-  options.review = reviews;
+  options.reviewsResults = reviews;
   options.certify = certifies;
   options.showsInvariants = false;
-  options.maxCertifiedMoves = 3'000'000; // This many moves take about two seconds.
+  options.maxCertifiedTransitions = 3'000'000; // This many moves take about two seconds.
   return options;
 }
 
@@ -41,17 +42,17 @@ std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings
     if (goalApplies(goal, lowering))
       questions.push_back(RepairQuestion::of(goal));
   CheckOptions options = checkOptionsOf(settings);
-  options.seeksStuckThreads = true;
+  options.checksStuckThreads = true;
   if (questions.empty())
     transform(Checker(lowering, options).run(system), std::back_inserter(questions), questionOf);
   return questions;
 }
 
 /// Returns true if a progress violation occurs only where the system terminates properly, which is not a fault.
-static bool onlyEnds(const Answer &progress) {
+static bool failsOnlyAtTermination(const Answer &progress) {
   const auto *sets = std::get_if<TerminalSets>(&progress.evidence);
   return sets &&
-         all_of(sets->listed, [](const TerminalSetReport &set) { return set.run.ending == Run::Ending::Ended; });
+         all_of(sets->listedSets, [](const TerminalSetReport &set) { return set.run.ending == Run::Ending::Ended; });
 }
 
 std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
@@ -63,9 +64,9 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
     if (goal->kind == question.kind && goal->fairness == question.fairness) {
       Question written(options, *goal);
       asked.method = written.method;
-      asked.meaning = written.meaning;
+      asked.semantics = written.semantics;
     }
-  asked.method.isRequired = false; // Allow a fallback, since the method may not apply to the edited system.
+  asked.method.isEngineRequired = false; // Allow a fallback, since the method may not apply to the edited system.
   // Use the default checks where possible, since they stop searching for a deadlock once an ERROR makes that pointless.
   bool isDefault = question.kind == Goal::Kind::DeadlockFree
                        ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
@@ -86,21 +87,21 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
     append_range(results, isDefault ? checker.run(question.system) : checker.ask(asked));
   asked.method = {};
   for (Answer &result : results)
-    if (result.tree && result.answeredBy) // Repair needs a run, so ask again with the default method.
+    if (result.counterexampleTree && result.answeredBy) // Repair needs a run, so ask again with the default method.
       for (Answer &other : checker.ask(asked))
         if (other.counterexample)
           result = std::move(other);
   // Reduce a counterexample of `refines` to its sequence of actions. The violation lies in that sequence, and not in a
   // state, as the diagnosis would assume.
   for (Answer &result : results)
-    if (result.counterexample && result.counterexample->word)
-      result.counterexample = runOfWord(*result.counterexample->word);
+    if (result.counterexample && result.counterexample->visibleLabels)
+      result.counterexample = runOfWord(*result.counterexample->visibleLabels);
   erase_if(results, [&](const Answer &result) { return isDefault && !question.hasSameGoal(questionOf(result)); });
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;
   if (question.property == DefaultProgress)
     for (Answer &result : results)
-      if (onlyEnds(result)) {
+      if (failsOnlyAtTermination(result)) {
         result.verdict = Verdict::Holds;
         result.counterexample.reset();
       }
@@ -132,12 +133,11 @@ bool getsQuickCheck(const RepairQuestion &question, Lowering &lowering, const Re
 
 std::optional<Answer> quickAnswerOf(const RepairQuestion &question, Lowering &lowering,
                                     const RepairSettings &settings) {
-  constexpr double Seconds = 0.5;
   if (!getsQuickCheck(question, lowering, settings))
     return answerOf(question, lowering, settings);
   Budget limits;
   limits.inherit(lowering.theBudget());
-  limits.limitTo(Seconds);
+  limits.limitTo(tuning::OtherGoalCheckSeconds);
   Lowering limited = lowering.sibling(limits);
   std::optional<Answer> answer = answerOf(question, limited, settings);
   if (!answer)
@@ -168,20 +168,20 @@ void addExpectHoldsEdits(const RepairQuestion &held, const LoadedModel &loaded, 
 RepairReport::Alternative alternativeOf(const FoundRepair &repair, StringRef text, StringRef file,
                                         const RepairSettings &settings) {
   RepairReport::Alternative result{
-      repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.costs, repair.difference};
+      repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.drawbacks, repair.differenceFromBest};
   result.kind = repair.kind;
-  result.grounds = repair.grounds;
+  result.justification = repair.justification;
   for (const FoundRepair::Change &change : repair.changes) {
     std::string place = change.line == 0 ? "" : " (" + settings.nameOfLine(change.line, text) + ")";
     result.changes.push_back(formatv("in {0}, {1}{2}", change.definition, change.description, place));
-    result.lines.push_back(change.line);
+    result.changedLines.push_back(change.line);
   }
   return result;
 }
 
 std::string describeEffort(const EditSearchResult &found) {
-  return formatv("{0} edits tried, {1} ruled out by counterexamples, {2} checked in full", found.candidates,
-                 found.refuted, found.proved);
+  return formatv("{0} edits tried, {1} ruled out by counterexamples, {2} checked in full", found.candidateCount,
+                 found.refutedCount, found.proofAttemptCount);
 }
 
 } // namespace tenon

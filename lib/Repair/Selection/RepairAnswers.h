@@ -9,7 +9,8 @@
 
 namespace tenon {
 
-/// Runs all checks for a question and returns the worst answer, or nullopt after an error. With `reviews`, also checks for vacuity, and ranks a vacuous answer below one that holds.
+/// Runs all checks for a question and returns the worst answer, or nullopt after an error. With `reviews`, also checks
+/// for vacuity, and ranks a vacuous answer below one that holds.
 std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
                                     bool reviews, bool certifies);
 
@@ -18,7 +19,8 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
 std::map<std::string, Verdict> defaultVerdictsOf(llvm::StringRef system, Lowering &lowering,
                                                  const RepairSettings &settings);
 
-/// Appends to `edits` the changes from `expect violated` to `expect holds`, for each goal that matches the question `held`.
+/// Appends to `edits` the changes from `expect violated` to `expect holds`, for each goal that matches the question
+/// `held`.
 void addExpectHoldsEdits(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits);
 
 /// Converts a repair of `text` to its form in a report.

@@ -16,6 +16,7 @@
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -36,12 +37,13 @@ struct RepairAttempt {
   RepairReport report;
   std::vector<FoundRepair> repairs;
 
-  bool counts() const { return !repairs.empty() && repairs.front().counts; }
+  bool hasAcceptableRepair() const { return !repairs.empty() && repairs.front().isAcceptable; }
   auto rank() const {
     // Rank an undecided attempt above a failed one, since a repair may still exist.
     if (repairs.empty())
       return std::tuple(outcome == Outcome::Unknown ? 2 : outcome == Outcome::Trivial ? 3 : 4, size_t(0), 0.0);
-    return std::tuple(counts() ? 0 : 1, repairs.front().costs.size(), repairs.front().runs.lost);
+    return std::tuple(hasAcceptableRepair() ? 0 : 1, repairs.front().drawbacks.size(),
+                      repairs.front().runCounts.lostRunCount);
   }
 };
 
@@ -53,43 +55,44 @@ public:
         original(text, file, settings.sema, budget) {}
 
   Expected<Answer> run() {
-    if (Error error = original.isGood() ? checkNames(question, original.theModel()) : original.failure())
+    if (Error error = original.isLoaded() ? checkNames(question, original.theModel()) : original.describeFailure())
       return error;
     std::optional<Answer> answer = answerOf(question, original.lowering(), settings);
     if (!answer)
-      return original.failure();
+      return original.describeFailure();
     originalAnswer = std::move(*answer);
     if (blamesContract(question, originalAnswer, original))
       return repairByContract(original, file, question, originalAnswer, settings, budget);
     bool hasLoop = isAboutSafety(question, original.theModel()), isBest = settings.method == RepairMethod::Best;
-    isLoopNamed =
-        hasLoop && (settings.method <= RepairMethod::Aggressive || (isBest && settings.place == Placement::End));
-    if (isLoopNamed && !settings.allowsGuess)
-      return problem("the method '" + repairMethodName(loopMethod) +
+    isTraceRemovalRequested = hasLoop && (settings.method <= RepairMethod::Aggressive ||
+                                          (isBest && settings.constraintPlacement == Placement::End));
+    if (isTraceRemovalRequested && !settings.allowsGuess)
+      return problem("the method '" + repairMethodName(traceRemovalMethod) +
                      "' makes only guesses; leave out --no-guess, or use --method=best");
     RepairAttempt attempt;
     Error error =
-        (isLoopNamed ? loopAsNamed() : search(settings.method == RepairMethod::Restriction)).moveInto(attempt);
+        (isTraceRemovalRequested ? runRequestedTraceRemoval() : search(settings.method == RepairMethod::Restriction))
+            .moveInto(attempt);
     if (Error left = handleErrors(std::move(error),
-                                  [&](std::unique_ptr<StringError> own) { return reconsider(std::move(own)); }))
+                                  [&](std::unique_ptr<StringError> own) { return filterSearchError(std::move(own)); }))
       return left;
     reachedLimit = budget.exceeded();
-    if (hasLoop && isBest && settings.allowsGuess && !isLoopNamed && attempt.outcome != Outcome::Verified &&
+    if (hasLoop && isBest && settings.allowsGuess && !isTraceRemovalRequested && attempt.outcome != Outcome::Verified &&
         attempt.outcome != Outcome::Repaired)
-      briefly([&](const Budget &limits) { tryMethodsOfPaper(attempt, limits); });
+      runWithTimeLimit([&](const Budget &limits) { fallBackOnTraceRemoval(attempt, limits); });
     // A proof by contracts needs no learned assumption, unless the user asks for one.
     bool wantsAssumption = settings.sema.isolated.empty() && (settings.needsAssumption || !originalAnswer.contracts());
-    if (hasLoop && attempt.result.assumptions.empty() && wantsAssumption && holds(attempt) &&
+    if (hasLoop && attempt.result.assumptions.empty() && wantsAssumption && isSuccessful(attempt) &&
         reachedLimit == Budget::Limit::None) {
-      if ((isLoopNamed && usesOnlyBasicFeatures) || settings.needsAssumption)
+      if ((isTraceRemovalRequested && usesOnlyBasicFeatures) || settings.needsAssumption)
         learnAssumption(attempt, budget);
       else if (settings.showsAssumption)
-        briefly([&](const Budget &limits) { learnAssumption(attempt, limits); },
-                spawnsThreads() ? ShortSeconds : BriefSeconds);
+        runWithTimeLimit([&](const Budget &limits) { learnAssumption(attempt, limits); },
+                         spawnsThreads() ? tuning::ThreadAssumptionSeconds : tuning::OptionalRepairTaskSeconds);
     }
-    if (!holds(attempt))
+    if (!isSuccessful(attempt))
       reachedLimit = budget.exceeded();
-    if (!holds(attempt) && originalAnswer.verdict == Verdict::Violated) {
+    if (!isSuccessful(attempt) && originalAnswer.verdict == Verdict::Violated) {
       attempt.report.diagnosis = diagnosis();
       if (std::string names = join(editableInIncludes(), ", "); !names.empty() && userHasCommandLine)
         advice.push_back("--edit-includes lets a repair change included files, which define " + names);
@@ -101,28 +104,28 @@ public:
   }
 
 private:
-  bool holds(const RepairAttempt &attempt) const {
+  bool isSuccessful(const RepairAttempt &attempt) const {
     return attempt.outcome == Outcome::Verified || attempt.outcome == Outcome::Repaired ||
            (settings.allowTrivial && !attempt.repairs.empty());
   }
-
-  static constexpr double BriefSeconds = 4, ShortSeconds = 0.05;
 
   /// Returns true if the system spawns threads. An assumption about a spawned thread would only repeat its code, so it
   /// is not worth much time.
   bool spawnsThreads() const {
     const SystemModel *data = original.theModel().findSystem(question.system);
-    return data && any_of(data->leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
+    return data && any_of(data->leaves, [](const SystemLeaf &leaf) { return leaf.parentLeafIndex.has_value(); });
   }
 
   bool lacksController() {
-    return any_of(original.lowering().controlTasks(),
-                  [](const std::shared_ptr<ControlTask> &task) { return task->solution && task->solution->play; });
+    return any_of(original.lowering().controlTasks(), [](const std::shared_ptr<ControlTask> &task) {
+      return task->solution && task->solution->counterStrategy;
+    });
   }
 
   /// Runs an optional task with a short time limit. The limit is in time rather than work, since a solver does not
   /// count its work.
-  void briefly(function_ref<void(const Budget &)> task, double seconds = BriefSeconds) const {
+  void runWithTimeLimit(function_ref<void(const Budget &)> task,
+                        double seconds = tuning::OptionalRepairTaskSeconds) const {
     Budget limits;
     limits.inherit(budget);
     limits.limitTo(seconds);
@@ -138,7 +141,7 @@ private:
     moment.inherit(budget);
     moment.setTimeout(1);
     LoadedModel loaded(text, file, settings.sema, moment);
-    std::optional<Answer> answer = loaded.isGood() ? answerOf(question, loaded.lowering(), settings) : std::nullopt;
+    std::optional<Answer> answer = loaded.isLoaded() ? answerOf(question, loaded.lowering(), settings) : std::nullopt;
     return answer ? diagnose(question, *answer, loaded.lowering(), settings) : std::vector<std::string>();
   }
 
@@ -149,19 +152,21 @@ private:
       return {};
     LoadedModel whole(joined.text(), file, settings.sema, budget);
     std::optional<EditContext> words =
-        whole.isGood() ? expectedToStdOptional(
-                             editContextFor(whole, DefinitionGraph(whole), withNamedSideFirst(question, whole), {}))
-                       : std::nullopt;
+        whole.isLoaded() ? expectedToStdOptional(editContextFor(whole, DefinitionGraph(whole),
+                                                                withEditedSideAsSystem(question, whole), {}))
+                         : std::nullopt;
     std::vector<std::string> names;
-    for (const ast::Definition *definition : words ? ArrayRef(words->editable) : ArrayRef<const ast::Definition *>())
+    for (const ast::Definition *definition :
+         words ? ArrayRef(words->editableDefinitions) : ArrayRef<const ast::Definition *>())
       if (none_of(original.frontend().files().back().definitions,
                   [&](const ast::Definition *own) { return own->name.name == definition->name.name; }))
         names.push_back(definition->name.name.str());
     return names;
   }
 
-  /// Post-processes an error from the repair. Drops a budget cancellation, so that the repairs of earlier goals are kept. Adds a hint about `--edit-includes` if the component is in an included file.
-  Error reconsider(std::unique_ptr<StringError> error) {
+  /// Post-processes an error from the repair. Drops a budget cancellation, so that the repairs of earlier goals are
+  /// kept. Adds a hint about `--edit-includes` if the component is in an included file.
+  Error filterSearchError(std::unique_ptr<StringError> error) {
     if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
       return Error::success();
     if (error->isA(NotInFileError::classID()) && !editableInIncludes().empty())
@@ -171,7 +176,7 @@ private:
 
   /// Formats the steps of a counterexample that involve the instance of `definition` that moves last. Formats all steps
   /// if no instance is identifiable, as inside a composite that was compiled first.
-  static std::string partOfRun(const Answer &violation, StringRef definition) {
+  static std::string describeComponentSteps(const Answer &violation, StringRef definition) {
     if (!violation.counterexample)
       return "";
     std::vector<Run::Step> steps = violation.counterexample->trace;
@@ -184,7 +189,7 @@ private:
     std::vector<std::string> own;
     for (const Run::Step &step : steps)
       if (copy.empty() || is_contained(step.movers, copy))
-        own.push_back(step.hiddenAction.empty() ? step.shown() : step.hiddenAction);
+        own.push_back(step.hiddenAction.empty() ? step.textWithReads() : step.hiddenAction);
     return join(own, ", ");
   }
 
@@ -195,18 +200,18 @@ private:
     Expected<RepairSearchResult> first = searchRepairs(text, file, question, settings, options, budget);
     if (!first || question.kind != Goal::Kind::Simulates || !question.component.empty())
       return first;
-    options.editsOtherSide = true;
+    options.editsRightSideOfSimulation = true;
     std::optional<RepairSearchResult> second =
         expectedToStdOptional(searchRepairs(text, file, question, settings, options, budget));
     auto rankOf = [](const RepairSearchResult &found) {
-      if (found.repairs.empty() || !found.repairs.front().counts)
+      if (found.repairs.empty() || !found.repairs.front().isAcceptable)
         return std::pair(true, UINT_MAX);
       unsigned weight = 0;
       for (const FoundRepair::Change &change : found.repairs.front().changes)
         weight += weightOf(change.kind);
       return std::pair(found.repairs.front().kind == RepairKind::Guess, weight);
     };
-    if (second && (first->editable.empty() || rankOf(*second) < rankOf(*first)))
+    if (second && (first->editableDefinitions.empty() || rankOf(*second) < rankOf(*first)))
       return std::move(*second);
     return first;
   }
@@ -216,22 +221,22 @@ private:
     if (originalAnswer.verdict == Verdict::Violated)
       return searchBothSides(options);
     Expected<EditContext> words =
-        editContextFor(original, DefinitionGraph(original), withNamedSideFirst(question, original), {});
+        editContextFor(original, DefinitionGraph(original), withEditedSideAsSystem(question, original), {});
     if (!words)
       return words.takeError();
     RepairSearchResult result;
     result.originalAnswer = originalAnswer;
-    for (const ast::Definition *definition : words->editable)
-      result.editable.push_back(definition->name.name.str());
+    for (const ast::Definition *definition : words->editableDefinitions)
+      result.editableDefinitions.push_back(definition->name.name.str());
     return result;
   }
 
   Expected<RepairAttempt> search(bool onlyRestricts) {
     RepairSearchOptions options;
-    options.alternatives = settings.alternatives;
-    options.guesses = settings.guesses;
+    options.maxAlternatives = settings.maxAlternatives;
+    options.maxGuesses = settings.maxGuesses;
     if (onlyRestricts)
-      options.allows = [](const ModelEdit &edit) { return onlyRemovesBehavior(edit.kind); };
+      options.isEditAllowed = [](const ModelEdit &edit) { return onlyRemovesBehavior(edit.kind); };
     Expected<RepairSearchResult> found = searchIfNeeded(options);
     if (!found)
       return found.takeError();
@@ -239,32 +244,33 @@ private:
     attempt.repairs = std::move(found->repairs);
     violationNotes = std::move(found->violationNotes);
     attempt.report.details = {describeEffort(*found)};
-    if (found->editable.size() == 1)
-      attempt.report.component = found->editable.front();
+    if (found->editableDefinitions.size() == 1)
+      attempt.report.component = found->editableDefinitions.front();
     if (found->originalAnswer.verdict == Verdict::Holds) {
       attempt.outcome = Outcome::Verified;
     } else if (found->originalAnswer.verdict == Verdict::Unknown) {
       attempt.result.reason = found->originalAnswer.reason;
     } else if (!attempt.repairs.empty()) {
       const FoundRepair &best = attempt.repairs.front();
-      attempt.outcome = best.counts ? Outcome::Repaired : Outcome::Trivial;
+      attempt.outcome = best.isAcceptable ? Outcome::Repaired : Outcome::Trivial;
       attempt.report.component = best.changes.front().definition;
       attempt.result.iterations = best.changes.size() + 1;
       for (const FoundRepair::Change &change : best.changes)
         if (!change.condition.empty())
-          attempt.report.steps.push_back({"membership query", partOfRun(found->originalAnswer, change.definition),
-                                          change.condition,
-                                          change.definition + ", " + settings.nameOfLine(change.line, text)});
-    } else if (!settings.allowsGuess && found->undecided == 0 && !found->editable.empty()) {
+          attempt.report.steps.push_back(
+              {"membership query", describeComponentSteps(found->originalAnswer, change.definition), change.condition,
+               change.definition + ", " + settings.nameOfLine(change.line, text)});
+    } else if (!settings.allowsGuess && found->undecidedCount == 0 && !found->editableDefinitions.empty()) {
       attempt.outcome = Outcome::Unrepairable;
       attempt.result.reason = "no repair was found that Tenon can vouch for";
-    } else if (found->undecided > 0) {
+    } else if (found->undecidedCount > 0) {
       attempt.result.reason = "some changes might help, but none could be proved";
     } else {
       attempt.outcome = Outcome::Unrepairable;
-      attempt.result.reason = found->editable.empty()
-                                  ? "all of the system is given, or defined in other files"
-                                  : "no small change of " + join(found->editable, ", ") + " was found that is enough";
+      attempt.result.reason =
+          found->editableDefinitions.empty()
+              ? "all of the system is given, or defined in other files"
+              : "no small change of " + join(found->editableDefinitions, ", ") + " was found that is enough";
     }
     attempt.report.method = onlyRestricts ? "restriction" : "mutation";
     return attempt;
@@ -274,26 +280,25 @@ private:
   // Trace removal
   //===--------------------------------------------------------------------===//
 
-  AgrOptions loopOptions(const Budget &limits) const {
-    constexpr uint64_t BriefWork = 100'000;
+  AgrOptions traceRemovalOptions(const Budget &limits) const {
     AgrOptions options;
-    options.method = static_cast<SyntacticMethod>(loopMethod);
-    options.place = settings.place;
+    options.method = static_cast<SyntacticMethod>(traceRemovalMethod);
+    options.place = settings.constraintPlacement;
     options.learner = settings.learner;
     options.check.jobs = settings.check.jobs;
     if (&limits != &budget)
-      options.maxWork = BriefWork;
+      options.maxWork = tuning::MaxOptionalAgrWork;
     return options;
   }
 
-  RemovalQuestion askedOf(const std::string &component) const {
-    return {question.system, component, question.property, settings.check.meaning.reading};
+  RemovalQuestion removalQuestionFor(const std::string &component) const {
+    return {question.system, component, question.property, settings.check.semantics.constraintSemantics};
   }
 
-  static void takeProof(RepairAttempt &attempt, const LearnedProof &proof) {
+  static void copyProofInto(RepairAttempt &attempt, const LearnedProof &proof) {
     attempt.result.membershipQueries = proof.membershipQueries;
     attempt.result.equivalenceQueries = proof.equivalenceQueries;
-    attempt.report.states = proof.states;
+    attempt.report.componentStateCount = proof.componentStateCount;
     if (proof.assumption) {
       attempt.report.component = proof.component;
       attempt.report.assumption = proof.assumption->automaton.source;
@@ -304,120 +309,126 @@ private:
   /// Learns an assumption that proves the correct or repaired text, and adds it to the attempt.
   void learnAssumption(RepairAttempt &attempt, const Budget &limits) {
     LoadedModel loaded(attempt.repairs.empty() ? text : attempt.repairs.front().text, file, settings.sema, limits);
-    RemovalQuestion asked = askedOf(question.component.empty() ? attempt.report.component : question.component);
-    if (std::optional<LearnedProof> proof = learnProof(loaded, asked, loopOptions(limits), limits))
-      takeProof(attempt, *proof);
+    RemovalQuestion asked =
+        removalQuestionFor(question.component.empty() ? attempt.report.component : question.component);
+    if (std::optional<LearnedProof> proof = learnProof(loaded, asked, traceRemovalOptions(limits), limits))
+      copyProofInto(attempt, *proof);
   }
 
-  Expected<RepairAttempt> loopOn(const std::string &component, const Budget &limits) {
-    RemovalOptions options{loopOptions(limits), settings.sema, settings.allowTrivial};
-    Expected<RemovalResult> removal = removeTraces(text, file, askedOf(component), options, budget, limits);
+  Expected<RepairAttempt> removeTracesFrom(const std::string &component, const Budget &limits) {
+    RemovalOptions options{traceRemovalOptions(limits), settings.sema, settings.allowTrivial};
+    Expected<RemovalResult> removal = removeTraces(text, file, removalQuestionFor(component), options, budget, limits);
     if (!removal)
       return removal.takeError();
     logRepair([&] {
       std::vector<std::string> findings{outcomeName(removal->outcome).str(), removal->reason, removal->whyUnwritable};
       erase(findings, "");
       append_range(findings, removal->details);
-      return formatv("method {0} on {1}: {2}", repairMethodName(loopMethod), component, join(findings, "; ")).str();
+      return formatv("method {0} on {1}: {2}", repairMethodName(traceRemovalMethod), component, join(findings, "; "))
+          .str();
     });
     RepairAttempt attempt;
-    takeProof(attempt, removal->proof);
+    copyProofInto(attempt, removal->proof);
     attempt.outcome = removal->outcome;
     attempt.result.reason = removal->reason;
     attempt.result.iterations = removal->steps.size() + 1;
     attempt.report.component = removal->proof.component;
     attempt.report.steps = removal->steps;
     attempt.report.details = removal->details;
-    attempt.report.cycle = removal->cycle;
+    attempt.report.divergingCycle = removal->repeatedSteps;
     if (!removal->whyUnwritable.empty()) {
       whyUnwritable = removal->whyUnwritable;
-      return undecided(attempt, whyUnwritable);
+      return markedUndecided(attempt, whyUnwritable);
     }
-    if (!removal->written)
+    if (!removal->repairedText)
       return attempt;
-    return judged(std::move(attempt), *removal->written, loopMethod == RepairMethod::Approximate ? budget : limits);
+    return proveRepairedText(std::move(attempt), *removal->repairedText,
+                             traceRemovalMethod == RepairMethod::Approximate ? budget : limits);
   }
 
-  static RepairAttempt undecided(RepairAttempt attempt, std::string reason) {
+  static RepairAttempt markedUndecided(RepairAttempt attempt, std::string reason) {
     attempt.outcome = Outcome::Unknown;
     attempt.result.reason = std::move(reason);
     attempt.result.assumptions.clear();
     return attempt;
   }
 
-  Expected<RepairAttempt> judged(RepairAttempt attempt, const RepairedText &written, const Budget &limits) const {
+  Expected<RepairAttempt> proveRepairedText(RepairAttempt attempt, const RepairedText &written,
+                                            const Budget &limits) const {
     Expected<std::optional<FoundRepair>> found = judgeRepair(text, written.text, file, question, settings, limits);
     if (!found)
       return found.takeError();
     std::optional<FoundRepair> &repair = *found;
-    if (!repair || (repair->counts && repair->certified != true))
-      return undecided(attempt, "the repaired text could not be proved and certified");
+    if (!repair || (repair->isAcceptable && repair->certified != true))
+      return markedUndecided(attempt, "the repaired text could not be proved and certified");
     for (const std::string &change : written.changes)
       repair->changes.push_back({attempt.report.component, change});
-    if (written.rejects)
-      repair->costs.emplace_back(
+    if (written.addsRejectingStates)
+      repair->drawbacks.emplace_back(
           "runs that end in a state marked `reject` still happen, and only do not count any more");
-    repair->counts &= !written.rejects && attempt.outcome == Outcome::Repaired;
+    repair->isAcceptable &= !written.addsRejectingStates && attempt.outcome == Outcome::Repaired;
     attempt.repairs = {*repair};
     return attempt;
   }
 
-  Expected<RepairAttempt> loopOnEach(const Budget &limits) {
-    Expected<RemovalScope> scope = scopeOfRemoval(original, askedOf(question.component));
+  Expected<RepairAttempt> removeTracesFromEach(const Budget &limits) {
+    Expected<RemovalScope> scope = scopeOfRemoval(original, removalQuestionFor(question.component));
     if (!scope)
       return scope.takeError();
     usesOnlyBasicFeatures = scope->usesOnlyBasicFeatures;
-    if (!usesOnlyBasicFeatures && !isLoopNamed) // The search has already tried guards and restrictions.
+    if (!usesOnlyBasicFeatures && !isTraceRemovalRequested) // The search has already tried guards and restrictions.
       return RepairAttempt();
     std::vector<RepairAttempt> attempts;
-    for (const std::string &component : question.component.empty() ? scope->editable : std::vector{question.component})
-      if (Error error = loopOn(component, limits).moveInto(attempts.emplace_back()))
+    for (const std::string &component :
+         question.component.empty() ? scope->editableDefinitions : std::vector{question.component})
+      if (Error error = removeTracesFrom(component, limits).moveInto(attempts.emplace_back()))
         return error;
     return std::ranges::min(attempts, {}, &RepairAttempt::rank);
   }
 
-  /// Tries the trace removal methods after the search for edits has failed. Adopts an acceptable repair by `approximate`. Otherwise only adds advice that names the first method that finds any repair.
-  void tryMethodsOfPaper(RepairAttempt &attempt, const Budget &limits) {
+  /// Tries the trace removal methods after the search for edits has failed. Adopts an acceptable repair by
+  /// `approximate`. Otherwise only adds advice that names the first method that finds any repair.
+  void fallBackOnTraceRemoval(RepairAttempt &attempt, const Budget &limits) {
     for (RepairMethod method : {RepairMethod::Approximate, RepairMethod::Exact, RepairMethod::Aggressive}) {
-      SaveAndRestore own(loopMethod, method);
-      std::optional<RepairAttempt> other = expectedToStdOptional(loopOnEach(limits));
-      if (other && other->counts() && method == RepairMethod::Approximate) {
+      SaveAndRestore own(traceRemovalMethod, method);
+      std::optional<RepairAttempt> other = expectedToStdOptional(removeTracesFromEach(limits));
+      if (other && other->hasAcceptableRepair() && method == RepairMethod::Approximate) {
         attempt = std::move(*other);
         return;
       }
-      if (other && other->outcome == Outcome::Repaired && !other->repairs.empty() && !holds(attempt)) {
+      if (other && other->outcome == Outcome::Repaired && !other->repairs.empty() && !isSuccessful(attempt)) {
         if (settings.allowTrivial && method == RepairMethod::Approximate) {
           attempt = std::move(*other);
           attempt.outcome = Outcome::Trivial;
           return;
         }
-        std::string costs = join(other->repairs.front().costs, "; ");
+        std::string costs = join(other->repairs.front().drawbacks, "; ");
         advice.push_back(formatv("{0} repairs {1} by taking runs away{2}{3}", methodAdvice(repairMethodName(method)),
                                  other->report.component, costs.empty() ? "" : ", but ", costs));
         return;
       }
-      if (!other || !usesOnlyBasicFeatures || holds(attempt) || limits.exceeded() != Budget::Limit::None)
+      if (!other || !usesOnlyBasicFeatures || isSuccessful(attempt) || limits.exceeded() != Budget::Limit::None)
         return;
     }
   }
 
   /// Runs the trace removal method that the user chose. The checker's verdict decides whether there is anything to
   /// repair, so that `check` and `repair` agree.
-  Expected<RepairAttempt> loopAsNamed() {
+  Expected<RepairAttempt> runRequestedTraceRemoval() {
     if (originalAnswer.verdict == Verdict::Unknown)
-      return undecided({}, originalAnswer.reason);
+      return markedUndecided({}, originalAnswer.reason);
     if (originalAnswer.verdict == Verdict::Holds || (originalAnswer.vacuous && !originalAnswer.counterexample)) {
-      Expected<RemovalScope> scope = scopeOfRemoval(original, askedOf(question.component));
+      Expected<RemovalScope> scope = scopeOfRemoval(original, removalQuestionFor(question.component));
       if (!scope)
         return scope.takeError();
       usesOnlyBasicFeatures = scope->usesOnlyBasicFeatures;
       return RepairAttempt{Outcome::Verified, {}, {}, {}};
     }
-    Expected<RepairAttempt> attempt = loopOnEach(budget);
-    if (!attempt || attempt->counts() || whyUnwritable.empty())
+    Expected<RepairAttempt> attempt = removeTracesFromEach(budget);
+    if (!attempt || attempt->hasAcceptableRepair() || whyUnwritable.empty())
       return attempt;
     Expected<RepairAttempt> restricted = search(/*onlyRestricts=*/true);
-    if (restricted && !restricted->counts() && holds(*attempt))
+    if (restricted && !restricted->hasAcceptableRepair() && isSuccessful(*attempt))
       return attempt;
     violationNotes.push_back(whyUnwritable + "; restrictions of its text were tried instead");
     return restricted;
@@ -432,14 +443,14 @@ private:
     // With data, the solver is needed to certify repairs, and to compute conditions on unbounded values.
     const SystemModel *data = original.theModel().findSystem(question.system);
     bool lacksSolver = !hasSolver() && data;
-    if (lacksSolver && !holds(attempt) && !whyInfinite(*data).empty())
-      attempt = undecided(attempt, needsSolver());
-    if (reachedLimit != Budget::Limit::None && !holds(attempt))
-      attempt = undecided(attempt, budget.describe(reachedLimit));
+    if (lacksSolver && !isSuccessful(attempt) && !whyInfinite(*data).empty())
+      attempt = markedUndecided(attempt, needsSolver());
+    if (reachedLimit != Budget::Limit::None && !isSuccessful(attempt))
+      attempt = markedUndecided(attempt, budget.describe(reachedLimit));
     result.kind = CheckKind::Repair;
     result.system = question.system;
-    result.property = question.aim();
-    result.verdict = holds(attempt)                        ? Verdict::Holds
+    result.property = question.goalText();
+    result.verdict = isSuccessful(attempt)                 ? Verdict::Holds
                      : attempt.outcome == Outcome::Unknown ? Verdict::Unknown
                                                            : Verdict::Violated;
     result.iterations = result.iterations.value_or(1);
@@ -447,13 +458,13 @@ private:
     result.equivalenceQueries = result.equivalenceQueries.value_or(0);
     result.notes = violationNotes;
     if (const auto *sets = std::get_if<TerminalSets>(&originalAnswer.evidence);
-        sets && !sets->listed.empty() && attempt.outcome == Outcome::Verified)
+        sets && !sets->listedSets.empty() && attempt.outcome == Outcome::Verified)
       result.notes.emplace_back("a check finds this test violated, but only where the system ends properly");
     result.vacuous = attempt.outcome == Outcome::Verified && originalAnswer.vacuous &&
                      !expectsVacuous(original.theModel(), question.system, question.property);
     if (result.vacuous)
       result.reason = "no repair was found for the vacuous goal";
-    else if (holds(attempt))
+    else if (isSuccessful(attempt))
       result.reason = attempt.outcome == Outcome::Verified                ? "nothing to repair"
                       : attempt.outcome != Outcome::Repaired              ? "a guess that holds only trivially"
                       : attempt.repairs.front().kind == RepairKind::Guess ? "a guess"
@@ -467,27 +478,27 @@ private:
     if (repair.component.empty())
       repair.component = question.component.empty() ? question.system : question.component;
     if (repair.method.empty())
-      repair.method = repairMethodName(loopMethod);
+      repair.method = repairMethodName(traceRemovalMethod);
     repair.details.insert(repair.details.begin(), "method: " + repair.method);
     RepairReport::Alternative best = attempt.repairs.empty()
                                          ? RepairReport::Alternative()
                                          : alternativeOf(attempt.repairs.front(), text, file, settings);
     for (const std::string &change : best.changes)
-      result.notes.push_back((holds(attempt) ? "" : "not taken: ") + change);
-    append_range(result.notes, best.costs);
+      result.notes.push_back((isSuccessful(attempt) ? "" : "not taken: ") + change);
+    append_range(result.notes, best.sideEffects);
     append_range(result.notes, advice);
-    if (!holds(attempt) || attempt.repairs.empty())
+    if (!isSuccessful(attempt) || attempt.repairs.empty())
       return result;
     if (!attempt.repairs.front().isFullyCompared)
       result.notes.emplace_back("what this costs was compared on some states and values, not on all");
-    result.notes.push_back(repairKindName(*best.kind).str() + ": " + best.grounds.front());
-    append_range(result.notes, drop_begin(best.grounds));
+    result.notes.push_back(repairKindName(*best.kind).str() + ": " + best.justification.front());
+    append_range(result.notes, drop_begin(best.justification));
     for (const FoundRepair &found : attempt.repairs)
       repair.alternatives.push_back(alternativeOf(found, text, file, settings));
     repair.source = best.source;
     repair.diff = best.diff;
     repair.remarks = best.changes;
-    repair.costs = best.costs;
+    repair.sideEffects = best.sideEffects;
     result.certified = attempt.repairs.front().certified;
     result.trustsTranslation = attempt.repairs.front().trustsTranslation;
     if (reachedLimit != Budget::Limit::None)
@@ -505,8 +516,9 @@ private:
   const Budget &budget;
   LoadedModel original;
   Answer originalAnswer;
-  bool isLoopNamed = false, usesOnlyBasicFeatures = true;
-  RepairMethod loopMethod = settings.method <= RepairMethod::Aggressive ? settings.method : RepairMethod::Approximate;
+  bool isTraceRemovalRequested = false, usesOnlyBasicFeatures = true;
+  RepairMethod traceRemovalMethod =
+      settings.method <= RepairMethod::Aggressive ? settings.method : RepairMethod::Approximate;
   Budget::Limit reachedLimit = Budget::Limit::None; ///< The limit that ended the search early, if any.
   std::string whyUnwritable; ///< Why the result of trace removal cannot be written in the source language.
   std::vector<std::string> violationNotes, advice;
@@ -515,9 +527,9 @@ private:
 } // namespace
 
 std::string RepairSettings::nameOfLine(size_t line, StringRef version) const {
-  if (line > lastWrittenLine)
+  if (line > lastUserLine)
     return "";
-  return (joined ? joined->placeOfLine(line, version) : SourcePlace{.line = line}).text();
+  return (joinedSource ? joinedSource->placeOfLine(line, version) : SourcePlace{.line = line}).text();
 }
 
 Expected<Answer> repairSource(StringRef text, StringRef file, const RepairQuestion &question,

@@ -25,7 +25,7 @@ void logRepair(function_ref<std::string()> line) {
 
 void noteForLog(Assessment &assessment, function_ref<std::string()> note) {
   if (isRepairLogged())
-    assessment.notes.push_back(note());
+    assessment.logNotes.push_back(note());
 }
 
 static StringRef editKindName(EditKind kind) {
@@ -34,7 +34,7 @@ static StringRef editKindName(EditKind kind) {
       "atomic store", "join",     "insert",   "borrow",  "narrow",  "remove",  "operand",   "next state",
       "widen",        "bracket",  "mirror",   "relabel", "move",    "enclose", "copy",      "skip",
       "alphabet",     "invent",   "new lock", "turns",   "reshape", "replace", "offer",     "recast"};
-  static_assert(std::size(Names) == static_cast<size_t>(EditKind::Recast) + 1);
+  static_assert(std::size(Names) == static_cast<size_t>(EditKind::ChangeParticipants) + 1);
   return Names[static_cast<size_t>(kind)];
 }
 
@@ -48,7 +48,7 @@ void logCandidates(ArrayRef<ModelEdit> edits) {
     std::map<EditKind, size_t> counts;
     for (const ModelEdit &edit : edits)
       ++counts[edit.kind];
-    std::string line = countOf(edits.size(), "candidate");
+    std::string line = countWithNoun(edits.size(), "candidate");
     for (auto [kind, count] : counts)
       line += formatv("{0} {1} {2}", kind == counts.begin()->first ? ":" : ",", editKindName(kind), count);
     return line;
@@ -87,7 +87,7 @@ void filterEdits(std::vector<ModelEdit> &edits, StringRef text, StringRef why, f
 
 std::string describeEdits(const Revision &revision) {
   std::vector<std::string> edits;
-  for (auto [change, kind] : zip(revision.repair.changes, revision.kinds))
+  for (auto [change, kind] : zip(revision.repair.changes, revision.editKinds))
     edits.push_back(describeChange(change, kind));
   return edits.empty() ? "the whole text" : join(edits, " + ");
 }
@@ -99,41 +99,43 @@ static std::string describeOutcome(const Assessment &assessment) {
     text += ", but loses behavior";
   if (assessment.addsFault)
     text += assessment.losesBehavior ? " and has a new fault" : ", but has a new fault";
-  if (assessment.changesQuestion)
+  if (assessment.changesSpecification)
     text += ", but changes the question";
   return text;
 }
 
-/// Formats the ranking criteria of a candidate, in the order of Revision::rank. Most are known only if the candidate passes.
+/// Formats the ranking criteria of a candidate, in the order of Revision::rank. Most are known only if the candidate
+/// passes.
 static std::string describeKeys(const Revision &revision) {
-  std::string ofEdits = formatv("weight {0}", revision.weight);
+  std::string ofEdits = formatv("weight {0}", revision.editWeight);
   if (revision.outcome == Assessment::Outcome::Fails)
     return ofEdits;
   if (revision.outcome == Assessment::Outcome::FailsLater)
-    return formatv("{0}, depth {1}", ofEdits, revision.depth);
+    return formatv("{0}, depth {1}", ofEdits, revision.failureDepth);
   std::string kind = repairKindName(revision.repair.kind).str();
   if (const std::optional<RunDistance> &runDistance = revision.runDistance)
-    kind += formatv("{0}, departure {1}", runDistance->changesThread ? ", changes a thread" : "", runDistance->steps);
+    kind += formatv("{0}, departure {1}", runDistance->changesThreadBehavior ? ", changes a thread" : "",
+                    runDistance->meanEditDistance);
   const Preferences &penalties = revision.penalties;
-  ofEdits += penalties.changesCheckedValues ? ", bends-values" : penalties.exceedsTypo ? "" : ", typo";
+  ofEdits += penalties.changesCheckedValues ? ", bends-values" : penalties.isLargerThanTypoFix ? "" : ", typo";
   ofEdits += penalties.suppliesNoMissingStep ? "" : ", loose-end";
   return formatv("unmended {0}, missing-actions {1}, failures {2}, lost-work {3}, {4}, {5}, misplaced-steps {6}, "
                  "changed-runs {7:f3}",
-                 revision.violatedGoalCount, penalties.missingActions, penalties.failures, penalties.lostWork, kind,
-                 ofEdits, penalties.misplacedSteps, penalties.changedRuns);
+                 revision.violatedGoalCount, penalties.missingActions, penalties.remainingFailureCount,
+                 penalties.lostBehaviorCount, kind, ofEdits, penalties.misplacedSteps, penalties.changedRuns);
 }
 
 std::string describeRevision(const Revision &revision) {
   std::vector<std::string> findings{describeOutcome(revision)};
-  append_range(findings, revision.notes);
-  append_range(findings, revision.repair.costs);
+  append_range(findings, revision.logNotes);
+  append_range(findings, revision.repair.drawbacks);
   return formatv("{0}: {1} [{2}]", describeEdits(revision), join(findings, "; "), describeKeys(revision));
 }
 
 static std::string listSteps(ArrayRef<Run::Step> steps) {
   std::vector<std::string> actions;
   for (const Run::Step &step : steps)
-    actions.push_back(step.hiddenAction.empty() ? step.shown() : step.hiddenAction);
+    actions.push_back(step.hiddenAction.empty() ? step.textWithReads() : step.hiddenAction);
   return actions.empty() ? "no step" : join(actions, ", ");
 }
 

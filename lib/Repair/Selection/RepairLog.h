@@ -1,6 +1,7 @@
 //===- RepairLog.h - The debug log of the search for repairs --------------===//
 //
-// These functions write the lines of TENON_LOG=repair. Worker processes do not log, but return notes with their results, so the log does not depend on the number of jobs. While logging is off, no text is built.
+// These functions write the lines of TENON_LOG=repair. Worker processes do not log, but return notes with their
+// results, so the log does not depend on the number of jobs. While logging is off, no text is built.
 //
 //===----------------------------------------------------------------------===//
 

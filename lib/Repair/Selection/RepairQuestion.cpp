@@ -16,7 +16,7 @@ bool RepairQuestion::hasSameGoal(const RepairQuestion &other) const {
   return kind == other.kind && system == other.system && property == other.property && fairness == other.fairness;
 }
 
-std::string RepairQuestion::aim() const {
+std::string RepairQuestion::goalText() const {
   static constexpr const char *Fairness[] = {"", " fair on", " fair off", " fair weak"};
   switch (kind) {
   case Goal::Kind::DeadlockFree:
@@ -48,7 +48,7 @@ std::string RepairQuestion::statement() const {
   if (kind == Goal::Kind::ErrorFree ||
       (kind == Goal::Kind::Satisfies && (property.empty() || property == DefaultProgress)))
     return system + (property.empty() ? " never comes to ERROR" : " makes progress");
-  return system + (kind == Goal::Kind::Satisfies ? " satisfies " : " ") + aim();
+  return system + (kind == Goal::Kind::Satisfies ? " satisfies " : " ") + goalText();
 }
 
 ArrayRef<StringLiteral> repairMethodNames() {

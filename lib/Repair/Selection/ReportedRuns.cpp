@@ -2,7 +2,7 @@
 
 #include "ReportedRuns.h"
 
-#include "Regret.h"
+#include "RegressionChecker.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
@@ -18,7 +18,7 @@ bool dropsStoresSeenIn(StringRef system, Lowering &version, const StateSpace &ot
   Lowered<ProgramSystem> programs = data && hasMemory ? lowerSystem(*data, version) : notLowered();
   if (!programs)
     return false;
-  std::vector<std::string> changed = other.varying();
+  std::vector<std::string> changed = other.varyingVariableNames();
   for (auto [id, variable] : enumerate(programs->variables)) {
     const Program &owner = programs->components[variable.component];
     if (owner.isShared && is_contained(changed, variable.name) &&
@@ -34,20 +34,20 @@ namespace {
 /// an invariant.
 class PassingSpace final : public StateSpace {
 public:
-  explicit PassingSpace(StateSpace &watched) : watched(watched) { labels = watched.labels; }
+  explicit PassingSpace(StateSpace &watched) : monitoredSpace(watched) { labels = watched.labels; }
 
 private:
-  Extent expand(StateId state, std::vector<Edge> &found) override {
-    for (const Edge &edge : watched.edges(state))
-      if (edge.target != ErrorState && !watched.breaksInvariant(edge.target))
+  EdgeCoverage expand(StateId state, std::vector<Edge> &found) override {
+    for (const Edge &edge : monitoredSpace.edges(state))
+      if (edge.target != ErrorState && !monitoredSpace.violatesInvariant(edge.target))
         found.push_back(edge);
     work += found.size() + 1;
-    return watched.extent(state);
+    return monitoredSpace.edgeCoverage(state);
   }
 
-  bool isAtRest(StateId state) override { return watched.mayRest(state); }
+  bool isValidEndState(StateId state) override { return monitoredSpace.mayBeValidEndState(state); }
 
-  StateSpace &watched;
+  StateSpace &monitoredSpace;
 };
 
 } // namespace
@@ -62,16 +62,16 @@ void countPassingRuns(MutableArrayRef<FoundRepair> repairs, StringRef text, Stri
   if (budget.exceeded() == Budget::Limit::Time)
     limits.setTimeout(1);
   LoadedModel faulty(text, file, settings.sema, limits);
-  if (!faulty.isGood())
+  if (!faulty.isLoaded())
     return;
   const Model &model = faulty.theModel();
   settings.sema.labels = model.labels;
   StringRef property = question.property;
   bool isWatcher = model.findDefinition(property) || model.findObserver(property);
-  std::vector<Rational> numbers = numbersOf(question.system, faulty.lowering(), isWatcher ? property : "");
-  Regret regret{faulty, settings, numbers, limits};
+  std::vector<Rational> numbers = numericConstantsOf(question.system, faulty.lowering(), isWatcher ? property : "");
+  RegressionChecker regret{faulty, settings, numbers, limits};
   auto spaceIn = [&](LoadedModel &loaded) {
-    return loaded.isGood() ? regret.spaceFor(question.system, property, loaded.lowering()) : nullptr;
+    return loaded.isLoaded() ? regret.spaceFor(question.system, property, loaded.lowering()) : nullptr;
   };
   std::unique_ptr<StateSpace> before = isWatcher || regret.propertyProcessOf(property) ? spaceIn(faulty) : nullptr;
   if (!before)
@@ -80,7 +80,7 @@ void countPassingRuns(MutableArrayRef<FoundRepair> repairs, StringRef text, Stri
   for (FoundRepair &repair : repairs) {
     LoadedModel repaired(repair.text, file, settings.sema, limits);
     if (std::unique_ptr<StateSpace> after = spaceIn(repaired))
-      repair.runs = compareRuns(passing, *after);
+      repair.runCounts = compareRuns(passing, *after);
   }
 }
 

@@ -10,7 +10,8 @@
 
 namespace tenon {
 
-/// A reproducible random sample of the passing runs of a faulty system. It is used only to rank repairs, never to verify them.
+/// A reproducible random sample of the passing runs of a faulty system. It is used only to rank repairs, never to
+/// verify them.
 class RunSample {
 public:
   /// `faulty` must be monitored by the violated goal. If it is too large to compute the passing states, a random run
@@ -18,16 +19,17 @@ public:
   RunSample(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge);
 
   bool empty() const { return fewSwitchRuns.empty(); }
-  /// Measures how far `version` deviates from the sampled runs with few context switches and few crashes. The bounded cost is added to the work counter of the version's state space.
+  /// Measures how far `version` deviates from the sampled runs with few context switches and few crashes. The bounded
+  /// cost is added to the work counter of the version's state space.
   RunDistance runDistanceOf(const EffectSpace &version) const;
   /// Counts the sampled runs with arbitrary context switches whose actions the version cannot do in the same order.
-  size_t countLostOrders(const EffectSpace &version) const;
+  size_t countLostInterleavings(const EffectSpace &version) const;
 
   /// An action or a store.
   struct Event {
     LabelId label;  ///< The event with its values.
     LabelId action; ///< The action without values, or tau for a store.
-    uint64_t movers;
+    uint64_t threadMask;
 
     auto operator<=>(const Event &) const = default;
   };

@@ -5,6 +5,7 @@
 #include "tenon/Check/Runs/ConcreteStates.h"
 #include "tenon/Core/Search/Interpreter.h"
 #include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -18,10 +19,12 @@ namespace {
 
 class NetworkRunSpace final : public RunSpace {
 public:
-  /// Runs are reported in terms of `source`. `separated` is the same network with the synchronization rules that `roles` refers to. The first `monitors` components only observe, and are ignored when deciding whether a state is a valid end state.
-  NetworkRunSpace(std::shared_ptr<const Network> source, Network separated, ThreadRoles roles, size_t watchers)
-      : written(std::move(source)), network(std::move(separated)), threads(std::move(roles)), watchers(watchers),
-        rest(restRuleWithout(network, watchers)) {
+  /// Runs are reported in terms of `source`. `separated` is the same network with the synchronization rules that
+  /// `roles` refers to. The first `monitors` components only observe, and are ignored when deciding whether a state is
+  /// a valid end state.
+  NetworkRunSpace(std::shared_ptr<const Network> source, Network separated, ThreadRoles roles, size_t monitors)
+      : originalNetwork(std::move(source)), network(std::move(separated)), threads(std::move(roles)),
+        monitorCount(monitors), validEndRule(restRuleWithoutMonitors(network, monitors)) {
     threadCount = threads.names.size();
     numberOf(interpreter.initial());
   }
@@ -29,10 +32,10 @@ public:
   std::optional<Path> pathOf(const Run &run) override {
     // A run from a system graph omits the step that chooses the initial values, so try each such choice.
     const ComponentOrigin *origin = network.components.front().origin.get();
-    if (run.network || !origin || !origin->meaningOf(0).choosesInitialValues)
-      return follow(run, {});
+    if (run.network || !origin || !origin->meaningOfState(0).choosesInitialValues)
+      return extendPathAlong(run, {});
     for (uint32_t choice = 0; choice < edges(0).size(); ++choice)
-      if (std::optional<Path> path = follow(run, {choice}))
+      if (std::optional<Path> path = extendPathAlong(run, {choice}))
         return path;
     return std::nullopt;
   }
@@ -43,10 +46,10 @@ public:
       steps.push_back(stepOf(interpreter.moves(configurationOf(state))[move]));
       state = edges(state)[move].target;
     }
-    return runOf(written, steps);
+    return runOf(originalNetwork, steps);
   }
 
-  SmallBitVector resting(StateId state) const override {
+  SmallBitVector restingThreadsIn(StateId state) const override {
     Configuration c = configurationOf(state);
     SmallBitVector bits(threadCount);
     for (uint32_t thread = 0; thread < threadCount; ++thread)
@@ -55,8 +58,8 @@ public:
   }
 
 private:
-  static RestRule restRuleWithout(Network system, size_t watchers) {
-    system.components.erase(system.components.begin(), system.components.begin() + static_cast<ptrdiff_t>(watchers));
+  static RestRule restRuleWithoutMonitors(Network system, size_t monitors) {
+    system.components.erase(system.components.begin(), system.components.begin() + static_cast<ptrdiff_t>(monitors));
     return system.restRule();
   }
 
@@ -76,34 +79,36 @@ private:
     return {key.begin(), key.end()};
   }
 
-  Extent expand(StateId state, std::vector<ThreadMove> &found) override {
-    constexpr Work MoveWork = 1000, ComponentWork = 50;
+  EdgeCoverage expand(StateId state, std::vector<ThreadMove> &found) override {
     for (const Interpreter::Move &move : interpreter.moves(configurationOf(state))) {
-      ThreadRoles::Role role = threads.byRule.lookup(move.visibleLabel);
-      found.push_back({numberOf(move.target), move.label, bitsOf(role.moves), bitsOf(role.acts), role.isCrash});
+      ThreadRoles::Role role = threads.roleOfRule.lookup(move.visibleLabel);
+      found.push_back({numberOf(move.target), move.label, bitsOf(role.movingThreads), bitsOf(role.progressingThreads),
+                       role.isCrash});
     }
-    work += (found.size() + 1) * (MoveWork + ComponentWork * threadCount);
-    return Extent::Whole;
+    work += (found.size() + 1) * (tuning::WorkPerDiagnosisMove + tuning::DiagnosisWorkPerThread * threadCount);
+    return EdgeCoverage::Complete;
   }
 
-  bool isAtRest(StateId state) override {
+  bool isValidEndState(StateId state) override {
     Configuration c = configurationOf(state);
-    return rest.mayRest(
-        [&](size_t leaf) { return rest.standing(leaf, *network.components[watchers + leaf].lts, c[watchers + leaf]); });
+    return validEndRule.mayRest([&](size_t leaf) {
+      return validEndRule.statusOf(leaf, *network.components[monitorCount + leaf].lts, c[monitorCount + leaf]);
+    });
   }
 
   Step stepOf(const Interpreter::Move &move) const {
-    bool isSeparated = network.seenAs.contains(move.visibleLabel) && !written->seenAs.contains(move.visibleLabel);
+    bool isSeparated = network.labelOfRenamedRule.contains(move.visibleLabel) &&
+                       !originalNetwork->labelOfRenamedRule.contains(move.visibleLabel);
     Step step{move.label, isSeparated ? LabelTable::Tau : move.visibleLabel, move.movers};
     for (uint32_t mover : move.movers)
       step.targets.push_back(move.target[mover]);
     return step;
   }
 
-  std::optional<Path> follow(const Run &run, Path path) {
+  std::optional<Path> extendPathAlong(const Run &run, Path path) {
     StateId state = path.empty() ? 0 : edges(0)[path.front()].target;
     for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
-      const Step &wanted = step.inNetwork;
+      const Step &wanted = step.networkStep;
       if (wanted.movers.empty() || state == ErrorState)
         continue;
       std::vector<Interpreter::Move> moves = interpreter.moves(configurationOf(state));
@@ -118,12 +123,12 @@ private:
     return path;
   }
 
-  std::shared_ptr<const Network> written;
+  std::shared_ptr<const Network> originalNetwork;
   Network network;
   Interpreter interpreter{network};
   ThreadRoles threads;
-  size_t watchers;
-  RestRule rest;
+  size_t monitorCount;
+  RestRule validEndRule;
   StateNumbers numbers;
 };
 
@@ -137,14 +142,14 @@ public:
       : system(std::move(programs)), leaves(source.leaves), states(system, samplerOf(constants), 0, movesOf(run)) {
     threadCount = system.components.size() + 1;
     for (const Valuation &valuation : run.initialValues)
-      initial.push_back(valuation.value);
-    states.numberOf({initialPlace(system), initial});
+      initialValues.push_back(valuation.value);
+    states.numberOf({initialPlace(system), initialValues});
   }
 
   std::optional<Path> pathOf(const Run &run) override {
     Path path;
     for (StateId state = 0; const Run::Step &step : run.trace) {
-      if (step.inPrograms.movers.empty() || state == ErrorState)
+      if (step.programMove.movers.empty() || state == ErrorState)
         continue;
       std::vector<Choice> choices = choicesAt(state);
       // Ignore the monitor's part of a move if the run was found without it.
@@ -152,7 +157,7 @@ public:
         ConcreteMove move = moveOf(system, *choice.step, choice.inputs);
         if (!run.programs->monitor)
           erase_if(move.movers, [&](auto mover) { return mover.first == system.components.size(); });
-        return move == step.inPrograms;
+        return move == step.programMove;
       });
       if (found == choices.end())
         return std::nullopt;
@@ -162,38 +167,38 @@ public:
   }
 
   Run runAlong(const Path &path) override {
-    ProgramRun run{{}, initial, {}, {}};
+    ProgramRun run{{}, initialValues, {}, {}};
     for (StateId state = 0; uint32_t move : path) {
       Choice choice = choicesAt(state)[move];
       run.append(system, *choice.step, choice.inputs);
       state = edges(state)[move].target;
     }
-    run.replay = replayRun(system, initial, run.moves);
+    run.replay = replayRun(system, initialValues, run.moves);
     return runOf(system, run);
   }
 
 private:
-  using Choice = ConcreteStates::Choice;
+  using Choice = ConcreteStates::EnabledStep;
 
-  /// Returns an input sampler with more values than the repair search uses. The diagnosis can afford them, as it searches only once, and needs them, as it declares a failure unavoidable.
+  /// Returns an input sampler with more values than the repair search uses. The diagnosis can afford them, as it
+  /// searches only once, and needs them, as it declares a failure unavoidable.
   static ValueSampler samplerOf(ArrayRef<Rational> constants) {
-    constexpr uint64_t FewInputs = 64;
     std::vector<Rational> numbers = constants.vec();
     for (const Rational &constant : constants)
       numbers.push_back(-constant);
-    return {numbers, FewInputs};
+    return {numbers, tuning::MaxDiagnosisInputValues};
   }
 
   static std::vector<ConcreteMove> movesOf(const Run &run) {
     std::vector<ConcreteMove> moves;
     for (const Run::Step &step : run.trace)
-      if (!step.inPrograms.movers.empty())
-        moves.push_back(step.inPrograms);
+      if (!step.programMove.movers.empty())
+        moves.push_back(step.programMove);
     return moves;
   }
 
   std::vector<Choice> choicesAt(StateId state) {
-    std::vector<Choice> choices = states.choicesAt(state);
+    std::vector<Choice> choices = states.enabledStepsAt(state);
     // If an invariant's monitor can move, the invariant is already violated, so offer only that move.
     for (const Choice &choice : choices)
       if (choice.step->movers.front().first == system.components.size() &&
@@ -202,8 +207,8 @@ private:
     return choices;
   }
 
-  ThreadMove moveBy(const Choice &choice, StateId from) {
-    ThreadMove move{states.follow(from, choice), LabelTable::Tau, SmallBitVector(threadCount), {}};
+  ThreadMove threadMoveOf(const Choice &choice, StateId from) {
+    ThreadMove move{states.successor(from, choice), LabelTable::Tau, SmallBitVector(threadCount), {}};
     for (auto mover : choice.step->movers) {
       const ProgramTransition &transition = transitionAt(system, mover);
       const ComponentModel *source = mover.first < leaves.size() ? leaves[mover.first].component : nullptr;
@@ -216,23 +221,23 @@ private:
     return move;
   }
 
-  Extent expand(StateId state, std::vector<ThreadMove> &found) override {
+  EdgeCoverage expand(StateId state, std::vector<ThreadMove> &found) override {
     Work before = states.work;
     for (const Choice &choice : choicesAt(state))
-      found.push_back(moveBy(choice, state));
+      found.push_back(threadMoveOf(choice, state));
     work += states.work - before;
-    return states.extent(state);
+    return states.edgeCoverage(state);
   }
 
-  bool isAtRest(StateId state) override {
-    return !isViolation(system, states[state].place) && rest.contains(states[state].place);
+  bool isValidEndState(StateId state) override {
+    return !isViolation(system, states[state].place) && validEndLocations.contains(states[state].place);
   }
 
   ProgramSystem system;
-  PlacesOfRest rest{system};
+  PlacesOfRest validEndLocations{system};
   ArrayRef<SystemLeaf> leaves;
   ConcreteStates states;
-  std::vector<DataValue> initial;
+  std::vector<DataValue> initialValues;
 };
 
 } // namespace
@@ -241,13 +246,13 @@ std::unique_ptr<RunSpace> runSpaceOf(std::shared_ptr<const Network> network, Str
   Network separated = *network;
   ThreadRoles threads = separateThreads(
       separated, [&](const Component &part) { return part.name == property || isDeclaredProperty(*part.lts, model); });
-  size_t watchers = separated.components.size() > 1 && separated.components.front().name == property ? 1 : 0;
-  return std::make_unique<NetworkRunSpace>(std::move(network), std::move(separated), std::move(threads), watchers);
+  size_t monitors = separated.components.size() > 1 && separated.components.front().name == property ? 1 : 0;
+  return std::make_unique<NetworkRunSpace>(std::move(network), std::move(separated), std::move(threads), monitors);
 }
 
 std::unique_ptr<RunSpace> runSpaceOf(const SystemGraph &graph) {
-  return std::make_unique<NetworkRunSpace>(std::make_shared<const Network>(graph.network), graph.network, graph.threads,
-                                           0);
+  return std::make_unique<NetworkRunSpace>(std::make_shared<const Network>(graph.network), graph.network,
+                                           graph.threadRoles, 0);
 }
 
 std::unique_ptr<RunSpace> runSpaceOf(ProgramSystem programs, const SystemModel &source, const Run &run,

@@ -20,11 +20,12 @@ struct ThreadMove {
   bool isCrash = false;
 };
 
-/// The state graph in which a counterexample is diagnosed. Unlike a StateSpace, it records each move's threads for fairness, and converts between paths and Run objects. Its work is counted in the units of a Budget.
+/// The state graph in which a counterexample is diagnosed. Unlike a StateSpace, it records each move's threads for
+/// fairness, and converts between paths and Run objects. Its work is counted in the units of a Budget.
 class RunSpace : public LazyGraph<ThreadMove> {
 public:
   /// Returns the threads that need not make progress in a state. Known only for networks.
-  virtual llvm::SmallBitVector resting(StateId) const { return {}; }
+  virtual llvm::SmallBitVector restingThreadsIn(StateId) const { return {}; }
 
   /// A path from state 0, as the index of each move among those of its source state.
   using Path = std::vector<uint32_t>;
@@ -44,7 +45,8 @@ std::unique_ptr<RunSpace> runSpaceOf(std::shared_ptr<const Network> network, llv
 /// Returns the graph of a whole system with finite data.
 std::unique_ptr<RunSpace> runSpaceOf(const SystemGraph &graph);
 
-/// Returns the graph of the programs that `source` was lowered to, starting from the initial values of `run`. An input with many possible values is sampled: it takes the values in `run`, and those equal or next to one of the `numbers`.
+/// Returns the graph of the programs that `source` was lowered to, starting from the initial values of `run`. An input
+/// with many possible values is sampled: it takes the values in `run`, and those equal or next to one of the `numbers`.
 std::unique_ptr<RunSpace> runSpaceOf(ProgramSystem programs, const SystemModel &source, const Run &run,
                                      llvm::ArrayRef<Rational> numbers);
 

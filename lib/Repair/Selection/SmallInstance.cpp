@@ -7,6 +7,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -14,14 +15,15 @@ using namespace llvm;
 
 namespace tenon {
 
-static bool canBeComparedWhole(LoadedModel &model, StringRef system) {
-  std::unique_ptr<StateSpace> space = spaceOf(system, model.lowering(), {});
-  return space && exploreWhole(*space, WholeSystemWork / 2);
+static bool isFullyExplorable(LoadedModel &model, StringRef system) {
+  std::unique_ptr<StateSpace> space = stateSpaceOf(system, model.lowering(), {});
+  return space && exploreAllStates(*space, FullExplorationWork / 2);
 }
 
 /// Returns the constants and composite parameters of a system with their values, largest first. A value that is not a
 /// literal counts as 0. If `system` is empty, returns those of the whole file.
-static std::vector<std::pair<std::string, int>> sizesOf(LoadedModel &model, StringRef system, const SemaOptions &sema) {
+static std::vector<std::pair<std::string, int>> sizeConstantsOf(LoadedModel &model, StringRef system,
+                                                                const SemaOptions &sema) {
   std::vector<std::pair<std::string, int>> sizes;
   auto add = [&](StringRef name, const ast::Expr *written) {
     const auto *number = dyn_cast_or_null<ast::IntegerExpr>(written);
@@ -44,27 +46,27 @@ static std::vector<std::pair<std::string, int>> sizesOf(LoadedModel &model, Stri
   return sizes;
 }
 
-static void resize(SmallInstance &instance, const std::string &name, int value) {
+static void overrideConstant(SmallInstance &instance, const std::string &name, int value) {
   instance.settings.sema.overrides[name] = std::to_string(value);
-  instance.values += join_items("", instance.values.empty() ? "" : ", ", name, " = ", std::to_string(value));
+  instance.overridesText +=
+      join_items("", instance.overridesText.empty() ? "" : ", ", name, " = ", std::to_string(value));
 }
 
 /// Returns instances with smaller constants, starting with the smallest change.
 static std::vector<SmallInstance> smallerInstances(LoadedModel &model, StringRef system,
                                                    const RepairSettings &settings) {
-  constexpr size_t MaxSingles = 3;
   std::vector<SmallInstance> instances;
   // Try 3 first: it is the smallest size at which a ring node has two distinct neighbors, and a counter has a middle
   // value.
   for (int small : {3, 2}) {
     SmallInstance together{settings, ""};
     size_t count = 0;
-    for (const auto &[name, value] : sizesOf(model, system, settings.sema)) {
+    for (const auto &[name, value] : sizeConstantsOf(model, system, settings.sema)) {
       if (value <= small)
         break;
-      if (++count <= MaxSingles)
-        resize(instances.emplace_back(SmallInstance{settings, ""}), name, small);
-      resize(together, name, small);
+      if (++count <= tuning::MaxSinglyShrunkConstants)
+        overrideConstant(instances.emplace_back(SmallInstance{settings, ""}), name, small);
+      overrideConstant(together, name, small);
     }
     if (count > 1)
       instances.push_back(std::move(together));
@@ -77,15 +79,15 @@ std::optional<SmallInstance> findSmallInstance(LoadedModel &model, StringRef fil
   const SystemModel *data = model.theModel().findSystem(question.system);
   std::vector<SmallInstance> instances = smallerInstances(model, question.system, settings);
   if (instances.empty() || (data && !whyUnbounded(*data, model.lowering()).empty()) ||
-      canBeComparedWhole(model, question.system))
+      isFullyExplorable(model, question.system))
     return std::nullopt;
   // If the smallest instance is too large, so are the others.
   if (LoadedModel least(model.text(), file, instances.back().settings.sema, budget);
-      least.isGood() && !canBeComparedWhole(least, question.system))
+      least.isLoaded() && !isFullyExplorable(least, question.system))
     return std::nullopt;
   for (SmallInstance &instance : instances) {
     LoadedModel small(model.text(), file, instance.settings.sema, budget);
-    if (budget.exceeded() != Budget::Limit::None || !small.isGood() || !canBeComparedWhole(small, question.system))
+    if (budget.exceeded() != Budget::Limit::None || !small.isLoaded() || !isFullyExplorable(small, question.system))
       continue;
     if (std::optional<Answer> answer = answerOf(question, small.lowering(), instance.settings);
         answer && answer->verdict == Verdict::Violated)
@@ -96,18 +98,18 @@ std::optional<SmallInstance> findSmallInstance(LoadedModel &model, StringRef fil
 
 std::vector<SmallInstance> nextLargerInstances(LoadedModel &model, StringRef system, const RepairSettings &settings) {
   std::vector<SmallInstance> instances;
-  for (const auto &[name, value] : sizesOf(model, system, settings.sema))
+  for (const auto &[name, value] : sizeConstantsOf(model, system, settings.sema))
     if (value > 0 && value < INT_MAX)
-      resize(instances.emplace_back(SmallInstance{settings, ""}), name, value + 1);
+      overrideConstant(instances.emplace_back(SmallInstance{settings, ""}), name, value + 1);
   return instances;
 }
 
 std::optional<SmallInstance> withSmallConstants(LoadedModel &model, const RepairSettings &settings) {
   SmallInstance instance{settings, ""};
-  for (const auto &[name, value] : sizesOf(model, "", settings.sema))
+  for (const auto &[name, value] : sizeConstantsOf(model, "", settings.sema))
     if (value > 4)
-      resize(instance, name, 4 - value % 2);
-  return instance.values.empty() ? std::nullopt : std::optional(std::move(instance));
+      overrideConstant(instance, name, 4 - value % 2);
+  return instance.overridesText.empty() ? std::nullopt : std::optional(std::move(instance));
 }
 
 } // namespace tenon

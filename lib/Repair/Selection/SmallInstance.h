@@ -8,8 +8,8 @@
 namespace tenon {
 
 struct SmallInstance {
-  RepairSettings settings; ///< The settings, with some constants overridden.
-  std::string values;      ///< The overrides as text, such as `N = 3`.
+  RepairSettings settings;   ///< The settings, with some constants overridden.
+  std::string overridesText; ///< The overrides as text, such as `N = 3`.
 };
 
 /// If a system with finite data is too large to be compared in full, looks for smaller constants that make it small

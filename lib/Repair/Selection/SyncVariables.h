@@ -13,10 +13,12 @@ namespace tenon {
 struct SyncVariables {
   explicit SyncVariables(const ProgramSystem &system);
 
-  /// The variables used only for synchronization: those that decide whether an operation blocks, unless an operation returns them or other code uses them. Also includes a caller's variables that only carry a value, such as a ticket, between `synchronizingCalls`.
+  /// The variables used only for synchronization: those that decide whether an operation blocks, unless an operation
+  /// returns them or other code uses them. Also includes a caller's variables that only carry a value, such as a
+  /// ticket, between `synchronizingCalls`.
   llvm::BitVector variables;
-  llvm::DenseSet<LabelId> calls;         ///< The operations that wait or store, and store only to `variables`.
-  llvm::DenseSet<LabelId> readOnlyCalls; ///< The operations that return a value, and neither wait nor store.
+  llvm::DenseSet<LabelId> synchronizingCalls; ///< The operations that wait or store, and store only to `variables`.
+  llvm::DenseSet<LabelId> readOnlyCalls;      ///< The operations that return a value, and neither wait nor store.
 };
 
 } // namespace tenon

@@ -7,6 +7,7 @@
 #include "RepairLog.h"
 
 #include "tenon/Repair/Selection/BriefAnswers.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -15,10 +16,10 @@ using namespace llvm;
 
 namespace tenon {
 
-static void noteBroken(Revision &revision, StringRef statement) {
+static void reportNewlyViolatedGoal(Revision &revision, StringRef statement) {
   if (std::string cost = join_items("", "it held that ", statement, ", and it does not any more");
-      !is_contained(revision.repair.costs, cost))
-    revision.repair.costs.push_back(cost);
+      !is_contained(revision.repair.drawbacks, cost))
+    revision.repair.drawbacks.push_back(cost);
 }
 
 void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
@@ -26,33 +27,34 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   LoadedModel loaded(repair.text, faulty.file, faulty.settings.sema, allowance);
   // First replay the known counterexamples, since other proofs may have added some after the quick check.
   revision.outcome = Outcome::Fails;
-  revision.notes.clear();
-  if (!loaded.isGood())
+  revision.logNotes.clear();
+  if (!loaded.isLoaded())
     return noteForLog(revision, [] { return "it does not compile"; });
-  if (std::optional<Refutation> refuted = faulty.isRefutableByRun(faulty.question)
-                                              ? faulty.refute(faulty.aims.front(), loaded.lowering())
-                                              : std::nullopt)
+  if (std::optional<Refutation> refuted =
+          faulty.isRefutableByRun(faulty.question)
+              ? faulty.findCounterexample(faulty.trackedGoals.front(), loaded.lowering())
+              : std::nullopt)
     return noteForLog(revision, [&] { return refuted->logText; });
-  repair.costs.clear();
+  repair.drawbacks.clear();
   repair.isFullyCompared = true;
-  revision.losesBehavior = revision.addsFault = revision.changesQuestion = false;
+  revision.losesBehavior = revision.addsFault = revision.changesSpecification = false;
   QuestionJudge(faulty, loaded).judgeChanges(revision);
-  faulty.claims().checkGhostStores(revision, loaded);
-  if (!revision.counts())
+  faulty.claimProver().checkGhostStores(revision, loaded);
+  if (!revision.isAcceptable())
     return;
   checkGoals(revision, loaded);
   if (revision.outcome != Outcome::Proved)
     return;
   compareSystems(revision);
-  if (revision.counts())
-    faulty.claims().assessLosses(revision);
+  if (revision.isAcceptable())
+    faulty.claimProver().assessLosses(revision);
   // If the budget ran out, the comparison was incomplete and proves nothing.
   if (faulty.budget.exceeded() != Budget::Limit::None)
     revision.outcome = Outcome::Undecided;
 }
 
 static bool isChangedBy(const Revision &revision, StringRef name) {
-  return revision.changed.empty() || revision.changed.contains(name);
+  return revision.affectedDefinitions.empty() || revision.affectedDefinitions.contains(name);
 }
 
 void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
@@ -61,19 +63,19 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
   revision.violatedGoalCount = 0;
   auto isChanged = [&](StringRef name) { return isChangedBy(revision, name); };
   std::vector<SourceEdit> expectations;
-  for (Aim &aim : faulty.aims) {
-    bool isAsked = &aim == &faulty.aims.front();
+  for (TrackedGoal &aim : faulty.trackedGoals) {
+    bool isAsked = &aim == &faulty.trackedGoals.front();
     if (faulty.isGoalDropped(aim.question, loaded.theModel()))
       continue;
     if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
-      revision.violatedGoalCount += aim.before == Verdict::Violated;
-      if (aim.before == Verdict::Violated)
+      revision.violatedGoalCount += aim.originalVerdict == Verdict::Violated;
+      if (aim.originalVerdict == Verdict::Violated)
         noteForLog(revision, [&] { return aim.describeStillViolated(); });
       continue;
     }
-    if (!isAsked && aim.before == Verdict::Unknown &&
+    if (!isAsked && aim.originalVerdict == Verdict::Unknown &&
         getsQuickCheck(aim.question, loaded.lowering(), faulty.settings)) {
-      repair.costs.push_back("it was not checked again whether " + aim.question.statement());
+      repair.drawbacks.push_back("it was not checked again whether " + aim.question.statement());
       continue;
     }
     std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), faulty.settings,
@@ -83,9 +85,10 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
     if (answer->verdict != Verdict::Holds)
       noteForLog(revision, [&] { return describeFailure(aim.question, *answer); });
     // Cap the work charged, since a symbolic search reports transitions that it never enumerates.
-    faulty.work += QuickCheckWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
+    faulty.work +=
+        tuning::RepairQuickCheckWork + std::min(answer->statistics.transitions / 2, 2 * tuning::RepairComparisonWork);
     faulty.recordCounterexample(aim, *answer, /*takesValues=*/false);
-    if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))
+    if (answer->verdict == Verdict::Unknown && (isAsked || aim.originalVerdict == Verdict::Holds))
       revision.outcome = Outcome::Undecided;
     if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
       return;
@@ -93,29 +96,29 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
     if (answer->vacuous && (isAsked || !aim.wasVacuous)) {
       revision.losesBehavior = true;
       bool wantsNothing = expectsVacuous(loaded.theModel(), aim.question.system, aim.question.property);
-      repair.costs.push_back(
-          join_items("", wantsNothing ? "something" : "nothing", " happens that ", aim.question.aim(), " speaks of"));
-    } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds) {
+      repair.drawbacks.push_back(join_items("", wantsNothing ? "something" : "nothing", " happens that ",
+                                            aim.question.goalText(), " speaks of"));
+    } else if (answer->verdict == Verdict::Violated && aim.originalVerdict == Verdict::Holds) {
       revision.addsFault = true;
-      noteBroken(revision, aim.question.statement());
-    } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Unknown) {
-      repair.costs.push_back("it was unknown whether " + aim.question.statement() + ", and now that is violated");
+      reportNewlyViolatedGoal(revision, aim.question.statement());
+    } else if (answer->verdict == Verdict::Violated && aim.originalVerdict == Verdict::Unknown) {
+      repair.drawbacks.push_back("it was unknown whether " + aim.question.statement() + ", and now that is violated");
     } else if (answer->verdict == Verdict::Holds) {
       addExpectHoldsEdits(aim.question, loaded, expectations);
     }
   }
   revision.outcome =
-      faulty.checkTargets(revision, loaded.lowering(), faulty.settings) ? Outcome::Proved : Outcome::Undecided;
+      faulty.checkForbiddenTargets(revision, loaded.lowering(), faulty.settings) ? Outcome::Proved : Outcome::Undecided;
   if (revision.outcome != Outcome::Proved)
     return;
-  repair.editedText = repair.text;
+  repair.textWithOldExpectations = repair.text;
   repair.text = withLineEndsOf(faulty.original.text(), applyEdits(repair.text, expectations));
 }
 
 void TextProver::compareSystems(Revision &revision) {
   SetVector<StringRef> systems;
   systems.insert(faulty.question.system);
-  for (const Aim &aim : drop_begin(faulty.aims))
+  for (const TrackedGoal &aim : drop_begin(faulty.trackedGoals))
     if (isChangedBy(revision, aim.question.system) || isChangedBy(revision, aim.question.property))
       systems.insert(aim.question.system);
   for (const CompositeModel &composite : faulty.original.theModel().composites)
@@ -123,7 +126,7 @@ void TextProver::compareSystems(Revision &revision) {
         isChangedBy(revision, composite.name.text))
       systems.insert(composite.name.text);
   for (StringRef system : systems)
-    if (system == faulty.question.system || revision.counts())
+    if (system == faulty.question.system || revision.isAcceptable())
       compareSystem(revision, system.str());
 }
 
@@ -131,11 +134,12 @@ void TextProver::compareSystems(Revision &revision) {
 /// The user did not ask for these, so they get little work.
 void TextProver::compareSystem(Revision &revision, const std::string &system) {
   bool isAsked = system == faulty.question.system, isSampled = faulty.isUnbounded(system);
-  SubBudget allowance(faulty.budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, faulty.mayNeedSolver(system));
-  LoadedModel loaded(revision.repair.editedText, faulty.file, faulty.settings.sema, allowance);
-  uint64_t effort = isSampled || !isAsked ? 8 * QuickCheckWork : ProofWork;
+  SubBudget allowance(faulty.budget, isAsked ? 4 * tuning::RepairProofSeconds : tuning::RepairProofSeconds / 4,
+                      faulty.mayNeedSolver(system));
+  LoadedModel loaded(revision.repair.textWithOldExpectations, faulty.file, faulty.settings.sema, allowance);
+  uint64_t effort = isSampled || !isAsked ? 8 * tuning::RepairQuickCheckWork : tuning::RepairComparisonWork;
   std::optional<Behavior> behavior =
-      faulty.regret.assessLosses(revision, system, loaded.lowering(), effort, isAsked, faulty.work);
+      faulty.regressionChecker.assessLosses(revision, system, loaded.lowering(), effort, isAsked, faulty.work);
   if (!behavior) {
     revision.repair.isFullyCompared = false;
     return;
@@ -143,30 +147,30 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
 
   const Model &model = loaded.theModel();
   auto isUnasked = [&](const ObserverModel &observer) {
-    return observer.isInvariant && none_of(faulty.aims, [&](const Aim &aim) {
+    return observer.isInvariant && none_of(faulty.trackedGoals, [&](const TrackedGoal &aim) {
              return aim.question.hasSameGoal({system, "", observer.name});
            });
   };
   bool hasMore = !model.progressTests.empty() || !model.assertions.empty() || any_of(model.observers, isUnasked);
-  if (isSampled || !revision.counts() || (behavior->isComplete && !hasMore))
+  if (isSampled || !revision.isAcceptable() || (behavior->isComplete && !hasMore))
     return;
   auto verdictsIn = [&](StringRef text) {
-    SubBudget brief(faulty.budget, ProofSeconds / 4, /*isTimed=*/false);
+    SubBudget brief(faulty.budget, tuning::RepairProofSeconds / 4, /*isTimed=*/false);
     LoadedModel version(text, faulty.file, faulty.settings.sema, brief);
     // Skip compiling the components to LTSs, which takes longer than searching the system directly.
     version.lowering().setMaxStates(1);
-    faulty.work += QuickCheckWork;
+    faulty.work += tuning::RepairQuickCheckWork;
     return defaultVerdictsOf(system, version.lowering(), faulty.settings);
   };
-  for (const auto &[statement, verdict] : verdictsIn(revision.repair.editedText)) {
+  for (const auto &[statement, verdict] : verdictsIn(revision.repair.textWithOldExpectations)) {
     if (verdict != Verdict::Violated)
       continue;
     auto [before, isNew] = defaultVerdicts.try_emplace(system);
     if (isNew)
       before->second = verdictsIn(faulty.original.text());
     if (auto old = before->second.find(statement); old != before->second.end() && old->second == Verdict::Holds) {
-      revision.addsFault |= !faulty.regret.exposesHiddenBehavior(system, *behavior, effort);
-      noteBroken(revision, statement);
+      revision.addsFault |= !faulty.regressionChecker.exposesHiddenBehavior(system, *behavior, effort);
+      reportNewlyViolatedGoal(revision, statement);
     }
   }
 }
@@ -174,8 +178,8 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
 TextProver::Certification TextProver::certificationOf(StringRef text, const Budget &budget) const {
   LoadedModel loaded(text, faulty.file, faulty.settings.sema, budget);
   std::optional<Answer> answer =
-      loaded.isGood() ? worstResultOf(faulty.goal, loaded.lowering(), faulty.settings, false, /*certifies=*/true)
-                      : std::nullopt;
+      loaded.isLoaded() ? worstResultOf(faulty.goal, loaded.lowering(), faulty.settings, false, /*certifies=*/true)
+                        : std::nullopt;
   if (!answer)
     return {.isDecided = true, .isValid = false};
   return {answer->certified.has_value(), answer->certified == true, answer->trustsTranslation};

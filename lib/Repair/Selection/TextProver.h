@@ -15,14 +15,17 @@ class TextProver {
 public:
   explicit TextProver(FaultyModel &faulty) : faulty(faulty) {}
 
-  /// Parses a candidate's whole text again, checks its goals, and compares each of its systems with the faulty model's, within `allowance`.
+  /// Parses a candidate's whole text again, checks its goals, and compares each of its systems with the faulty model's,
+  /// within `allowance`.
   void proveWithin(Revision &revision, const Budget &allowance);
-  /// Checks a candidate's goals, as the first part of proveWithin(). Sets its outcome, and sets `addsFault` if a goal that held is now violated.
+  /// Checks a candidate's goals, as the first part of proveWithin(). Sets its outcome, and sets `addsFault` if a goal
+  /// that held is now violated.
   void checkGoals(Revision &revision, LoadedModel &loaded);
   /// Starts the work of certify() in a worker, if there are several jobs. Abandons any certification started earlier.
   void startCertification(const FoundRepair &repair);
   void cancelCertification();
-  /// Checks the repaired text's certificate with independent code. Returns false only if that check fails, and true if it passes or cannot be completed.
+  /// Checks the repaired text's certificate with independent code. Returns false only if that check fails, and true if
+  /// it passes or cannot be completed.
   bool certify(FoundRepair &repair);
 
 private:
@@ -43,7 +46,8 @@ private:
 
   FaultyModel &faulty;
   std::map<std::string, std::map<std::string, Verdict>>
-      defaultVerdicts; ///< The verdicts of the default checks in the faulty model, keyed by system and then by the check's statement.
+      defaultVerdicts; ///< The verdicts of the default checks in the faulty model, keyed by system and then by the
+                       ///< check's statement.
   WorkerPool certifier{1};
   std::string textBeingCertified;
 };

@@ -6,10 +6,11 @@
 #include "QuestionChanges.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
-#include "ThreadRegret.h"
+#include "ThreadRegressions.h"
 
 #include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
+#include "tenon/Support/Tuning.h"
 
 #include <limits>
 
@@ -22,17 +23,15 @@ namespace {
 /// A budget for one check, which adds the check's work to a judge's counter.
 struct ChargedBudget : Budget {
   ChargedBudget(const Budget &outer, uint64_t &account, Work most = std::numeric_limits<Work>::max()) {
-    constexpr uint64_t UnitsOfLowering = 10'000;
-    constexpr Work WorkOfUnit = 100;
     inherit(outer);
-    account += UnitsOfLowering;
+    account += tuning::WorkPerThreadCheck;
     onWork = [this, &account, most](Work more) {
-      account += more / WorkOfUnit;
-      used += more;
-      return used <= most;
+      account += more / tuning::BudgetWorkPerThreadCheckUnit;
+      usedWork += more;
+      return usedWork <= most;
     };
   }
-  Work used = 0;
+  Work usedWork = 0;
 };
 
 } // namespace
@@ -41,29 +40,30 @@ static bool isProvedByContracts(const Goal &goal) {
   return goal.contract || goal.method.text == ContractsMethod;
 }
 
-ThreadJudge::ThreadJudge(LoadedModel &faulty, StringRef file, const RepairQuestion &question, ThreadCase broken,
+ThreadJudge::ThreadJudge(LoadedModel &faulty, StringRef file, const RepairQuestion &question, ThreadInstance broken,
                          RepairSettings given, const Budget &budget)
     : faulty(faulty), file(file), question(question), thread(std::move(broken)), settings(std::move(given)),
       budget(budget) {
   settings.sema.labels = faulty.theModel().labels;
   maxStates = UINT64_MAX;
   ChargedBudget share(budget, work);
-  before = surveyThread(thread, /*despiteFault=*/true, faulty.lowering(), share);
-  quickCheckWork = 4 * share.used + 1000 * WorkPerMillisecond;
+  originalSurvey = surveyThread(thread, /*despiteFault=*/true, faulty.lowering(), share);
+  quickCheckWork = 4 * share.usedWork + 1000 * WorkPerMillisecond;
   work = 0;
 }
 
 Expected<EditSearchResult> ThreadJudge::search(unsigned alternatives, unsigned guesses) {
-  constexpr uint64_t WorkOfSearch = 90'000'000, WorkForRivals = 3'000'000;
   if (Error error = editContextOf(faulty, DefinitionGraph(faulty)).takeError())
     return error;
-  EditSearchOptions options{alternatives, guesses, /*maxEdits=*/2, WorkOfSearch / (settings.hasFailedBefore ? 6 : 1)};
+  EditSearchOptions options{alternatives, guesses, /*maxEdits=*/2,
+                            tuning::MaxThreadRepairWork / (settings.hasEarlierSearchFailed ? 6 : 1)};
   if (alternatives == 1)
-    options.workForRivals = guesses > 1 ? WorkForRivals : 0;
+    options.maxWorkForHeavierEdits = guesses > 1 ? tuning::WorkForOtherThreadGuesses : 0;
   return searchEdits(faulty, file, *this, settings, options, budget);
 }
 
-/// Returns the context for generating edits. Edits may use names from the system's other threads, but may change only this thread and its functions.
+/// Returns the context for generating edits. Edits may use names from the system's other threads, but may change only
+/// this thread and its functions.
 Expected<EditContext> ThreadJudge::editContextOf(LoadedModel &base, const DefinitionGraph &mentions) const {
   const Model &model = base.theModel();
   auto host = find_if(model.goals, [&](const Goal &goal) {
@@ -75,58 +75,62 @@ Expected<EditContext> ThreadJudge::editContextOf(LoadedModel &base, const Defini
   if (!words)
     return words;
   StringSet<> own = mentions.dependenciesOf(thread.definition);
-  erase_if(words->editable, [&](const ast::Definition *one) { return !own.contains(one->name.name); });
+  erase_if(words->editableDefinitions, [&](const ast::Definition *one) { return !own.contains(one->name.name); });
   words->editableData.clear();
   words->nameOfLine = [this, &base](size_t line) { return settings.nameOfLine(line, base.text()); };
-  words->mutexes = before.mutexes;
+  words->contractMutexes = originalSurvey.mutexesInClauses;
   return words;
 }
 
 std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, DefinitionGraph &mentions, bool /*withConditions*/) {
-  current = &base;
-  currentDependencies = &mentions;
-  isAvoidable.clear();
+  baseVersion = &base;
+  baseDependencies = &mentions;
+  faultAvoidsProbeCache.clear();
   std::optional<EditContext> words = expectedToStdOptional(editContextOf(base, mentions));
   if (!words)
     return {};
   std::vector<ModelEdit> edits = editsOf(*words);
-  addSynchronizations(edits, *words);
-  filterEdits(edits, words->text, "it would switch a test off", [&] { dropEditsOfTests(edits, *words, {}); });
+  addSynchronizationEdits(edits, *words);
+  filterEdits(edits, words->text, "it would switch a test off", [&] { dropEditsOfErrorChecks(edits, *words, {}); });
   filterEdits(edits, words->text, "the contract or the options do not allow it", [&] {
     erase_if(edits, [&](const ModelEdit &edit) {
-      return is_contained({EditKind::NewLock, EditKind::Recast, EditKind::Mirror}, edit.kind) ||
+      return is_contained({EditKind::NewLock, EditKind::ChangeParticipants, EditKind::BreakSymmetry}, edit.kind) ||
              (settings.method == RepairMethod::Restriction && !onlyRemovesBehavior(edit.kind));
     });
   });
-  // Reclassify new guards and `if`s as edit kinds of higher weight, so that they are tried later. Their conditions are enumerated here rather than computed by a game, so there are hundreds.
+  // Reclassify new guards and `if`s as edit kinds of higher weight, so that they are tried later. Their conditions are
+  // enumerated here rather than computed by a game, so there are hundreds.
   std::map<EditKind, size_t> counts;
   for (ModelEdit &edit : edits) {
-    edit.kind = edit.kind == EditKind::Guard  ? EditKind::Narrow
-                : edit.kind == EditKind::Skip ? EditKind::Replace
-                                              : edit.kind;
+    edit.kind = edit.kind == EditKind::AddGuard          ? EditKind::StrengthenGuard
+                : edit.kind == EditKind::WrapInCondition ? EditKind::ReplaceStep
+                                                         : edit.kind;
     ++counts[edit.kind];
   }
   // Within one weight, synchronizations come first, and then the kinds with few edits.
   std::ranges::stable_sort(edits, {}, [&](const ModelEdit &edit) {
-    return edit.claim == RepairKind::Synchronization ? 0 : counts[edit.kind];
+    return edit.claimedKind == RepairKind::Synchronization ? 0 : counts[edit.kind];
   });
   return edits;
 }
 
-/// Inserts `assume(false)` at the edit's location. If the thread still has the same fault, the failing run avoids that location, and the edit cannot help.
-bool ThreadJudge::canHelp(const ModelEdit &edit) {
-  size_t word = edit.probes.size() == 1 ? edit.probes.front().text.find(ProbeAction.str()) : std::string::npos;
+/// Inserts `assume(false)` at the edit's location. If the thread still has the same fault, the failing run avoids that
+/// location, and the edit cannot help.
+bool ThreadJudge::canAffectFailure(const ModelEdit &edit) {
+  size_t word = edit.reachabilityProbes.size() == 1 ? edit.reachabilityProbes.front().text.find(ProbeAction.str())
+                                                    : std::string::npos;
   if (word == std::string::npos)
     return true;
-  SourceEdit barrier = edit.probes.front();
-  auto [entry, isNew] = isAvoidable.try_emplace({barrier.offset, barrier.text}, false);
+  SourceEdit barrier = edit.reachabilityProbes.front();
+  auto [entry, isNew] = faultAvoidsProbeCache.try_emplace({barrier.offset, barrier.text}, false);
   if (isNew) {
     barrier.text.replace(word, ProbeAction.size(), "assume(false)");
     ChargedBudget share(budget, work, quickCheckWork);
-    if (ModelVersion version(*current, *currentDependencies, barrier, settings, budget, maxStates);
+    if (ModelVersion version(*baseVersion, *baseDependencies, barrier, settings, budget, maxStates);
         version.lowering()) {
       ThreadSurvey barred = surveyThread(thread, /*despiteFault=*/false, *version.lowering(), share);
-      entry->second = barred.verdict == Verdict::Violated && (current != &faulty || barred.fault == before.fault);
+      entry->second = barred.verdict == Verdict::Violated &&
+                      (baseVersion != &faulty || barred.violatingStatement == originalSurvey.violatingStatement);
     }
   }
   return !entry->second;
@@ -138,13 +142,16 @@ Assessment ThreadJudge::quickCheck(Lowering &version, const Revision &edited) {
   Revision revision = edited;
   if (after.verdict == Verdict::Holds) {
     revision.outcome = Outcome::Passes;
-    assessThreadRegret(revision, thread.definition, faulty.text(), before, after);
+    assessThreadRegressions(revision, thread.definition, faulty.text(), originalSurvey, after);
     if (isRepairLogged())
-      revision.notes = revision.repair.costs;
+      revision.logNotes = revision.repair.drawbacks;
     return revision;
   }
-  revision.depth = after.depth;
-  revision.outcome = after.depth > before.depth && after.fault != before.fault ? Outcome::FailsLater : Outcome::Fails;
+  revision.failureDepth = after.stepsToViolation;
+  revision.outcome = after.stepsToViolation > originalSurvey.stepsToViolation &&
+                             after.violatingStatement != originalSurvey.violatingStatement
+                         ? Outcome::FailsLater
+                         : Outcome::Fails;
   noteForLog(revision, [&] {
     return after.verdict == Verdict::Violated ? "it breaks its contract" : "its contract is not decided";
   });
@@ -153,17 +160,18 @@ Assessment ThreadJudge::quickCheck(Lowering &version, const Revision &edited) {
 
 const ThreadSurvey &ThreadJudge::surveyOf(const Revision &revision) {
   const FoundRepair &repair = revision.repair;
-  auto [entry, isNew] = surveys.try_emplace(repair.editedText.empty() ? repair.text : repair.editedText);
+  auto [entry, isNew] =
+      surveyCache.try_emplace(repair.textWithOldExpectations.empty() ? repair.text : repair.textWithOldExpectations);
   if (isNew) {
     ChargedBudget share(budget, work);
-    if (LoadedModel loaded(entry->first(), file, settings.sema, share); loaded.isGood())
+    if (LoadedModel loaded(entry->first(), file, settings.sema, share); loaded.isLoaded())
       entry->second = surveyThread(thread, /*despiteFault=*/false, loaded.lowering(), share);
   }
   return entry->second;
 }
 
-std::optional<std::string> ThreadJudge::difference(const Revision &better, const Revision &other) {
-  if (surveyOf(better).sharedSteps == surveyOf(other).sharedSteps)
+std::optional<std::string> ThreadJudge::describeDifference(const Revision &better, const Revision &other) {
+  if (surveyOf(better).sharedChangeCount == surveyOf(other).sharedChangeCount)
     return std::nullopt;
   return "it changes the shared variables in other ways than the first repair";
 }
@@ -176,9 +184,9 @@ Verdict ThreadJudge::verdictOf(const Goal &goal, StringRef text) {
   LoadedModel loaded(text, file, settings.sema, share);
   RepairSettings alone = settings;
   alone.check.jobs = 1;
-  std::optional<Answer> answer = loaded.isGood() ? worstResultOf(RepairQuestion::of(goal), loaded.lowering(), alone,
-                                                                 /*reviews=*/goal.contract != nullptr, false)
-                                                 : std::nullopt;
+  std::optional<Answer> answer = loaded.isLoaded() ? worstResultOf(RepairQuestion::of(goal), loaded.lowering(), alone,
+                                                                   /*reviews=*/goal.contract != nullptr, false)
+                                                   : std::nullopt;
   return !answer || answer->vacuous ? Verdict::Violated : answer->verdict;
 }
 
@@ -190,7 +198,7 @@ void ThreadJudge::checkAffectedGoals(Revision &revision) {
   std::vector<RepairQuestion> done;
   for (const Goal &goal : model.goals) {
     RepairQuestion asked = RepairQuestion::of(goal);
-    if ((!revision.changed.empty() && !revision.changed.contains(asked.system)) ||
+    if ((!revision.affectedDefinitions.empty() && !revision.affectedDefinitions.contains(asked.system)) ||
         any_of(done, [&](const RepairQuestion &other) { return other.hasSameGoal(asked); }))
       continue;
     done.push_back(asked);
@@ -204,25 +212,26 @@ void ThreadJudge::checkAffectedGoals(Revision &revision) {
     if (goal.contract && asked.hasSameGoal(question))
       return;
     ++revision.violatedGoalCount;
-    if (!verdicts.contains(&goal))
-      verdicts[&goal] = verdictOf(goal, faulty.text());
-    if (verdicts[&goal] != wanted)
+    if (!originalVerdicts.contains(&goal))
+      originalVerdicts[&goal] = verdictOf(goal, faulty.text());
+    if (originalVerdicts[&goal] != wanted)
       continue;
     revision.addsFault = true;
-    repair.costs.push_back(wanted == Verdict::Holds ? "it is no longer proved that " + asked.statement()
-                                                    : "now " + asked.statement() + ", which a goal forbids");
+    repair.drawbacks.push_back(wanted == Verdict::Holds ? "it is no longer proved that " + asked.statement()
+                                                        : "now " + asked.statement() + ", which a goal forbids");
   }
   if (budget.exceeded() != Budget::Limit::None)
     return;
   revision.outcome = Outcome::Proved;
-  repair.editedText = repair.text;
+  repair.textWithOldExpectations = repair.text;
   repair.text = withLineEndsOf(faulty.text(), applyEdits(repair.text, expectations));
 }
 
-/// Returns true if `text` changes the specification, the environment or the use of ghost variables. A generated edit exists only to meet the goal, so it is assumed to rely on any such change.
-bool ThreadJudge::changesQuestion(StringRef text) const {
+/// Returns true if `text` changes the specification, the environment or the use of ghost variables. A generated edit
+/// exists only to meet the goal, so it is assumed to rely on any such change.
+bool ThreadJudge::changesSpecification(StringRef text) const {
   LoadedModel loaded(text, file, settings.sema, budget);
-  if (!loaded.isGood())
+  if (!loaded.isLoaded())
     return false;
   CodeItems old(faulty), now(loaded);
   GhostCode ghosts(old);
@@ -230,13 +239,13 @@ bool ThreadJudge::changesQuestion(StringRef text) const {
   ghosts.compareWith(GhostCode(now), facts);
   return !facts.isVerified() ||
          any_of(changesOfQuestion(CodeAlignment(old, now), ghosts, thread.definition),
-                [](const QuestionChange &change) { return change.effect != QuestionChange::Effect::Fair; });
+                [](const QuestionChange &change) { return change.effect != QuestionChange::Effect::Permitted; });
 }
 
 void ThreadJudge::prove(Revision &revision, bool /*isPatient*/) {
   revision.outcome = Outcome::Fails;
-  revision.notes.clear();
-  if (!changesQuestion(revision.repair.text))
+  revision.logNotes.clear();
+  if (!changesSpecification(revision.repair.text))
     assess(revision);
 }
 
@@ -244,11 +253,11 @@ void ThreadJudge::assess(Revision &revision) {
   const ThreadSurvey &after = surveyOf(revision);
   if (after.verdict != Verdict::Holds)
     return;
-  assessThreadRegret(revision, thread.definition, faulty.text(), before, after);
+  assessThreadRegressions(revision, thread.definition, faulty.text(), originalSurvey, after);
   checkAffectedGoals(revision);
-  revision.repair.counts = revision.counts();
-  revision.repair.grounds = {thread.definition +
-                             " was judged alone, which shows neither the passing runs nor the deadlocks of a system"};
+  revision.repair.isAcceptable = revision.isAcceptable();
+  revision.repair.justification = {
+      thread.definition + " was judged alone, which shows neither the passing runs nor the deadlocks of a system"};
 }
 
 } // namespace tenon

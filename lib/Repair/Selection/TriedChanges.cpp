@@ -17,7 +17,7 @@ static bool declaresSeveralNames(const ast::Definition &definition) {
 
 /// Returns the name of the definition that contains `code`. Returns an empty string if there is none, or if it declares
 /// several names.
-static std::string ownerOfCode(StringRef code, const LoadedModel &loaded) {
+static std::string enclosingDefinitionName(StringRef code, const LoadedModel &loaded) {
   for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
     if (StringRef text = spellingOf(definition->range); text.begin() < code.begin() && code.end() <= text.end())
       return declaresSeveralNames(*definition) ? "" : nameOf(*definition).str();
@@ -27,7 +27,8 @@ static std::string ownerOfCode(StringRef code, const LoadedModel &loaded) {
 std::vector<FoundRepair::Change> describeTriedChanges(const LoadedModel &original, const LoadedModel &given) {
   std::vector<FoundRepair::Change> changes;
   for (const ChangedLines &lines : changedLinesOf(original.text(), given.text()))
-    changes.push_back({lines.before.empty() ? ownerOfCode(lines.after, given) : ownerOfCode(lines.before, original),
+    changes.push_back({lines.before.empty() ? enclosingDefinitionName(lines.after, given)
+                                            : enclosingDefinitionName(lines.before, original),
                        lines.description,
                        static_cast<unsigned>(std::count(original.text().begin(), lines.before.begin(), '\n') + 1)});
   return changes;

@@ -8,14 +8,16 @@
 
 namespace tenon {
 
-/// Detects, by comparing runs, whether the text chosen for a hole (`??`) behaves like `true`, `false` or an empty statement.
+/// Detects, by comparing runs, whether the text chosen for a hole (`??`) behaves like `true`, `false` or an empty
+/// statement.
 class TrivialFillings {
 public:
   /// All arguments must outlive this object.
   TrivialFillings(const HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings, const Budget &budget)
       : sketch(sketch), judge(judge), settings(settings), budget(budget) {}
 
-  /// Returns an explanation if some hole could hold `true`, `false` or nothing instead, with the goals still met and the same actions and stores. `version` is the model with `filling`.
+  /// Returns an explanation if some hole could hold `true`, `false` or nothing instead, with the goals still met and
+  /// the same actions and stores. `version` is the model with `filling`.
   std::optional<std::string> describeTriviality(const HoleFilling &filling, Lowering &version);
 
 private:
@@ -33,7 +35,7 @@ private:
   FillingJudge &judge;
   const RepairSettings &settings;
   const Budget &budget;
-  llvm::StringMap<TrivialVersion> known;
+  llvm::StringMap<TrivialVersion> trivialVersionCache;
 };
 
 } // namespace tenon

@@ -3,6 +3,7 @@
 #include "TurningPoint.h"
 
 #include "tenon/Support/StrongComponents.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
@@ -16,18 +17,19 @@ namespace tenon {
 
 namespace {
 
-/// Searches the product of a state graph and a formula's Büchi automaton for a run that meets the SuccessCriteria. A final state gets a silent self-loop.
-class RescueSearch {
+/// Searches the product of a state graph and a formula's Büchi automaton for a run that meets the SuccessCriteria. A
+/// final state gets a silent self-loop.
+class SuccessfulRunSearch {
 public:
-  RescueSearch(RunSpace &graph, const SuccessCriteria &success, const Budget &budget)
-      : graph(graph), success(success), budget(budget), start(graph.work) {}
+  SuccessfulRunSearch(RunSpace &graph, const SuccessCriteria &success, const Budget &budget)
+      : graph(graph), successCriteria(success), budget(budget), workAtStart(graph.work) {}
 
   std::optional<TurningPoint> run(const RunSpace::Path &counterexample, size_t stemLength) {
     std::vector<std::vector<uint32_t>> after{{nodeOf(0, Lts::initial())}};
     for (uint32_t move : counterexample) {
       SetVector<uint32_t> next;
       for (uint32_t node : after.back())
-        for (const Link &link : linksOf(node))
+        for (const ProductEdge &link : productEdgesOf(node))
           if (link.move == move)
             next.insert(link.target);
       after.emplace_back(next.begin(), next.end());
@@ -39,7 +41,7 @@ public:
       if (successfulRun) {
         successfulRun->path.insert(successfulRun->path.begin(), counterexample.begin(),
                                    counterexample.begin() + static_cast<ptrdiff_t>(steps));
-        successfulRun->shared = steps;
+        successfulRun->commonPrefixLength = steps;
         successfulRun->cycleStart += steps;
         result.successfulRun = std::move(successfulRun);
         break;
@@ -53,110 +55,115 @@ public:
 
 private:
   static constexpr uint32_t NoMove = UINT32_MAX;
-  static constexpr Work ArcWork = 100, LinkWork = 2000, MaxWork = 1000 * WorkPerMillisecond;
 
-  struct Link {
+  struct ProductEdge {
     uint32_t target, move;
-    /// The fairness obligations that this edge meets: one bit for each thread, and a last bit for Büchi acceptance or the recurring actions.
-    SmallBitVector serves;
+    /// The fairness obligations that this edge meets: one bit for each thread, and a last bit for Büchi acceptance or
+    /// the recurring actions.
+    SmallBitVector metObligations;
     bool isCrash;
   };
   struct Node {
-    StateId state, automaton;
-    std::optional<std::vector<Link>> links = {};
-    SmallBitVector demands = {}; ///< The fairness obligations that a cycle through this node must meet, indexed like ProductEdge::metObligations.
-    bool isDoomed = false;
+    StateId state, automatonState;
+    std::optional<std::vector<ProductEdge>> outgoingEdges = {};
+    SmallBitVector requiredObligations = {}; ///< The fairness obligations that a cycle through this node must meet,
+                                             ///< indexed like ProductEdge::metObligations.
+    bool hasNoSuccessfulRun = false;
   };
   /// A list of product edges, each with the index of its target in `reachedNodes`.
-  using Arcs = SmallVector<std::pair<uint32_t, const Link *>, 4>;
+  using IndexedEdges = SmallVector<std::pair<uint32_t, const ProductEdge *>, 4>;
 
   uint32_t nodeOf(StateId state, StateId automaton) {
-    auto [entry, isNew] = numbers.try_emplace({state, automaton}, nodes.size());
+    auto [entry, isNew] = nodeIndexByStatePair.try_emplace({state, automaton}, nodes.size());
     if (isNew)
       nodes.push_back({state, automaton});
     return entry->second;
   }
 
-  void addLinks(Node &node, const SmallBitVector &resting, const ThreadMove &move, uint32_t position) {
-    SmallBitVector serves = success.allThreadsMustProgress ? move.actingThreads | resting : move.threads;
-    serves.push_back(success.formula
-                         ? success.formula->accepting[node.automaton]
-                         : success.recurringActions.empty() || success.recurringActions.contains(move.label));
-    graph.work += LinkWork;
-    if (!success.formula)
-      return node.links->push_back({nodeOf(move.target, node.automaton), position, serves, move.isCrash});
-    const Lts &lts = success.formula->lts;
-    for (const Transition &t : lts.successors(node.automaton, lts.alphabet().find(move.label).value_or(TauAction)))
-      node.links->push_back({nodeOf(move.target, t.target), position, serves, move.isCrash});
+  void addProductEdges(Node &node, const SmallBitVector &resting, const ThreadMove &move, uint32_t position) {
+    SmallBitVector serves = successCriteria.allThreadsMustProgress ? move.actingThreads | resting : move.threads;
+    serves.push_back(successCriteria.formula ? successCriteria.formula->accepting[node.automatonState]
+                                             : successCriteria.recurringActions.empty() ||
+                                                   successCriteria.recurringActions.contains(move.label));
+    graph.work += tuning::WorkPerDiagnosisProductMove;
+    if (!successCriteria.formula)
+      return node.outgoingEdges->push_back({nodeOf(move.target, node.automatonState), position, serves, move.isCrash});
+    const Lts &lts = successCriteria.formula->lts;
+    for (const Transition &t : lts.successors(node.automatonState, lts.alphabet().find(move.label).value_or(TauAction)))
+      node.outgoingEdges->push_back({nodeOf(move.target, t.target), position, serves, move.isCrash});
   }
 
-  ArrayRef<Link> linksOf(uint32_t number) {
+  ArrayRef<ProductEdge> productEdgesOf(uint32_t number) {
     Node &node = nodes[number];
-    if (node.links)
-      return *node.links;
-    node.links.emplace();
-    SmallBitVector resting = success.allThreadsMustProgress ? graph.resting(node.state) : SmallBitVector();
-    node.demands.resize(graph.threadCount, success.allThreadsMustProgress);
+    if (node.outgoingEdges)
+      return *node.outgoingEdges;
+    node.outgoingEdges.emplace();
+    SmallBitVector resting =
+        successCriteria.allThreadsMustProgress ? graph.restingThreadsIn(node.state) : SmallBitVector();
+    node.requiredObligations.resize(graph.threadCount, successCriteria.allThreadsMustProgress);
     for (auto [position, move] : enumerate(graph.edges(node.state))) {
       if (!move.isCrash)
-        node.demands |= move.threads;
+        node.requiredObligations |= move.threads;
       if (move.target != ErrorState)
-        addLinks(node, resting, move, position);
+        addProductEdges(node, resting, move, position);
     }
-    node.demands.push_back(true);
+    node.requiredObligations.push_back(true);
     if (SmallBitVector nobody(graph.threadCount);
-        standsStill(node.state) && (success.mayDeadlock || graph.mayRest(node.state)))
-      addLinks(node, resting, {node.state, LabelTable::Tau, nobody, nobody}, NoMove);
-    return *node.links;
+        hasOnlyCrashMoves(node.state) && (successCriteria.mayDeadlock || graph.mayBeValidEndState(node.state)))
+      addProductEdges(node, resting, {node.state, LabelTable::Tau, nobody, nobody}, NoMove);
+    return *node.outgoingEdges;
   }
 
-  bool standsStill(StateId state) { return all_of(graph.edges(state), std::mem_fn(&ThreadMove::isCrash)); }
-  bool isOpen(const Link &link) const { return !link.isCrash && !nodes[link.target].isDoomed; }
-  bool hasWorkLeft() const { return graph.work - start < MaxWork; }
+  bool hasOnlyCrashMoves(StateId state) { return all_of(graph.edges(state), std::mem_fn(&ThreadMove::isCrash)); }
+  bool mayLeadToSuccess(const ProductEdge &link) const {
+    return !link.isCrash && !nodes[link.target].hasNoSuccessfulRun;
+  }
+  bool hasWorkLeft() const { return graph.work - workAtStart < tuning::MaxTurningPointWork; }
 
   void addSuccessors(uint32_t node) {
-    for (const Link &link : linksOf(node))
-      if (isOpen(link))
-        region.insert(link.target);
+    for (const ProductEdge &link : productEdgesOf(node))
+      if (mayLeadToSuccess(link))
+        reachedNodes.insert(link.target);
   }
 
-  /// Extends `reachedNodes` by a random walk in which the threads take turns. In a large system, this reaches final states and cycles that are too deep for a breadth-first search.
-  void walkFrom(uint32_t root, size_t steps) {
+  /// Extends `reachedNodes` by a random walk in which the threads take turns. In a large system, this reaches final
+  /// states and cycles that are too deep for a breadth-first search.
+  void randomWalkFrom(uint32_t root, size_t steps) {
     std::vector<size_t> lastTurn(graph.threadCount + 1);
 
     for (uint32_t step = 1, node = root; step <= steps && hasWorkLeft(); ++step) {
       addSuccessors(node);
-      const Link *next = nullptr;
+      const ProductEdge *next = nullptr;
       std::pair<size_t, uint64_t> least;
-      for (const Link &link : linksOf(node))
-        if (std::pair<size_t, uint64_t> key(lastTurn[std::max(link.serves.find_first(), 0)], random());
-            isOpen(link) && (!next || key < least))
+      for (const ProductEdge &link : productEdgesOf(node))
+        if (std::pair<size_t, uint64_t> key(lastTurn[std::max(link.metObligations.find_first(), 0)], random());
+            mayLeadToSuccess(link) && (!next || key < least))
           std::tie(next, least) = std::pair(&link, key);
-      for (unsigned thread : next ? next->serves.set_bits() : nodes[node].demands.set_bits())
+      for (unsigned thread : next ? next->metObligations.set_bits() : nodes[node].requiredObligations.set_bits())
         lastTurn[thread] = step;
       node = next ? next->target : root;
     }
   }
 
-  /// Searches for a successful run from one of the `roots`. If it returns nothing, either all reachable nodes now have `hasNoSuccessfulRun` set, or the work ran out and `result.isEarliest` is false.
+  /// Searches for a successful run from one of the `roots`. If it returns nothing, either all reachable nodes now have
+  /// `hasNoSuccessfulRun` set, or the work ran out and `result.isEarliest` is false.
   std::optional<TurningPoint::SuccessfulRun> searchFrom(ArrayRef<uint32_t> roots) {
-    constexpr size_t FirstRound = 4096;
-    region.clear();
+    reachedNodes.clear();
     for (uint32_t root : roots)
-      if (!nodes[root].isDoomed)
-        region.insert(root);
-    size_t rootCount = region.size();
-    for (size_t next = 0, end = FirstRound;; end *= 2) {
-      for (; next < std::min(region.size(), end) && hasWorkLeft(); ++next)
-        addSuccessors(region[next]);
-      if (next < region.size())
-        walkFrom(region[random() % rootCount], end / 2);
+      if (!nodes[root].hasNoSuccessfulRun)
+        reachedNodes.insert(root);
+    size_t rootCount = reachedNodes.size();
+    for (size_t next = 0, end = tuning::FirstSuccessSearchNodes;; end *= 2) {
+      for (; next < std::min(reachedNodes.size(), end) && hasWorkLeft(); ++next)
+        addSuccessors(reachedNodes[next]);
+      if (next < reachedNodes.size())
+        randomWalkFrom(reachedNodes[random() % rootCount], end / 2);
       bool starves = false;
-      if (std::optional<TurningPoint::SuccessfulRun> successfulRun = rescueInRegion(rootCount, starves))
+      if (std::optional<TurningPoint::SuccessfulRun> successfulRun = findRunInReachedNodes(rootCount, starves))
         return successfulRun;
-      if (next == region.size()) {
+      if (next == reachedNodes.size()) {
         result.escapesByStarvation |= starves;
-        for_each(region, [&](uint32_t node) { doom(nodes[node]); });
+        for_each(reachedNodes, [&](uint32_t node) { markUnsuccessful(nodes[node]); });
         return std::nullopt;
       }
       if (!hasWorkLeft() || budget.exceeded() != Budget::Limit::None) {
@@ -166,43 +173,46 @@ private:
     }
   }
 
-  void doom(Node &node) {
-    node.isDoomed = true;
-    result.isSampled |= graph.extent(node.state) != Extent::Whole;
-    result.escapesByDeadlock |= standsStill(node.state) && !graph.mayRest(node.state) && !success.mayDeadlock;
+  void markUnsuccessful(Node &node) {
+    node.hasNoSuccessfulRun = true;
+    result.isSampled |= graph.edgeCoverage(node.state) != EdgeCoverage::Complete;
+    result.escapesByDeadlock |=
+        hasOnlyCrashMoves(node.state) && !graph.mayBeValidEndState(node.state) && !successCriteria.mayDeadlock;
     for (const ThreadMove &move : graph.edges(node.state)) {
       result.escapesByError |= move.target == ErrorState;
       result.escapesByCrash |= move.isCrash;
     }
   }
 
-  std::vector<Arcs> arcsOfRegion() {
+  std::vector<IndexedEdges> edgesAmongReachedNodes() {
     DenseMap<uint32_t, uint32_t> positions;
-    for (auto [position, node] : enumerate(region))
+    for (auto [position, node] : enumerate(reachedNodes))
       positions[node] = position;
-    std::vector<Arcs> arcs(region.size());
-    for (auto [own, node] : zip(arcs, region))
-      for (const Link &link : nodes[node].links ? ArrayRef(*nodes[node].links) : ArrayRef<Link>())
-        if (isOpen(link) && positions.contains(link.target))
+    std::vector<IndexedEdges> arcs(reachedNodes.size());
+    for (auto [own, node] : zip(arcs, reachedNodes))
+      for (const ProductEdge &link :
+           nodes[node].outgoingEdges ? ArrayRef(*nodes[node].outgoingEdges) : ArrayRef<ProductEdge>())
+        if (mayLeadToSuccess(link) && positions.contains(link.target))
           own.emplace_back(positions[link.target], &link);
     return arcs;
   }
 
-  /// Keeps only the edges within strongly connected components that meet all fairness obligations of their nodes. Sets `starves` if a component that satisfies the formula or progress test is removed as unfair.
-  void keepFairCycles(std::vector<Arcs> &arcs, bool &starves) {
+  /// Keeps only the edges within strongly connected components that meet all fairness obligations of their nodes. Sets
+  /// `starves` if a component that satisfies the formula or progress test is removed as unfair.
+  void keepFairCycles(std::vector<IndexedEdges> &arcs, bool &starves) {
     for (bool hasChanged = true; std::exchange(hasChanged, false);) {
       Components parts = findComponents(arcs.size(), [&](uint32_t node, size_t i) {
-        graph.work += ArcWork;
+        graph.work += tuning::WorkPerFairCycleEdge;
         return i < arcs[node].size() ? std::optional(arcs[node][i].first) : std::nullopt;
       });
       std::vector<SmallBitVector> served(parts.count(), SmallBitVector(graph.threadCount + 1));
-      for (auto [own, part] : zip(arcs, parts.of)) {
-        erase_if(own, [&, home = part](const auto &arc) { return parts.of[arc.first] != home; });
-        for (const Link *link : make_second_range(own))
-          served[part] |= link->serves;
+      for (auto [own, part] : zip(arcs, parts.componentOfNode)) {
+        erase_if(own, [&, home = part](const auto &arc) { return parts.componentOfNode[arc.first] != home; });
+        for (const ProductEdge *link : make_second_range(own))
+          served[part] |= link->metObligations;
       }
-      for (auto [own, part, node] : zip(arcs, parts.of, region))
-        if (!own.empty() && nodes[node].demands.test(served[part])) {
+      for (auto [own, part, node] : zip(arcs, parts.componentOfNode, reachedNodes))
+        if (!own.empty() && nodes[node].requiredObligations.test(served[part])) {
           starves |= served[part][graph.threadCount];
           own.clear();
           hasChanged = true;
@@ -210,21 +220,22 @@ private:
     }
   }
 
-  /// Returns a shortest path that starts at one of the `sources` and whose last edge satisfies `isWanted`, or an empty path if there is none.
-  static Arcs shortestWay(ArrayRef<Arcs> arcs, ArrayRef<uint32_t> sources,
-                          function_ref<bool(uint32_t target, const Link &)> isWanted) {
-    DenseMap<uint32_t, std::pair<uint32_t, const Link *>> parents;
+  /// Returns a shortest path that starts at one of the `sources` and whose last edge satisfies `isWanted`, or an empty
+  /// path if there is none.
+  static IndexedEdges shortestPath(ArrayRef<IndexedEdges> arcs, ArrayRef<uint32_t> sources,
+                                   function_ref<bool(uint32_t target, const ProductEdge &)> isWanted) {
+    DenseMap<uint32_t, std::pair<uint32_t, const ProductEdge *>> parents;
     std::vector<uint32_t> queue = sources.vec();
     for (uint32_t source : sources)
       parents[source] = {source, nullptr};
     for (size_t next = 0; next < queue.size(); ++next)
       for (auto [target, link] : arcs[queue[next]]) {
         if (isWanted(target, *link)) {
-          Arcs way{{target, link}};
+          IndexedEdges path{{target, link}};
           for (uint32_t node = queue[next]; parents[node].second; node = parents[node].first)
-            way.emplace_back(node, parents[node].second);
-          std::ranges::reverse(way);
-          return way;
+            path.emplace_back(node, parents[node].second);
+          std::ranges::reverse(path);
+          return path;
         }
         if (parents.try_emplace(target, queue[next], link).second)
           queue.push_back(target);
@@ -232,53 +243,54 @@ private:
     return {};
   }
 
-  std::optional<TurningPoint::SuccessfulRun> rescueInRegion(size_t rootCount, bool &starves) {
-    std::vector<Arcs> arcs = arcsOfRegion(), fair = arcs;
+  std::optional<TurningPoint::SuccessfulRun> findRunInReachedNodes(size_t rootCount, bool &starves) {
+    std::vector<IndexedEdges> arcs = edgesAmongReachedNodes(), fair = arcs;
     keepFairCycles(fair, starves);
     TurningPoint::SuccessfulRun successfulRun;
     auto roots = to_vector(seq<uint32_t>(rootCount));
     const uint32_t *onCycle = find_if(roots, [&](uint32_t root) { return !fair[root].empty(); });
     uint32_t at = onCycle == roots.end() ? 0 : *onCycle;
-    auto take = [&](const Arcs &way) {
-      for (auto [target, link] : way) {
+    auto take = [&](const IndexedEdges &path) {
+      for (auto [target, link] : path) {
         if (link->move != NoMove)
           successfulRun.path.push_back(link->move);
         at = target;
       }
-      return !way.empty();
+      return !path.empty();
     };
     if (onCycle == roots.end() &&
-        !take(shortestWay(arcs, roots, [&](uint32_t target, const Link &) { return !fair[target].empty(); })))
+        !take(shortestPath(arcs, roots, [&](uint32_t target, const ProductEdge &) { return !fair[target].empty(); })))
       return std::nullopt;
     successfulRun.cycleStart = successfulRun.path.size();
-    successfulRun.deadlocks = !graph.mayRest(nodes[region[at]].state);
+    successfulRun.endsInDeadlock = !graph.mayBeValidEndState(nodes[reachedNodes[at]].state);
 
-    // Build the cycle greedily: go to the nearest edge that meets an outstanding fairness obligation, and return to the start once all are met.
+    // Build the cycle greedily: go to the nearest edge that meets an outstanding fairness obligation, and return to the
+    // start once all are met.
     uint32_t home = at;
-    SmallBitVector open = nodes[region[home]].demands, served(open.size());
+    SmallBitVector open = nodes[reachedNodes[home]].requiredObligations, served(open.size());
     while (open.any() || at != home) {
-      Arcs way = shortestWay(fair, at, [&](uint32_t target, const Link &link) {
-        return open.any() ? link.serves.anyCommon(open) : target == home;
+      IndexedEdges path = shortestPath(fair, at, [&](uint32_t target, const ProductEdge &link) {
+        return open.any() ? link.metObligations.anyCommon(open) : target == home;
       });
-      assert(!way.empty() && "the component serves the demands of all its nodes");
-      for (auto [target, link] : way) {
-        open |= nodes[region[target]].demands;
-        served |= link->serves;
+      assert(!path.empty() && "the component serves the demands of all its nodes");
+      for (auto [target, link] : path) {
+        open |= nodes[reachedNodes[target]].requiredObligations;
+        served |= link->metObligations;
       }
       open.reset(served);
-      take(way);
+      take(path);
     }
     return successfulRun;
   }
 
   RunSpace &graph;
-  const SuccessCriteria &success;
+  const SuccessCriteria &successCriteria;
   const Budget &budget;
-  const Work start;
+  const Work workAtStart;
   std::deque<Node> nodes;
-  DenseMap<std::pair<StateId, StateId>, uint32_t> numbers;
+  DenseMap<std::pair<StateId, StateId>, uint32_t> nodeIndexByStatePair;
   /// The nodes that the current search has reached, starting with its roots.
-  SetVector<uint32_t, std::vector<uint32_t>> region;
+  SetVector<uint32_t, std::vector<uint32_t>> reachedNodes;
   std::minstd_rand random;
   TurningPoint result;
 };
@@ -287,7 +299,7 @@ private:
 
 std::optional<TurningPoint> findTurningPoint(RunSpace &graph, const RunSpace::Path &counterexample, size_t stemLength,
                                              const SuccessCriteria &success, const Budget &budget) {
-  return RescueSearch(graph, success, budget).run(counterexample, stemLength);
+  return SuccessfulRunSearch(graph, success, budget).run(counterexample, stemLength);
 }
 
 } // namespace tenon

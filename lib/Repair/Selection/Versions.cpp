@@ -26,10 +26,11 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the source positions of the names that refer to parameters, local variables, local processes or members. These must not be mistaken for references to a definition with the same spelling.
-static DenseSet<const char *> placesOfLocalNames(const LoadedModel &loaded) {
+/// Returns the source positions of the names that refer to parameters, local variables, local processes or members.
+/// These must not be mistaken for references to a definition with the same spelling.
+static DenseSet<const char *> positionsOfLocalNames(const LoadedModel &loaded) {
   using Kind = SymbolKind;
-  SymbolTable symbols = Meanings(loaded.frontend().files()).table();
+  SymbolTable symbols = Meanings(loaded.frontend().files()).symbolTable();
   DenseSet<const char *> places;
   for (const Occurrence &name : symbols.occurrences())
     if (is_contained({Kind::Parameter, Kind::Variable, Kind::LocalProcess, Kind::DataVariable, Kind::Member},
@@ -39,13 +40,13 @@ static DenseSet<const char *> placesOfLocalNames(const LoadedModel &loaded) {
 }
 
 DefinitionGraph::DefinitionGraph(const LoadedModel &loaded) {
-  DenseSet<const char *> localNames = placesOfLocalNames(loaded);
+  DenseSet<const char *> localNames = positionsOfLocalNames(loaded);
   for (const ast::Definition *definition : loaded.definitions()) {
     std::vector<TextToken> tokens = tokenize(spellingOf(definition->range));
     erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
     tokenCounts[definition] = tokens.size();
     for (const TextToken &token : tokens)
-      positions.try_emplace(token.text, positions.size());
+      firstOccurrenceRanks.try_emplace(token.text, firstOccurrenceRanks.size());
     if (definition->name.name.empty())
       continue;
     StringSet<> &own = directDependencies[definition->name.name];
@@ -65,14 +66,15 @@ DefinitionGraph::DefinitionGraph(const LoadedModel &loaded) {
     if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(definition))
       directDependencies[defaultSystemName(loaded.theModel())].insert(definition->name.name);
   }
-  // If a process has the same name as a composite, the model renames the composite. Make the new name depend on the name in the source.
+  // If a process has the same name as a composite, the model renames the composite. Make the new name depend on the
+  // name in the source.
   for (const CompositeModel &composite : loaded.theModel().composites)
     directDependencies[composite.name.text].insert(spellingOf(composite.name.range));
 }
 
-size_t DefinitionGraph::positionOf(StringRef word) const {
-  auto found = positions.find(word);
-  return found == positions.end() ? positions.size() : found->second;
+size_t DefinitionGraph::firstOccurrenceRank(StringRef word) const {
+  auto found = firstOccurrenceRanks.find(word);
+  return found == firstOccurrenceRanks.end() ? firstOccurrenceRanks.size() : found->second;
 }
 
 StringSet<> DefinitionGraph::dependenciesOf(StringRef name, function_ref<bool(StringRef)> isLeftOut) const {
@@ -98,7 +100,7 @@ static bool liesIn(const SourceEdit &change, const ast::Definition &definition, 
   return place > definition.range.Start.getPointer() && place <= definition.range.End.getPointer();
 }
 
-StringSet<> DefinitionGraph::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit> changes) {
+StringSet<> DefinitionGraph::definitionsAffectedBy(LoadedModel &loaded, ArrayRef<SourceEdit> changes) {
   StringSet<> changed;
   for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
     if (any_of(changes, [&](const SourceEdit &change) { return liesIn(change, *definition, loaded.text()); }))
@@ -113,7 +115,7 @@ StringSet<> DefinitionGraph::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit>
 
 /// Returns the declarations to prepend when a single definition is parsed alone. The parser needs them to recognize
 /// union tags, and types and components with lowercase names.
-static std::string contextOfDefinitions(const ast::SourceFile &file) {
+static std::string parsingPreambleOf(const ast::SourceFile &file) {
   std::string text;
   for (const ast::Definition *definition : file.definitions) {
     StringRef name = definition->name.name;
@@ -131,7 +133,7 @@ static std::string contextOfDefinitions(const ast::SourceFile &file) {
 
 /// Returns copies of the `// tenon: allow NAME` comments that apply at the end of a definition. They may lie outside
 /// its text, and would be lost when it is parsed alone.
-static std::string allowancesAround(const ast::Definition &definition, const DiagnosticEngine &diagnostics) {
+static std::string allowCommentsFor(const ast::Definition &definition, const DiagnosticEngine &diagnostics) {
   std::string comments;
   for (auto [kind, name] : enumerate(WarningNames))
     if (diagnostics.allows(static_cast<Warning>(kind), {definition.range.End, definition.range.End}))
@@ -142,7 +144,7 @@ static std::string allowancesAround(const ast::Definition &definition, const Dia
 ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRef<SourceEdit> changes,
                            const RepairSettings &settings, const Budget &outer, uint64_t maxStates,
                            const LockBalance *locks)
-    : changed(mentions.changedBy(base, changes)) {
+    : affectedDefinitions(mentions.definitionsAffectedBy(base, changes)) {
   budget.inherit(outer);
   budget.onProgress = [this, maxStates](const SearchProgress &progress) {
     work += 1000;
@@ -153,7 +155,7 @@ ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRe
   for (unsigned id = 1; id <= original.getNumBuffers(); ++id)
     sources.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(original.getMemoryBuffer(id)->getMemBufferRef(), false), {});
   std::deque<ast::SourceFile> files = base.frontend().files();
-  std::string rest = contextOfDefinitions(files.back());
+  std::string rest = parsingPreambleOf(files.back());
   auto parse = [&](const std::string &text) {
     unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(rest + text), {});
     const char *start = sources.getMemoryBuffer(id)->getBufferStart() + rest.size();
@@ -163,7 +165,8 @@ ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRe
         unbalancesLock |= locks && !diagnostics.hasErrors() && locks->isUnbalancedBy(*definition);
       }
   };
-  size_t gap = 0; // The offset where the space before the current definition starts. An edit in that space inserts a new definition.
+  size_t gap = 0; // The offset where the space before the current definition starts. An edit in that space inserts a
+                  // new definition.
   for (const ast::Definition *definition : std::exchange(files.back().definitions, {})) {
     StringRef text = spellingOf(definition->range);
     size_t start = text.begin() - base.text().begin();
@@ -180,7 +183,7 @@ ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRe
     if (own.empty())
       files.back().definitions.push_back(definition);
     else if (!definition->continues)
-      parse(applyEdits(text, own) + allowancesAround(*definition, base.lowering().theDiagnostics()));
+      parse(applyEdits(text, own) + allowCommentsFor(*definition, base.lowering().theDiagnostics()));
   }
   SemaOptions options = settings.sema;
   options.readFile = [&](StringRef path) {
@@ -191,7 +194,7 @@ ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRe
                              base.theModel());
   if (!model)
     return;
-  lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), changed);
+  lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), affectedDefinitions);
   reusePartsOf(base.lowering(), *lowerer);
   // Charge for each instance of a component, since each is checked and lowered separately.
   for (const ast::Definition *definition : base.theModel().source.definitions)
@@ -216,7 +219,7 @@ static bool usesSharedWithPartner(const ir::Stmt &step) {
 static bool usesSharedWithPartner(const ComponentModel &component) {
   bool isFound = false;
   auto note = [&](const ir::Stmt &s) { isFound |= s.isAtomic() && usesSharedWithPartner(s); };
-  if (component.checked && !component.checked->shared.empty())
+  if (component.checked && !component.checked->sharedVariables.empty())
     walk(*component.checked, {.statement = note, .entersCalls = true});
   return isFound;
 }
@@ -226,7 +229,7 @@ bool ModelVersion::usesSharedInJointStep(const Model &base) const {
            auto didSo = [&](const ComponentModel &old) {
              return old.declaredName == component.declaredName && usesSharedWithPartner(old);
            };
-           return changed.contains(component.declaredName) && usesSharedWithPartner(component) &&
+           return affectedDefinitions.contains(component.declaredName) && usesSharedWithPartner(component) &&
                   none_of(base.components, didSo);
          });
 }
@@ -239,13 +242,13 @@ std::string ModelVersion::firstError() const {
 }
 
 /// Sorts labels by the first occurrence of their names in the text, and then by their indices.
-static std::vector<LabelPath> inOrderOfText(const std::set<LabelId> &actions, const LabelTable &labels,
-                                            const DefinitionGraph &mentions) {
+static std::vector<LabelPath> sortLabelsBySourceOrder(const std::set<LabelId> &actions, const LabelTable &labels,
+                                                      const DefinitionGraph &mentions) {
   std::map<std::pair<std::vector<std::pair<size_t, int64_t>>, StringRef>, LabelPath> sorted;
   for (LabelId label : actions) {
     std::vector<std::pair<size_t, int64_t>> key;
     for (const PathPart &part : labels.path(label))
-      key.emplace_back(part.isNumber() ? 0 : mentions.positionOf(part.text()) + 1, part.number().value_or(0));
+      key.emplace_back(part.isNumber() ? 0 : mentions.firstOccurrenceRank(part.text()) + 1, part.number().value_or(0));
     sorted[{std::move(key), labels.text(label)}] = labels.path(label);
   }
   auto paths = make_second_range(sorted);
@@ -254,7 +257,7 @@ static std::vector<LabelPath> inOrderOfText(const std::set<LabelId> &actions, co
 
 /// Returns the labels that the process or component `leaf` would have to write to take part in the system's `actions`.
 /// Actions of spawned threads are excluded, since no other thread can share them.
-static std::set<LabelId> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, const Model &model) {
+static std::set<LabelId> localLabelsFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, const Model &model) {
   LabelTable &labels = *model.labels;
   std::set<LabelId> names;
   for (LabelId action : actions)
@@ -278,17 +281,18 @@ static std::set<LabelId> namesFor(const SystemLeaf &leaf, const std::set<LabelId
 
 /// Removes the labels that are messages on a component's channels. The processes generated for a contract spell those
 /// as actions, but a component cannot insert them as such.
-static void dropMessages(std::set<LabelId> &actions, ArrayRef<Participant> participants, LabelTable &labels) {
+static void dropChannelMessageLabels(std::set<LabelId> &actions, ArrayRef<Participant> participants,
+                                     LabelTable &labels) {
   for (const Participant &who : participants)
-    for (const Participant::Part &part : who.parts)
+    for (const Participant::ParticipantAction &part : who.actions)
       if (part.isChannel && who.leaf.component)
-        for (LabelId channel : labelsInSystem(part.written, who.leaf, labels))
+        for (LabelId channel : labelsInSystem(part.labelInDefinition, who.leaf, labels))
           std::erase_if(actions, [&](LabelId action) { return labels.covers(channel, action); });
 }
 
 /// Returns the functions that are called outside components and functions, as in a goal's condition. They are part of
 /// the specification, even if components call them too.
-static StringSet<> calledInConditions(const LoadedModel &loaded, const StringSet<> &functions) {
+static StringSet<> functionsCalledInGoals(const LoadedModel &loaded, const StringSet<> &functions) {
   StringSet<> names;
   for (const ast::Definition *definition : loaded.definitions()) {
     if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
@@ -314,7 +318,8 @@ static StringSet<> functionsOf(const LoadedModel &loaded) {
 
 /// Adds the `given` definitions and their dependencies to `fixedDefinitions`. User code that given code calls or
 /// spawns, as a test does, remains editable.
-static void addGiven(const LoadedModel &loaded, const DefinitionGraph &mentions, StringSet<> &fixedDefinitions) {
+static void addGivenDefinitions(const LoadedModel &loaded, const DefinitionGraph &mentions,
+                                StringSet<> &fixedDefinitions) {
   StringSet<> functions = functionsOf(loaded), code = functions;
   for (const ast::Definition *definition : loaded.definitions())
     if (isa<ast::ComponentDefinition>(definition))
@@ -339,14 +344,14 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
   const Model &model = loaded.theModel();
   StringSet<> parts = mentions.dependenciesOf(question.system),
               specification = mentions.dependenciesOf(question.property),
-              fixedDefinitions = calledInConditions(loaded, functionsOf(loaded));
+              fixedDefinitions = functionsCalledInGoals(loaded, functionsOf(loaded));
   std::vector<Participant> participants = participantsOf(question.system, loaded.lowering());
   std::set<LabelId> actions;
   StringRef named = question.component;
   for (const Participant &who : participants) {
-    for (const Participant::Part &part : who.parts)
+    for (const Participant::ParticipantAction &part : who.actions)
       for (LabelId label :
-           part.isChannel ? std::vector<LabelId>() : labelsInSystem(part.written, who.leaf, *model.labels))
+           part.isChannel ? std::vector<LabelId>() : labelsInSystem(part.labelInDefinition, who.leaf, *model.labels))
         actions.insert(label);
     if (named == who.leaf.name || named == dottedText(who.leaf.prefix) + ":" + who.leaf.definition)
       named = who.leaf.definition;
@@ -358,7 +363,7 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
   for (StringRef name : to_vector(fixedDefinitions.keys()))
     for (StringSet<> inner = mentions.dependenciesOf(name); StringRef part : inner.keys())
       fixedDefinitions.insert(part);
-  addGiven(loaded, mentions, fixedDefinitions);
+  addGivenDefinitions(loaded, mentions, fixedDefinitions);
   for (const RepairQuestion &other : others) {
     const ProcessModel *process = other.system == question.system ? model.findProcess(other.property) : nullptr;
     if (LtsRef property = process ? loaded.lowering().process(*process, {}).value_or(nullptr) : nullptr)
@@ -367,10 +372,10 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
   }
   for (const Fluent &fluent : model.fluents)
     if (specification.contains(StringRef(fluent.name).split('.').first))
-      for (LabelId label : concat<const LabelId>(fluent.starting, fluent.ending))
+      for (LabelId label : concat<const LabelId>(fluent.initiatingLabels, fluent.terminatingLabels))
         actions.insert(label);
   if (!model.isolated.empty())
-    dropMessages(actions, participants, *model.labels);
+    dropChannelMessageLabels(actions, participants, *model.labels);
 
   EditContext words{loaded.text(), {}, {}, fixedDefinitions, {}, {}};
   words.meanings = checkedMeaningsOf(loaded.frontend(), options);
@@ -381,10 +386,10 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
     StringRef name = definition->name.name;
     bool isData = isa<ast::ChannelDefinition, ast::SharedDefinition, ast::StructDefinition>(definition);
     if (parts.contains(name) || specification.contains(name) || isData || isa<ast::FunctionDefinition>(definition))
-      words.system.push_back(definition);
+      words.systemDefinitions.push_back(definition);
     if (isData && !definition->given && named.empty() && model.isolated.empty() && model.findSystem(question.system) &&
         is_contained(loaded.frontend().files().back().definitions, definition))
-      (isa<ast::ChannelDefinition>(definition) ? words.editable : words.editableData).push_back(definition);
+      (isa<ast::ChannelDefinition>(definition) ? words.editableDefinitions : words.editableData).push_back(definition);
     if (!parts.contains(name) || specification.contains(name) || fixedDefinitions.contains(name) ||
         model.findObserver(name) || model.isolated.contains(name) ||
         !is_contained(loaded.frontend().files().back().definitions, definition) ||
@@ -394,7 +399,7 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
     known.push_back(name);
     if (!named.empty() && name != named)
       continue;
-    words.editable.push_back(definition);
+    words.editableDefinitions.push_back(definition);
     // Find the participant whose labels this definition uses. Prefer the definition itself over a parent that spawns
     // it, which names the actions differently.
     auto who = find_if(participants, [&](const Participant &one) { return one.leaf.definition == name; });
@@ -403,9 +408,10 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
         return mentions.dependenciesOf(one.leaf.definition).contains(name);
       });
     if (who != participants.end())
-      words.labels[name] = inOrderOfText(namesFor(who->leaf, actions, model), *model.labels, mentions);
+      words.actionsByDefinition[name] =
+          sortLabelsBySourceOrder(localLabelsFor(who->leaf, actions, model), *model.labels, mentions);
   }
-  if (named.empty() || !words.editable.empty())
+  if (named.empty() || !words.editableDefinitions.empty())
     return words;
   if (parts.contains(named)) {
     std::string refusal = ("'" + named + "' cannot be repaired: it is ").str();

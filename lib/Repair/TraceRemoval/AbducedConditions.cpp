@@ -7,6 +7,7 @@
 #include "TraceBlocking.h"
 
 #include "tenon/Lower/Ranges/UnboundedData.h"
+#include "tenon/Support/Tuning.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -14,20 +15,20 @@ using namespace llvm;
 namespace tenon {
 
 std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQuestion &question, const Budget &budget) {
-  constexpr size_t MaxTraces = 6, MaxConditions = 12;
   const SystemModel *data = loaded.theModel().findSystem(question.system);
   std::optional<RepairTarget> target = data ? expectedToStdOptional(targetOf(loaded, question)) : std::nullopt;
-  // Skip bounded systems with guards or operations. Their abduced formulas are long, and the search for edits finds their conditions without abduction.
+  // Skip bounded systems with guards or operations. Their abduced formulas are long, and the search for edits finds
+  // their conditions without abduction.
   if (!target || (target->isExtended && whyUnbounded(*data, loaded.lowering()).empty()))
     return {};
   const ProgramSystem &system = target->system;
   uint32_t position = target->copies.front();
   AgrOptions options;
-  options.check.maxSets = 300;
+  options.check.maxStateSets = 300;
   ComponentRepair repair(system.components[position]);
   TraceBlocker blocker(system, position, options, repair, budget);
   std::vector<Term> found;
-  for (size_t i = 0; i < MaxTraces; ++i) {
+  for (size_t i = 0; i < tuning::MaxAbducedTraces; ++i) {
     SearchAnswer answer = ErrorSearch(system, position, options.check, budget).check(repair.program());
     if (RepairStep step; !blocker.block(answer.run, step))
       break;
@@ -51,7 +52,7 @@ std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQue
   std::vector<std::string> conditions;
   for (Term term : found)
     if (std::string text = printWithin(repair.program(), term, system.variables);
-        conditions.size() < MaxConditions && !is_contained(conditions, text))
+        conditions.size() < tuning::MaxAbducedConditions && !is_contained(conditions, text))
       conditions.push_back(std::move(text));
   return conditions;
 }

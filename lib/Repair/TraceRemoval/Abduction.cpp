@@ -5,6 +5,7 @@
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Solver/Elimination.h"
 #include "tenon/Core/Solver/ReadableTerm.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
@@ -116,8 +117,7 @@ Term Abductor::runUpTo(size_t step) const {
 
 /// Elimination takes a case for each bit.
 static bool isHardToEliminate(Term variable) {
-  constexpr unsigned FewBits = 8;
-  return variable->sort().kind == SortKind::Bits && variable->sort().width > FewBits;
+  return variable->sort().kind == SortKind::Bits && variable->sort().width > tuning::MaxEasilyEliminatedBits;
 }
 
 void Abductor::prepare() {
@@ -233,7 +233,7 @@ Term Abductor::weakest(ArrayRef<VariableId> scope, size_t place) {
       return nullptr;
     possible = projection.part ? projection.part : terms.boolean(false);
   }
-  Term result = readable(context, terms.notOf(possible), familiar, budget);
+  Term result = simplifiedForDisplay(context, terms.notOf(possible), familiar, budget);
   result = withRemainders(simplifiedByRanges(result, system.variables, terms), terms);
   weakestFor[values] = result;
   return result;
@@ -287,8 +287,9 @@ Term Abductor::innocentSinceRead(size_t place) {
   for (const TraceFormula::Definition &definition : rest.definitions())
     restNames.push_back(definition.name);
   Term leads = eliminate(context, restNames, terms.andOf(parts), budget);
-  constexpr size_t Readable = 40;
-  return leads && termSize(leads) <= Readable ? readable(context, terms.notOf(leads), familiar, budget) : nullptr;
+  return leads && termSize(leads) <= tuning::MaxReceivedConditionSize
+             ? simplifiedForDisplay(context, terms.notOf(leads), familiar, budget)
+             : nullptr;
 }
 
 /// What a condition says in several parts: `a && b` of itself, and of `g || (a && b)`.
@@ -320,7 +321,7 @@ Term Abductor::generalized(Term innocents, size_t place) {
     }
     return terms.andOf(parts);
   };
-  Term result = shortened(readable(context, shortened(innocents), familiar, budget));
+  Term result = shortened(simplifiedForDisplay(context, shortened(innocents), familiar, budget));
   return withRemainders(simplifiedByRanges(result, system.variables, terms), terms);
 }
 
@@ -379,7 +380,7 @@ std::optional<size_t> Abductor::otherWay(Term condition, size_t place) {
     if (!taken)
       continue;
     Term before = terms.andOf({runUpTo(i), blocked});
-    for (const ProgramTransition &other : program.from(program.transitions[*taken].from)) {
+    for (const ProgramTransition &other : program.transitionsFrom(program.transitions[*taken].from)) {
       if (&other == &program.transitions[*taken])
         continue;
       Term guard =

@@ -2,6 +2,7 @@
 
 #include "tenon/Repair/TraceRemoval/AssumeGuaranteeRepair.h"
 #include "tenon/Lower/Components/ShownNames.h"
+#include "tenon/Support/Tuning.h"
 
 #include "ErrorSearch.h"
 #include "TraceBlocking.h"
@@ -15,8 +16,6 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-
-constexpr size_t MaxWeakestQueries = 20'000;
 
 /// The teacher of Algorithm 1, which repairs while it answers, and the loop of Algorithm 2.
 class AgrLoop : public Teacher {
@@ -123,7 +122,7 @@ std::optional<bool> AgrLoop::isMember(ArrayRef<Letter> word) {
       log.emplace_back(word, false);
       return false;
     }
-    if (result.isWeakest && options.goal == AssumptionGoal::Auto && ++asked > MaxWeakestQueries) {
+    if (result.isWeakest && options.goal == AssumptionGoal::Auto && ++asked > tuning::MaxWeakestAssumptionQueries) {
       isGivenUp = true;
       stop(AgrResult::Outcome::Unknown, "the weakest assumption is too large");
       return std::nullopt;
@@ -302,7 +301,7 @@ bool AgrLoop::remove(ArrayRef<SystemStep> run, ArrayRef<Letter> word, RepairStep
   Place end = run.empty() ? initialPlace(system) : run.back().target;
   Location location = locationAfter(run, run.size());
   step.location = location == ErrorLocation ? "ERROR" : repair.program().locations[location].name;
-  step.shownLocation = shownLocation(repair.program(), location);
+  step.shownLocation = describeLocationForUser(repair.program(), location);
   // The run ends in a violation. Its locations are those of the repaired component, which `system` does not have.
   repair.removeTrace(word, options.method, is_contained(end, ErrorLocation), *alphabet);
   return true;
@@ -310,12 +309,11 @@ bool AgrLoop::remove(ArrayRef<SystemStep> run, ArrayRef<Letter> word, RepairStep
 
 /// Constraints that get ever stronger at one place will not be enough.
 bool AgrLoop::isRecurring(const RepairStep &step) {
-  constexpr size_t MaxAtOnePlace = 8;
   std::vector<std::string> constraints;
   for (const RepairStep &done : result.repairs)
     if (!done.constraint.empty() && done.location == step.location)
       constraints.push_back(done.constraint);
-  if (step.constraint.empty() || constraints.size() < MaxAtOnePlace)
+  if (step.constraint.empty() || constraints.size() < tuning::MaxConstraintsPerLocation)
     return false;
   stop(AgrResult::Outcome::Unknown, "the constraints at " + step.shownLocation +
                                         " do not converge: " + join(ArrayRef(constraints).take_front(3), "; ") +

@@ -83,10 +83,10 @@ std::optional<AssumptionReport> reportAssumption(const RepairTarget &target, siz
   Program program = programOf(*result.assumption, *result.alphabet, lowered);
   program.name = target.definition + "Assumption";
   AssumptionReport report;
-  report.about = lowered.name;
+  report.satisfyingPart = lowered.name;
   report.automaton.name = program.name;
-  report.automaton.states = result.assumption->stateCount();
-  report.automaton.transitions = result.assumption->next.size();
+  report.automaton.stateCount = result.assumption->stateCount();
+  report.automaton.transitionCount = result.assumption->next.size();
   std::vector<ProgramVariable> variables = withOwnNames(system, position);
   for (Letter letter : result.assumption->letters) {
     const ProgramTransition &transition = result.alphabet->transition(letter);

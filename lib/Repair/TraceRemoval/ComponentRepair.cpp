@@ -66,9 +66,9 @@ std::vector<ComponentRepair::Gate> ComponentRepair::gates() const {
     if (isInserted(transition)) {
       Location location = transition.from;
       bool isAtEnd = originalAccepting[origin[location]] && !current.locations[location].accepting;
-      bool isBranch = current.from(location).size() > 1;
+      bool isBranch = current.transitionsFrom(location).size() > 1;
       result.push_back({static_cast<uint32_t>(position), origin[location], transition.action.guard, isAtEnd, isBranch,
-                        std::vector<ProgramTransition>(current.from(transition.to))});
+                        std::vector<ProgramTransition>(current.transitionsFrom(transition.to))});
     }
   return result;
 }
@@ -96,14 +96,14 @@ std::vector<ProgramTransition> ComponentRepair::actionsAt(uint32_t transition) c
     // Ways behind it may have constraints of their own.
     std::vector<Location> pending{first->to};
     for (size_t i = 0; i < pending.size(); ++i)
-      for (const ProgramTransition &behind : current.from(pending[i]))
+      for (const ProgramTransition &behind : current.transitionsFrom(pending[i]))
         if (!isInserted(behind))
           result.push_back(behind);
         else if (!is_contained(pending, behind.to))
           pending.push_back(behind.to);
     return result;
   }
-  for (const ProgramTransition &other : current.from(first->from))
+  for (const ProgramTransition &other : current.transitionsFrom(first->from))
     if (&other == first || (first->range.isValid() && other.range.Start == first->range.Start))
       result.push_back(other);
   return result;
@@ -114,7 +114,7 @@ void ComponentRepair::strengthen(ArrayRef<ProgramTransition *> constraints, Term
   for (ProgramTransition *transition : constraints) {
     Term both = context.terms().andOf({transition->action.guard, condition});
     std::vector<Rational> familiar = numbersIn(both);
-    transition->action.guard = readable(context, both, familiar, budget);
+    transition->action.guard = simplifiedForDisplay(context, both, familiar, budget);
     inserted.push_back(transition->action.guard);
     last.emplace_back(transition->from, transition->to);
   }
@@ -176,7 +176,7 @@ void ComponentRepair::insertBefore(uint32_t transition, Term condition, SmtConte
   ProgramTransition first = current.transitions[transition];
   if (isInserted(first))
     return strengthen({&current.transitions[transition]}, condition, context, budget);
-  size_t ways = current.from(first.from).size();
+  size_t ways = current.transitionsFrom(first.from).size();
   std::vector<ProgramTransition> actions = actionsAt(transition);
   if (actions.size() == ways && strengthenAround(first.from, condition, context, budget))
     return;
@@ -221,7 +221,7 @@ void ComponentRepair::removeExactly(ArrayRef<Letter> word, bool withExtensions, 
     auto [location, matched] = pairs[i];
     if (withExtensions && matched == word.size())
       continue;
-    for (const ProgramTransition &transition : current.from(location)) {
+    for (const ProgramTransition &transition : current.transitionsFrom(location)) {
       bool goesOn = matched < word.size() && alphabet.letterOf(transition) == word[matched];
       size_t next = goesOn ? matched + 1 : Off;
       bool isError = transition.to == ErrorLocation;
@@ -257,7 +257,7 @@ void ComponentRepair::divert(ArrayRef<Letter> word, Location end, TraceAlphabet 
   if (end == current.initial && !word.empty())
     current.initial = kept;
   std::vector<ProgramTransition> copies;
-  for (const ProgramTransition &transition : current.from(end)) {
+  for (const ProgramTransition &transition : current.transitionsFrom(end)) {
     copies.push_back(transition);
     copies.back().from = kept;
   }

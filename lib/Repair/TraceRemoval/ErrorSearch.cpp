@@ -2,6 +2,8 @@
 
 #include "ErrorSearch.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <set>
@@ -49,7 +51,7 @@ std::vector<uint32_t> unlistedPartsIn(const SystemStep &step, const ProgramSyste
   if (label == LabelTable::Tau || is_contained(make_first_range(step.movers), component))
     return positions;
   const Program &program = system.components[component];
-  for (const ProgramTransition &part : program.from(location))
+  for (const ProgramTransition &part : program.transitionsFrom(location))
     if (part.action.kind == ActionKind::Event && part.action.label == label)
       positions.push_back(&part - program.transitions.data());
   return positions;
@@ -69,8 +71,7 @@ static void listPartInFailure(SystemStep &last, const ProgramSystem &system, uin
 SearchAnswer ErrorSearch::check(const Program &program) {
   SearchAnswer result;
   trial.components[component] = program;
-  constexpr uint64_t SetupWork = 20;
-  spend(SetupWork);
+  spend(tuning::WorkPerErrorSearch);
   bool isComplete = true;
   std::optional<std::vector<SystemStep>> way = shortestWay(isComplete);
   if (!way && isComplete) {

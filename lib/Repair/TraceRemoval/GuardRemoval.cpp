@@ -16,6 +16,7 @@
 #include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -31,17 +32,18 @@ struct GuardChange {
   std::string condition; ///< The text of the new guard. Empty if the statement is only made atomic.
 };
 
-struct GuardRound {
+struct GuardIteration {
   bool run(RepairedText &written);
-  Error listStates();
-  std::optional<RemainingBehavior> bestRest(BitVector usable) const;
+  Error enumerateStates();
+  std::optional<RemainingBehavior> chooseBlockedValuations(BitVector usable) const;
   std::vector<GuardValuation> valuationsAt(uint32_t site, const BitVector &among) const;
   std::optional<GuardChange> changeAt(uint32_t site, const RemainingBehavior &rest);
   void report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest, RepairedText &written);
 
   LoadedModel &loaded;
-  ArrayRef<GuardSite> places; ///< The guard sites in the text of `loaded`.
-  LoadedModel &searched; ///< The model that `target` was lowered from. It is `loaded`, possibly instrumented to keep the values of `choose` indices and parameters.
+  ArrayRef<GuardSite> sourceSites; ///< The guard sites in the text of `loaded`.
+  LoadedModel &searchedModel; ///< The model that `target` was lowered from. It is `loaded`, possibly instrumented to
+                              ///< keep the values of `choose` indices and parameters.
   const RepairTarget &target;
   StringRef file;
   const RemovalQuestion &question;
@@ -49,14 +51,14 @@ struct GuardRound {
   const Budget &budget;
   RemovalResult &removal;
   FiniteStates states{target.system};
-  GuardValuations guards{searched, target, *searched.theModel().findSystem(question.system), states};
+  GuardValuations guards{searchedModel, target, *searchedModel.theModel().findSystem(question.system), states};
   GuardedRuns runs{target.system, guards};
-  std::string obstacle = {}; ///< Why the first rejected site cannot get its guard.
+  std::string firstRejectionReason = {}; ///< Why the first rejected site cannot get its guard.
 };
 
 } // namespace
 
-std::vector<GuardValuation> GuardRound::valuationsAt(uint32_t site, const BitVector &among) const {
+std::vector<GuardValuation> GuardIteration::valuationsAt(uint32_t site, const BitVector &among) const {
   std::vector<GuardValuation> found;
   for (unsigned valuation : among.set_bits())
     if (guards.valuations[valuation].site == site)
@@ -64,42 +66,48 @@ std::vector<GuardValuation> GuardRound::valuationsAt(uint32_t site, const BitVec
   return found;
 }
 
-/// Chooses the valuations that the guards block. With Placement::Early, avoids guards that are always false or block a component forever, unless avoiding them makes more code unreachable.
-std::optional<RemainingBehavior> GuardRound::bestRest(BitVector usable) const {
+/// Chooses the valuations that the guards block. With Placement::Early, avoids guards that are always false or block a
+/// component forever, unless avoiding them makes more code unreachable.
+std::optional<RemainingBehavior> GuardIteration::chooseBlockedValuations(BitVector usable) const {
   std::optional<RemainingBehavior> best;
-  while (std::optional<RemainingBehavior> rest = runs.remove(usable, /*avoidsStalls=*/false, budget)) {
-    if (options.loop.place == Placement::End)
+  while (std::optional<RemainingBehavior> rest = runs.removeErrorTraces(usable, /*avoidsStalls=*/false, budget)) {
+    if (options.repairLoopOptions.place == Placement::End)
       return rest;
-    if (auto early = runs.remove(usable, /*avoidsStalls=*/true, budget); early && early->moves >= rest->moves)
+    if (auto early = runs.removeErrorTraces(usable, /*avoidsStalls=*/true, budget);
+        early && early->takenTransitionCount >= rest->takenTransitionCount)
       rest = std::move(early);
-    if (!best || rest->moves > best->moves)
+    if (!best || rest->takenTransitionCount > best->takenTransitionCount)
       best = rest;
-    auto closed =
-        find_if(rest->traces, [&](const auto &entry) { return valuationsAt(entry.first, rest->kept).empty(); });
-    if (closed == rest->traces.end())
+    auto closed = find_if(rest->blockedTraceBySite, [&](const auto &entry) {
+      return valuationsAt(entry.first, rest->allowedValuations).empty();
+    });
+    if (closed == rest->blockedTraceBySite.end())
       break;
     usable.reset(closed->first);
   }
   return best;
 }
 
-std::optional<GuardChange> GuardRound::changeAt(uint32_t number, const RemainingBehavior &rest) {
+std::optional<GuardChange> GuardIteration::changeAt(uint32_t number, const RemainingBehavior &rest) {
   const GuardValuations::Site &site = guards.sites[number];
   auto refuse = [&](const std::string &why) {
-    if (obstacle.empty())
-      obstacle = "the traces cannot be removed at " + site.name() + " in '" + target.definition + "': " + why;
+    if (firstRejectionReason.empty())
+      firstRejectionReason =
+          "the traces cannot be removed at " + site.name() + " in '" + target.definition + "': " + why;
     return std::nullopt;
   };
-  GuardChange change{places[site.position].asAtomicStep(loaded.text()), ""};
+  GuardChange change{sourceSites[site.position].editsMakingAtomic(loaded.text()), ""};
   if (!site.hasSeveralSteps) {
-    if (options.loop.method == SyntacticMethod::Exact && !valuationsAt(number, rest.blockingGoodSteps).empty())
+    if (options.repairLoopOptions.method == SyntacticMethod::Exact &&
+        !valuationsAt(number, rest.valuationsBlockingSafeSteps).empty())
       return refuse("no variable there tells them from good ones, which " + methodAdvice("approximate") +
                     " would give up");
-    std::optional<GuardText> guard =
-        separatingGuard(site.operands, valuationsAt(number, rest.kept), valuationsAt(number, rest.removed), budget);
+    std::optional<GuardText> guard = separatingGuard(site.operands, valuationsAt(number, rest.allowedValuations),
+                                                     valuationsAt(number, rest.blockedValuations), budget);
     if (!guard)
       return refuse("no short condition tells them from the others");
-    change = {places[site.position].withGuard(guard->text, guard->isDisjunction, loaded.text()), guard->text};
+    change = {sourceSites[site.position].editsAddingGuard(guard->text, guard->isDisjunction, loaded.text()),
+              guard->text};
   }
   LoadedModel changed(applyEdits(loaded.text(), change.edits), file, options.sema, budget);
   if (errorToBool(targetOf(changed, question, /*mayKeepChoices=*/true).takeError()))
@@ -108,10 +116,10 @@ std::optional<GuardChange> GuardRound::changeAt(uint32_t number, const Remaining
   return change;
 }
 
-void GuardRound::report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest,
-                        RepairedText &written) {
+void GuardIteration::report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest,
+                            RepairedText &written) {
   std::vector<std::string> trace;
-  for (GuardedMove move : rest.traces.at(site))
+  for (GuardedMove move : rest.blockedTraceBySite.at(site))
     if (SMRange range = transitionAt(target.system, move).range; range.isValid())
       trace.push_back(StringRef(shortSourceText(range)).rtrim(';').str());
   std::string name = guards.sites[site].name();
@@ -123,17 +131,16 @@ void GuardRound::report(uint32_t site, const GuardChange &change, const Remainin
 
 /// Enumerates the states. If a value grows without bound, only the first states are listed, and the guards are a guess
 /// from those. The engines for unbounded data then check in the next iteration whether an error trace remains.
-Error GuardRound::listStates() {
-  constexpr uint64_t FirstHorizon = 20'000;
-  uint64_t most = stateLimitOfGuards(budget), horizon = std::min(FirstHorizon, most);
+Error GuardIteration::enumerateStates() {
+  uint64_t most = stateLimitOfGuards(budget), horizon = std::min(tuning::FirstGuardSearchStates, most);
   if (Error error = runs.explore(states, horizon, budget); error || runs.isComplete())
     return error;
   bool isEndless = findInfiniteVariable(target.system.variables) && findGrowingVariable(target.system, budget);
   if (isEndless && !runs.hasViolation()) {
     ProgramSystem system = target.system;
-    if (Lowered<void> copied = expandWithinBudget(system, searched.lowering()); !copied)
-      return searched.failure(copied.error());
-    ProgramAnswer answer = checkProgram(system, options.loop.check, budget);
+    if (Lowered<void> copied = expandBindersWithinBudget(system, searchedModel.lowering()); !copied)
+      return searchedModel.describeFailure(copied.error());
+    ProgramAnswer answer = checkProgram(system, options.repairLoopOptions.check, budget);
     if (answer.verdict != Verdict::Violated)
       return answer.verdict == Verdict::Holds ? Error::success() : problem(answer.reason);
   }
@@ -147,8 +154,8 @@ Error GuardRound::listStates() {
   return Error::success();
 }
 
-bool GuardRound::run(RepairedText &written) {
-  if (Error error = listStates()) {
+bool GuardIteration::run(RepairedText &written) {
+  if (Error error = enumerateStates()) {
     removal.reason = toString(std::move(error));
     return false;
   }
@@ -157,19 +164,19 @@ bool GuardRound::run(RepairedText &written) {
     return false;
   }
   BitVector usable(guards.sites.size(), true);
-  while (std::optional<RemainingBehavior> rest = bestRest(usable)) {
+  while (std::optional<RemainingBehavior> rest = chooseBlockedValuations(usable)) {
     // If some statements must become atomic, do only that in this iteration, since it changes what the other guards
     // must prevent.
     auto isJoined = [&](const auto &entry) { return guards.sites[entry.first].hasSeveralSteps; };
-    bool joins = any_of(rest->traces, isJoined);
-    std::erase_if(rest->traces, [&](const auto &entry) { return joins && !isJoined(entry); });
+    bool joins = any_of(rest->blockedTraceBySite, isJoined);
+    std::erase_if(rest->blockedTraceBySite, [&](const auto &entry) { return joins && !isJoined(entry); });
     std::map<uint32_t, GuardChange> changes;
-    for (uint32_t site : make_first_range(rest->traces))
+    for (uint32_t site : make_first_range(rest->blockedTraceBySite))
       if (std::optional<GuardChange> change = changeAt(site, *rest))
         changes[site] = std::move(*change);
       else
         usable.reset(site);
-    if (changes.size() < rest->traces.size())
+    if (changes.size() < rest->blockedTraceBySite.size())
       continue;
     std::vector<SourceEdit> edits;
     for (const auto &[site, change] : changes) {
@@ -177,13 +184,13 @@ bool GuardRound::run(RepairedText &written) {
       report(site, change, *rest, written);
     }
     written.text = applyEdits(loaded.text(), std::move(edits));
-    removal.outcome = !joins && rest->kept.none() ? RepairOutcome::Trivial : RepairOutcome::Repaired;
+    removal.outcome = !joins && rest->allowedValuations.none() ? RepairOutcome::Trivial : RepairOutcome::Repaired;
     return true;
   }
   if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
     removal.reason = budget.describe(limit);
-  } else if (!obstacle.empty()) {
-    removal.whyUnwritable = obstacle;
+  } else if (!firstRejectionReason.empty()) {
+    removal.whyUnwritable = firstRejectionReason;
   } else {
     removal.outcome = RepairOutcome::Unrepairable;
     removal.reason = "an error trace passes no step of " + target.definition + " that could wait for a condition";
@@ -209,20 +216,20 @@ bool removeByGuards(LoadedModel &loaded, RepairTarget target, StringRef file, co
                     const RemovalOptions &options, const Budget &budget, RemovalResult &removal,
                     RepairedText &written) {
   std::vector<GuardSite> places = guardSitesOf(loaded.frontend().files().back(), target.definition);
-  LoadedModel marked(withIndicesKept(places, loaded.text()), file, options.sema, budget);
+  LoadedModel marked(textPreservingIndexValues(places, loaded.text()), file, options.sema, budget);
   // `weak` is not allowed in some functions. In that case, use the original text, and the guards cannot use indices.
   bool isMarked = !errorToBool(targetOf(marked, question, /*mayKeepChoices=*/true).moveInto(target));
   LoadedModel &searched = isMarked ? marked : loaded;
   const SystemModel &source = *searched.theModel().findSystem(question.system);
   removal.outcome = RepairOutcome::Unknown;
   removal.proof.component = target.definition;
-  removal.proof.states = target.system.components[target.copies.front()].locations.size();
+  removal.proof.componentStateCount = target.system.components[target.copies.front()].locations.size();
   if (!FiniteStates::canEnumerate(target.system)) {
     removal.reason = "traces of this system are removed state by state, but " + whyInfinite(source);
     return false;
   }
   keepReadableVariables(target, source);
-  return GuardRound{loaded, places, searched, target, file, question, options, budget, removal}.run(written);
+  return GuardIteration{loaded, places, searched, target, file, question, options, budget, removal}.run(written);
 }
 
 } // namespace tenon

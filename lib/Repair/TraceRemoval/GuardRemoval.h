@@ -1,6 +1,9 @@
 //===- GuardRemoval.h - Removing error traces with guards -----------------===//
 //
-// Assume-guarantee repair (AssumeGuaranteeRepair.h) inserts a constraint as a separate step, and rewrites the component as an automaton. With shared variables, another thread could falsify the constraint before the next step, and an automaton cannot express operations or threads. So here the constraint becomes a guard of the next step, in the existing text.
+// Assume-guarantee repair (AssumeGuaranteeRepair.h) inserts a constraint as a separate step, and rewrites the component
+// as an automaton. With shared variables, another thread could falsify the constraint before the next step, and an
+// automaton cannot express operations or threads. So here the constraint becomes a guard of the next step, in the
+// existing text.
 //
 //===----------------------------------------------------------------------===//
 

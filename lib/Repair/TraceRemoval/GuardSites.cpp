@@ -13,34 +13,35 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::vector<SourceEdit> textsAround(StringRef part, std::string front, std::string back, StringRef file) {
+static std::vector<SourceEdit> insertionsAround(StringRef part, std::string front, std::string back, StringRef file) {
   auto offset = static_cast<size_t>(part.data() - file.data());
   return {{offset, 0, std::move(front)}, {offset + part.size(), 0, std::move(back)}};
 }
 
-static bool bindsLikeAnd(const ast::Expr &e) {
+static bool hasAtLeastAndPrecedence(const ast::Expr &e) {
   if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
     return binary->op != ast::BinaryOperator::Or;
   return !isa<ast::ConditionalExpr, ast::QuantifierExpr>(e);
 }
 
-std::vector<SourceEdit> GuardSite::withGuard(const std::string &condition, bool isDisjunction, StringRef file) const {
+std::vector<SourceEdit> GuardSite::editsAddingGuard(const std::string &condition, bool isDisjunction,
+                                                    StringRef file) const {
   if (form == Form::Receive)
-    return textsAround(guardedText, "atomic { ", " assume(" + condition + "); }", file);
+    return insertionsAround(guardedText, "atomic { ", " assume(" + condition + "); }", file);
   if (guard) {
     const ast::Expr &old = withoutParentheses(*guard);
     std::string more = isDisjunction ? " && (" + condition + ")" : " && " + condition;
-    return textsAround(spellingOf(old.range), bindsLikeAnd(old) ? "" : "(", bindsLikeAnd(old) ? more : ")" + more,
-                       file);
+    return insertionsAround(spellingOf(old.range), hasAtLeastAndPrecedence(old) ? "" : "(",
+                            hasAtLeastAndPrecedence(old) ? more : ")" + more, file);
   }
   std::string when = "when (" + condition + ") ";
   if (form == Form::LaterAction)
-    return textsAround(guardedText, "(" + when, ")", file);
-  return textsAround(guardedText, when, "", file);
+    return insertionsAround(guardedText, "(" + when, ")", file);
+  return insertionsAround(guardedText, when, "", file);
 }
 
-std::vector<SourceEdit> GuardSite::asAtomicStep(StringRef file) const {
-  return textsAround(guardedText, "atomic { ", " }", file);
+std::vector<SourceEdit> GuardSite::editsMakingAtomic(StringRef file) const {
+  return insertionsAround(guardedText, "atomic { ", " }", file);
 }
 
 std::string GuardSite::name() const {
@@ -133,11 +134,11 @@ std::vector<GuardSite> guardSitesOf(const ast::SourceFile &file, StringRef compo
   return sites;
 }
 
-std::string withIndicesKept(ArrayRef<GuardSite> sites, StringRef file) {
+std::string textPreservingIndexValues(ArrayRef<GuardSite> sites, StringRef file) {
   std::vector<SourceEdit> edits;
   for (const GuardSite &site : sites)
     if (site.hasIndices)
-      append_range(edits, textsAround(site.guardedText, "weak ", "", file));
+      append_range(edits, insertionsAround(site.guardedText, "weak ", "", file));
   return applyEdits(file, std::move(edits));
 }
 

@@ -3,6 +3,7 @@
 #include "GuardText.h"
 
 #include "tenon/IR/Types/ValueText.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"
@@ -27,7 +28,7 @@ struct GuardTerm {
 
 struct GuardComparison {
   std::string text;
-  BitVector holds; ///< Whether the comparison holds, for each valuation.
+  BitVector truthByValuation; ///< Whether the comparison holds, for each valuation.
 };
 
 class GuardWriter {
@@ -40,15 +41,15 @@ private:
                    function_ref<size_t(size_t valuation)> offsetIn) const;
   void addTerms(const GuardTerm &term);
   void addElements(const GuardTerm &array);
-  void addMemberships(const GuardTerm &set);
-  void addHeads(const GuardTerm &list);
+  void addMembershipTests(const GuardTerm &set);
+  void addListHeadTests(const GuardTerm &list);
   void addTest(const std::string &text, function_ref<bool(size_t valuation)> holdsIn);
-  void compare(const GuardTerm &left, const std::string &right,
-               function_ref<ArrayRef<int64_t>(size_t valuation)> valueIn);
-  void addComparisons(size_t valuation);
+  void addWithEachOperator(const GuardTerm &left, const std::string &right,
+                           function_ref<ArrayRef<int64_t>(size_t valuation)> valueIn);
+  void collectComparisonsFalseIn(size_t valuation);
 
-  BitVector isKept;
-  std::vector<GuardTerm> roots, terms;
+  BitVector isValuationKept;
+  std::vector<GuardTerm> operandTerms, terms;
   std::vector<GuardComparison> candidates;
 };
 
@@ -69,22 +70,22 @@ static bool fitsAsIndex(DataType type, DataType index) {
 
 GuardWriter::GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardValuation> kept,
                          ArrayRef<GuardValuation> removed)
-    : isKept(kept.size(), true) {
-  isKept.resize(kept.size() + removed.size());
+    : isValuationKept(kept.size(), true) {
+  isValuationKept.resize(kept.size() + removed.size());
   for (size_t offset = 0; const GuardOperand &operand : operands) {
-    roots.push_back({operand.name, operand.type, {}});
+    operandTerms.push_back({operand.name, operand.type, {}});
     for (const GuardValuation &valuation : concat<const GuardValuation>(kept, removed))
-      roots.back().values.push_back(ArrayRef(valuation).slice(offset, operand.type.scalarCount()));
+      operandTerms.back().values.push_back(ArrayRef(valuation).slice(offset, operand.type.scalarCount()));
     offset += operand.type.scalarCount();
   }
-  for (const GuardTerm &root : roots)
+  for (const GuardTerm &root : operandTerms)
     addTerms(root);
 }
 
 GuardTerm GuardWriter::partOf(const GuardTerm &whole, const std::string &text, DataType type,
                               function_ref<size_t(size_t)> offsetIn) const {
   GuardTerm part{text, type, {}};
-  for (size_t valuation = 0; valuation < isKept.size(); ++valuation)
+  for (size_t valuation = 0; valuation < isValuationKept.size(); ++valuation)
     part.values.push_back(whole.values[valuation].slice(offsetIn(valuation), type.scalarCount()));
   return part;
 }
@@ -92,7 +93,7 @@ GuardTerm GuardWriter::partOf(const GuardTerm &whole, const std::string &text, D
 void GuardWriter::addElements(const GuardTerm &array) {
   DataType type = array.type;
   auto first = static_cast<int64_t>(type.index().low());
-  for (const GuardTerm &index : roots)
+  for (const GuardTerm &index : operandTerms)
     if (fitsAsIndex(index.type, type.index()))
       addTerms(partOf(array, array.text + "[" + index.text + "]", type.element(),
                       [&](size_t valuation) { return type.offsetOf(index.values[valuation].front() - first); }));
@@ -111,8 +112,8 @@ void GuardWriter::addTerms(const GuardTerm &term) {
     // A guard can read only a buffer's first two parts, its length and items, and not the flags for duplicated
     // messages.
     for (uint32_t i = 0; i < (type.is(DataType::Kind::Queue) ? 2 : type.partCount()); ++i)
-      addTerms(
-          partOf(term, term.text + "." + type.members()[i], type.part(i), [&](size_t) { return type.offsetOf(i); }));
+      addTerms(partOf(term, term.text + "." + type.memberNames()[i], type.part(i),
+                      [&](size_t) { return type.offsetOf(i); }));
     return;
   }
   if (type.isSequence())
@@ -121,14 +122,14 @@ void GuardWriter::addTerms(const GuardTerm &term) {
 }
 
 void GuardWriter::addTest(const std::string &text, function_ref<bool(size_t)> holdsIn) {
-  BitVector holds(isKept.size());
-  for (size_t valuation = 0; valuation < isKept.size(); ++valuation)
+  BitVector holds(isValuationKept.size());
+  for (size_t valuation = 0; valuation < isValuationKept.size(); ++valuation)
     holds[valuation] = holdsIn(valuation);
-  if (holds.anyCommon(isKept) && !holds.all())
+  if (holds.anyCommon(isValuationKept) && !holds.all())
     candidates.push_back({text, std::move(holds)});
 }
 
-void GuardWriter::addMemberships(const GuardTerm &container) {
+void GuardWriter::addMembershipTests(const GuardTerm &container) {
   DataType type = container.type, member = type.element();
   auto has = [&](size_t valuation, ArrayRef<int64_t> sought) {
     ArrayRef<int64_t> all = container.values[valuation];
@@ -148,7 +149,7 @@ void GuardWriter::addMemberships(const GuardTerm &container) {
     addTest(sought + " in " + container.text, isIn);
     addTest("!(" + sought + " in " + container.text + ")", [&](size_t valuation) { return !isIn(valuation); });
   };
-  for (const GuardTerm &root : roots)
+  for (const GuardTerm &root : operandTerms)
     if (fitsAsIndex(root.type, member) || (member == DataType() && root.type.valueType() == member))
       addBoth(root.text, [&](size_t valuation) { return has(valuation, root.values[valuation]); });
   for (uint32_t flag = 0; type.isSet() && flag < type.partCount(); ++flag)
@@ -157,8 +158,8 @@ void GuardWriter::addMemberships(const GuardTerm &container) {
 }
 
 /// Adds tests that a variable is the first element of `list`, since a thread often waits until it heads a queue.
-void GuardWriter::addHeads(const GuardTerm &list) {
-  for (const GuardTerm &root : roots)
+void GuardWriter::addListHeadTests(const GuardTerm &list) {
+  for (const GuardTerm &root : operandTerms)
     if (root.type.valueType() == list.type.element().valueType())
       addTest("#" + list.text + " > 0 && " + list.text + "[0] == " + root.text, [&](size_t valuation) {
         ArrayRef<int64_t> all = list.values[valuation], sought = root.values[valuation];
@@ -166,8 +167,8 @@ void GuardWriter::addHeads(const GuardTerm &list) {
       });
 }
 
-void GuardWriter::compare(const GuardTerm &left, const std::string &right,
-                          function_ref<ArrayRef<int64_t>(size_t)> valueIn) {
+void GuardWriter::addWithEachOperator(const GuardTerm &left, const std::string &right,
+                                      function_ref<ArrayRef<int64_t>(size_t)> valueIn) {
   if (left.isNumber()) {
     addTest(left.text + " < " + right,
             [&](size_t valuation) { return left.values[valuation].front() < valueIn(valuation).front(); });
@@ -184,9 +185,9 @@ void GuardWriter::compare(const GuardTerm &left, const std::string &right,
   }
 }
 
-/// Sets `candidates` to the comparisons that are false in the valuation with index `valuation`. Terms are compared with each other, and with values that they have in some valuation.
-void GuardWriter::addComparisons(size_t valuation) {
-  constexpr size_t MaxPaired = 24, MaxConstants = 64;
+/// Sets `candidates` to the comparisons that are false in the valuation with index `valuation`. Terms are compared with
+/// each other, and with values that they have in some valuation.
+void GuardWriter::collectComparisonsFalseIn(size_t valuation) {
   candidates.clear();
   for (const GuardTerm &term : terms) {
     if (term.type == DataType::boolean()) {
@@ -195,9 +196,9 @@ void GuardWriter::addComparisons(size_t valuation) {
       continue;
     }
     if (term.type.isContainer())
-      addMemberships(term);
+      addMembershipTests(term);
     if (term.type.isList())
-      addHeads(term);
+      addListHeadTests(term);
     if (term.type.isSet()) {
       auto size = count(term.values[valuation], 1);
       addTest("#" + term.text + " < " + std::to_string(size),
@@ -208,38 +209,37 @@ void GuardWriter::addComparisons(size_t valuation) {
     }
     std::vector<ArrayRef<int64_t>> constants{term.values[valuation]};
     for (ArrayRef<int64_t> value : term.values)
-      if (constants.size() < MaxConstants && !is_contained(constants, value))
+      if (constants.size() < tuning::MaxGuardConstantsPerTerm && !is_contained(constants, value))
         constants.push_back(value);
     for (ArrayRef<int64_t> constant : constants)
-      compare(term, literalOf(term.type, constant), [&](size_t) { return constant; });
+      addWithEachOperator(term, literalOf(term.type, constant), [&](size_t) { return constant; });
   }
-  for (size_t right = 1; right < std::min(terms.size(), MaxPaired); ++right)
+  for (size_t right = 1; right < std::min(terms.size(), tuning::MaxPairedGuardTerms); ++right)
     for (const GuardTerm &left : ArrayRef(terms).take_front(right))
       if (left.type.valueType() == terms[right].type.valueType())
-        compare(left, terms[right].text, [&](size_t other) { return terms[right].values[other]; });
-  erase_if(candidates, [&](const GuardComparison &candidate) { return candidate.holds[valuation]; });
+        addWithEachOperator(left, terms[right].text, [&](size_t other) { return terms[right].values[other]; });
+  erase_if(candidates, [&](const GuardComparison &candidate) { return candidate.truthByValuation[valuation]; });
 }
 
 std::optional<GuardText> GuardWriter::run(const Budget &budget) {
-  constexpr size_t MaxComparisons = 64;
   std::vector<std::vector<std::string>> clauses;
   size_t comparisons = 0;
-  for (BitVector open = BitVector(isKept).flip(); open.any();) {
-    addComparisons(open.find_first());
-    BitVector missed = isKept, excluded = open;
+  for (BitVector open = BitVector(isValuationKept).flip(); open.any();) {
+    collectComparisonsFalseIn(open.find_first());
+    BitVector missed = isValuationKept, excluded = open;
     clauses.emplace_back();
     while (missed.any()) {
       auto gainOf = [&](const GuardComparison &candidate) {
-        return uint64_t((BitVector(missed) &= candidate.holds).count()) *
-               BitVector(excluded).reset(candidate.holds).count();
+        return uint64_t((BitVector(missed) &= candidate.truthByValuation).count()) *
+               BitVector(excluded).reset(candidate.truthByValuation).count();
       };
       auto best = std::ranges::max_element(candidates, {}, gainOf);
-      if (best == candidates.end() || gainOf(*best) == 0 || ++comparisons > MaxComparisons ||
+      if (best == candidates.end() || gainOf(*best) == 0 || ++comparisons > tuning::MaxGuardComparisons ||
           budget.exceeded() != Budget::Limit::None)
         return std::nullopt;
       clauses.back().push_back(best->text);
-      missed.reset(best->holds);
-      excluded.reset(best->holds);
+      missed.reset(best->truthByValuation);
+      excluded.reset(best->truthByValuation);
     }
     open.reset(excluded);
   }

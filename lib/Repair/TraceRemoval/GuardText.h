@@ -23,7 +23,9 @@ struct GuardText {
   bool isDisjunction = false; ///< True if the outermost operator is `||`.
 };
 
-/// Returns a condition in conjunctive normal form that holds for all `kept` valuations and for no `removed` one. The search is greedy, and prefers earlier operands. Returns nullopt if it needs more than tuning::MaxGuardComparisons comparisons, or if the budget ends. Choosing one comparison takes a pass over the valuations for each candidate.
+/// Returns a condition in conjunctive normal form that holds for all `kept` valuations and for no `removed` one. The
+/// search is greedy, and prefers earlier operands. Returns nullopt if it needs more than tuning::MaxGuardComparisons
+/// comparisons, or if the budget ends. Choosing one comparison takes a pass over the valuations for each candidate.
 std::optional<GuardText> separatingGuard(llvm::ArrayRef<GuardOperand> operands, llvm::ArrayRef<GuardValuation> kept,
                                          llvm::ArrayRef<GuardValuation> removed, const Budget &budget);
 

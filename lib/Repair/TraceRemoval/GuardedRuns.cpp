@@ -6,6 +6,7 @@
 
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -29,15 +30,15 @@ std::vector<GuardedRuns::Edge> GuardedRuns::edgesOf(const FiniteStates::Successo
     return {edge};
   Place place = states.place(from);
   for (uint32_t component = 0; component < system.components.size(); ++component) {
-    std::vector<Edge> ways;
+    std::vector<Edge> variants;
     for (uint32_t position : unlistedPartsIn(step.step, system, component, place[component])) {
       const ProgramAction &event = system.components[component].transitions[position].action;
       if (!event.choices.empty() || states.evaluator().holds(event.guard, row))
-        ways.emplace_back(edge).movers.push_back(
+        variants.emplace_back(edge).movers.push_back(
             {{component, position}, guards.valuationOf(step, {component, position}, row)});
     }
-    if (any_of(ways, [](const Edge &way) { return way.hasValuation(); }))
-      return ways;
+    if (any_of(variants, [](const Edge &variant) { return variant.hasValuation(); }))
+      return variants;
   }
   return {edge};
 }
@@ -53,18 +54,17 @@ Error tooLargeForGuards(const Budget &budget) {
 }
 
 Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget &budget) {
-  constexpr Work WorkOfStep = 1000;
   uint64_t most = stateLimitOfGuards(budget);
-  if (states.initialCount() > most)
+  if (states.initialValuationCount() > most)
     return tooLargeForGuards(budget);
-  states.initialStates([&](uint32_t state) {
-    if (found.insert(state))
-      initial.push_back(state);
+  states.forEachInitialState([&](uint32_t state) {
+    if (discoveredStates.insert(state))
+      initialStates.push_back(state);
     return true;
   });
   WorkMeter meter(budget);
-  while (!isComplete() && (expanded == 0 || states.size() <= horizon)) {
-    uint32_t state = found[expanded++];
+  while (!isComplete() && (expandedCount == 0 || states.size() <= horizon)) {
+    uint32_t state = discoveredStates[expandedCount++];
     std::vector<Edge> edges;
     bool isLost = isViolation(system, states.place(state));
     std::vector<int64_t> row = states.row(state);
@@ -74,18 +74,19 @@ Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget 
         edges.push_back(std::move(edge));
       }
     };
-    if (uint64_t steps = most; (!isLost && !states.successors(state, steps, add)) || states.hasOverflowed())
+    if (uint64_t steps = most; (!isLost && !states.forEachSuccessor(state, steps, add)) || states.hasOverflowed())
       return tooLargeForGuards(budget);
-    if (!meter.spend(WorkOfStep * (1 + edges.size())))
+    if (!meter.spend(tuning::WorkPerGuardSearchStep * (1 + edges.size())))
       return problem(budget.describe(meter.limit()));
     outgoing.resize(states.size());
     depths.resize(states.size());
     violations.resize(states.size());
     violations[state] = isLost;
-    if (isLost) // Do not expand a violating state. It may have infinitely many descendants, and the guards will make it unreachable.
+    if (isLost) // Do not expand a violating state. It may have infinitely many descendants, and the guards will make it
+                // unreachable.
       continue;
     for (const Edge &edge : edges)
-      if (found.insert(edge.to))
+      if (discoveredStates.insert(edge.to))
         depths[edge.to] = depths[state] + 1;
     outgoing[state] = std::move(edges);
   }
@@ -99,11 +100,11 @@ Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget 
 /// Returns true if a state is within half of the explored depth. A deeper one may only seem harmless because its
 /// failure has not been explored.
 bool GuardedRuns::isFarFromFrontier(uint32_t state) const {
-  return isComplete() || depths[state] <= depths[found.back()] / 2;
+  return isComplete() || depths[state] <= depths[discoveredStates.back()] / 2;
 }
 
 /// Returns the first participant of an edge whose guard could block it, or null.
-const GuardedRuns::Mover *GuardedRuns::blockerOf(const Edge &edge, const BitVector &usable) const {
+const GuardedRuns::Mover *GuardedRuns::blockableParticipantOf(const Edge &edge, const BitVector &usable) const {
   const Mover *holder = find_if(edge.movers, [&](const Mover &mover) {
     return mover.valuation && usable[guards.valuations[*mover.valuation].site];
   });
@@ -120,15 +121,16 @@ void GuardedRuns::addPredecessors(BitVector &states, function_ref<bool(const Edg
       }
 }
 
-/// Adds to `doomed` (the states that the guards must avoid) each state in which a guard blocks a component that can never move again. Returns true if it added any.
-bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
+/// Adds to `doomed` (the states that the guards must avoid) each state in which a guard blocks a component that can
+/// never move again. Returns true if it added any.
+bool GuardedRuns::markForeverBlockedStates(BitVector &doomed, const BitVector &usable) const {
   std::vector<BitVector> waits(system.components.size() + 1, BitVector(doomed.size())), moves = waits;
   for (const std::vector<Edge> &edges : outgoing)
     for (const Edge &edge : edges) {
       if (doomed[edge.from])
         break;
       if (doomed[edge.to])
-        waits[blockerOf(edge, usable)->move.first].set(edge.from);
+        waits[blockableParticipantOf(edge, usable)->move.first].set(edge.from);
       else
         for (const Mover &mover : edge.movers)
           moves[mover.move.first].set(edge.from);
@@ -136,7 +138,7 @@ bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
   size_t before = doomed.count();
   for (auto [waiting, moving] : zip(waits, moves))
     if (waiting.any()) {
-      for (uint32_t unexpanded : drop_begin(found, expanded))
+      for (uint32_t unexpanded : drop_begin(discoveredStates, expandedCount))
         moving.set(unexpanded);
       addPredecessors(moving, [&](const Edge &edge) { return !doomed[edge.from]; });
       doomed |= waiting.reset(moving);
@@ -145,9 +147,9 @@ bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
 }
 
 /// Searches breadth-first along the edges that `takes` accepts. Returns the edge by which each state was first reached.
-std::vector<const GuardedRuns::Edge *> GuardedRuns::search(function_ref<bool(const Edge &)> takes) const {
+std::vector<const GuardedRuns::Edge *> GuardedRuns::breadthFirstTree(function_ref<bool(const Edge &)> takes) const {
   std::vector<const Edge *> arrivals(outgoing.size());
-  SetVector<uint32_t> queue(initial.begin(), initial.end());
+  SetVector<uint32_t> queue(initialStates.begin(), initialStates.end());
   for (size_t next = 0; next < queue.size(); ++next)
     for (const Edge &edge : outgoing[queue[next]])
       if (takes(edge) && queue.insert(edge.to))
@@ -157,28 +159,28 @@ std::vector<const GuardedRuns::Edge *> GuardedRuns::search(function_ref<bool(con
 
 RemainingBehavior GuardedRuns::behaviorWithout(const BitVector &removed, const BitVector &doomed) const {
   RemainingBehavior rest;
-  rest.kept = rest.removed = rest.blockingGoodSteps = BitVector(removed.size());
+  rest.allowedValuations = rest.blockedValuations = rest.valuationsBlockingSafeSteps = BitVector(removed.size());
   DenseSet<GuardedMove> taken;
   std::map<uint32_t, std::pair<const Edge *, uint32_t>> firstHeld;
-  std::vector<const Edge *> arrivals = search([&](const Edge &edge) {
+  std::vector<const Edge *> arrivals = breadthFirstTree([&](const Edge &edge) {
     for (const Mover &mover : edge.movers)
       if (mover.valuation && removed[*mover.valuation]) {
-        rest.removed.set(*mover.valuation);
+        rest.blockedValuations.set(*mover.valuation);
         if (!doomed[edge.to] && isFarFromFrontier(edge.from))
-          rest.blockingGoodSteps.set(*mover.valuation);
+          rest.valuationsBlockingSafeSteps.set(*mover.valuation);
         firstHeld.try_emplace(guards.valuations[*mover.valuation].site, &edge, mover.move.first);
         return false;
       }
     for (const Mover &mover : edge.movers) {
       taken.insert(mover.move);
       if (mover.valuation && isFarFromFrontier(edge.from))
-        rest.kept.set(*mover.valuation);
+        rest.allowedValuations.set(*mover.valuation);
     }
     return true;
   });
-  rest.moves = taken.size();
+  rest.takenTransitionCount = taken.size();
   for (auto [site, held] : firstHeld) {
-    std::vector<GuardedMove> &trace = rest.traces[site];
+    std::vector<GuardedMove> &trace = rest.blockedTraceBySite[site];
     for (const Edge *edge = held.first; edge; edge = arrivals[edge->from])
       for (const Mover &mover : edge->movers)
         if (mover.move.first == held.second)
@@ -188,23 +190,24 @@ RemainingBehavior GuardedRuns::behaviorWithout(const BitVector &removed, const B
   return rest;
 }
 
-std::optional<RemainingBehavior> GuardedRuns::remove(const BitVector &usable, bool avoidsStalls,
-                                                     const Budget &budget) const {
+std::optional<RemainingBehavior> GuardedRuns::removeErrorTraces(const BitVector &usable, bool avoidsStalls,
+                                                                const Budget &budget) const {
   BitVector doomed = violations;
   do {
-    addPredecessors(doomed, [&](const Edge &edge) { return !blockerOf(edge, usable); });
-    if (any_of(initial, [&](uint32_t state) { return doomed[state]; }) || budget.exceeded() != Budget::Limit::None)
+    addPredecessors(doomed, [&](const Edge &edge) { return !blockableParticipantOf(edge, usable); });
+    if (any_of(initialStates, [&](uint32_t state) { return doomed[state]; }) ||
+        budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
-  } while (avoidsStalls && addStalls(doomed, usable));
+  } while (avoidsStalls && markForeverBlockedStates(doomed, usable));
   // Returns the valuations that must be blocked to avoid the doomed states, given that the `known` ones are blocked
   // too.
   auto neededBeside = [&](BitVector known) {
     BitVector needed(known.size());
-    search([&](const Edge &edge) {
+    breadthFirstTree([&](const Edge &edge) {
       if (!doomed[edge.to])
         return none_of(edge.movers, [&](const Mover &mover) { return mover.valuation && known[*mover.valuation]; });
-      known.set(*blockerOf(edge, usable)->valuation);
-      needed.set(*blockerOf(edge, usable)->valuation);
+      known.set(*blockableParticipantOf(edge, usable)->valuation);
+      needed.set(*blockableParticipantOf(edge, usable)->valuation);
       return false;
     });
     return needed;

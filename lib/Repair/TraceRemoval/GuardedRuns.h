@@ -1,6 +1,8 @@
 //===- GuardedRuns.h - Which steps the guards must block ------------------===//
 //
-// With finite data, abduction needs no solver. A state is *doomed* if it reaches a violation by steps that no guard can block. So each error trace enters the doomed states by a step that can be guarded. The weakest guard that blocks the trace excludes exactly the valuation of the variables in scope at that step.
+// With finite data, abduction needs no solver. A state is *doomed* if it reaches a violation by steps that no guard can
+// block. So each error trace enters the doomed states by a step that can be guarded. The weakest guard that blocks the
+// trace excludes exactly the valuation of the variables in scope at that step.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,12 +18,14 @@ namespace tenon {
 
 /// What remains of a system after its error traces are removed.
 struct RemainingBehavior {
-  llvm::BitVector kept,
-      removed; ///< Bit sets over GuardValuations::valuations: those that the guards allow, and those that they block. A valuation in neither is now unreachable.
-  llvm::BitVector blockingGoodSteps; ///< The blocked valuations for which the guard also blocks a step that leads to no failure.
-  size_t moves = 0;                  ///< The number of program transitions that are still taken.
+  llvm::BitVector allowedValuations,
+      blockedValuations; ///< Bit sets over GuardValuations::valuations: those that the guards allow, and those that
+                         ///< they block. A valuation in neither is now unreachable.
+  llvm::BitVector valuationsBlockingSafeSteps; ///< The blocked valuations for which the guard also blocks a step that
+                                               ///< leads to no failure.
+  size_t takenTransitionCount = 0;             ///< The number of program transitions that are still taken.
   /// For each guard site that blocks a step, the guarded component's moves on a run up to the first blocked step.
-  std::map<uint32_t, std::vector<GuardedMove>> traces;
+  std::map<uint32_t, std::vector<GuardedMove>> blockedTraceBySite;
 };
 
 /// Returns the limit on enumerated states. tooLargeForGuards() returns the error for a system that exceeds it.
@@ -32,13 +36,17 @@ class GuardedRuns {
 public:
   GuardedRuns(const ProgramSystem &system, GuardValuations &guards) : system(system), guards(guards) {}
 
-  /// Enumerates the states breadth-first, without expanding violations, and pauses once more than `horizon` states are known. Fails if one state has too many successors, or if the budget ends.
+  /// Enumerates the states breadth-first, without expanding violations, and pauses once more than `horizon` states are
+  /// known. Fails if one state has too many successors, or if the budget ends.
   llvm::Error explore(FiniteStates &states, uint64_t horizon, const Budget &budget);
-  bool isComplete() const { return expanded == found.size(); }
+  bool isComplete() const { return expandedCount == discoveredStates.size(); }
   bool hasViolation() const { return violations.any(); }
 
-  /// Computes guards at the `usable` sites that remove all error traces. Returns nullopt if some error trace passes none of these sites. With `avoidsStalls`, a state in which a guard would block a component forever is avoided too, by a fixpoint whose iterations each take linear time.
-  std::optional<RemainingBehavior> remove(const llvm::BitVector &usable, bool avoidsStalls, const Budget &budget) const;
+  /// Computes guards at the `usable` sites that remove all error traces. Returns nullopt if some error trace passes
+  /// none of these sites. With `avoidsStalls`, a state in which a guard would block a component forever is avoided too,
+  /// by a fixpoint whose iterations each take linear time.
+  std::optional<RemainingBehavior> removeErrorTraces(const llvm::BitVector &usable, bool avoidsStalls,
+                                                     const Budget &budget) const;
 
 private:
   struct Mover {
@@ -56,17 +64,17 @@ private:
 
   std::vector<Edge> edgesOf(const FiniteStates::Successor &step, FiniteStates &states, uint32_t from, ValueRow row);
   bool isFarFromFrontier(uint32_t state) const;
-  const Mover *blockerOf(const Edge &edge, const llvm::BitVector &usable) const;
+  const Mover *blockableParticipantOf(const Edge &edge, const llvm::BitVector &usable) const;
   void addPredecessors(llvm::BitVector &states, llvm::function_ref<bool(const Edge &)> follows) const;
-  bool addStalls(llvm::BitVector &doomed, const llvm::BitVector &usable) const;
-  std::vector<const Edge *> search(llvm::function_ref<bool(const Edge &)> takes) const;
+  bool markForeverBlockedStates(llvm::BitVector &doomed, const llvm::BitVector &usable) const;
+  std::vector<const Edge *> breadthFirstTree(llvm::function_ref<bool(const Edge &)> takes) const;
   RemainingBehavior behaviorWithout(const llvm::BitVector &removed, const llvm::BitVector &doomed) const;
 
   const ProgramSystem &system;
   GuardValuations &guards;
-  std::vector<uint32_t> initial;
-  llvm::SetVector<uint32_t> found;
-  size_t expanded = 0;
+  std::vector<uint32_t> initialStates;
+  llvm::SetVector<uint32_t> discoveredStates;
+  size_t expandedCount = 0;
   std::vector<uint32_t> depths; ///< The breadth-first depth of each state.
   std::vector<std::vector<Edge>> outgoing;
   std::vector<std::vector<const Edge *>> incoming;

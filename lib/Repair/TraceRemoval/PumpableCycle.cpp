@@ -3,6 +3,7 @@
 #include "tenon/Repair/TraceRemoval/Abduction.h"
 #include "tenon/Repair/TraceRemoval/ComponentRepair.h"
 #include "tenon/Support/StrongComponents.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -164,7 +165,7 @@ std::vector<std::string> UnconstrainedGraph::findCycle() {
   auto successor = [&](uint32_t place, size_t i) {
     return i < outgoing[place].size() ? std::optional(edges[outgoing[place][i]].to) : std::nullopt;
   };
-  std::vector<uint32_t> part = findComponents(static_cast<uint32_t>(places.size()), successor).of;
+  std::vector<uint32_t> part = findComponents(static_cast<uint32_t>(places.size()), successor).componentOfNode;
   auto isBad = [&](uint32_t place) { return isViolation(system, places[place]); };
   // Places are numbered breadth first, so the first edge that is on a cycle is nearest to the start.
   for (const Edge &edge : edges) {
@@ -180,9 +181,8 @@ std::vector<std::string> UnconstrainedGraph::findCycle() {
 }
 
 std::vector<std::string> findPumpableCycle(const ProgramSystem &system, uint32_t component) {
-  constexpr size_t MaxPlaces = 100'000;
   UnconstrainedGraph graph(system, component);
-  return graph.explore(MaxPlaces) ? graph.findCycle() : std::vector<std::string>();
+  return graph.explore(tuning::MaxPumpableCycleStates) ? graph.findCycle() : std::vector<std::string>();
 }
 
 } // namespace tenon

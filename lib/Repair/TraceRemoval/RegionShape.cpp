@@ -2,6 +2,8 @@
 
 #include "RegionShape.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <algorithm>
@@ -61,11 +63,12 @@ std::optional<Number> QuantityRow::high() const {
 }
 
 std::optional<Number> QuantityRow::stride() const {
-  constexpr size_t Enough = 3;
-  if (lows.size() < Enough)
+  constexpr size_t RegionsForStride = 3;
+  if (lows.size() < RegionsForStride)
     return std::nullopt;
-  ArrayRef<std::optional<Number>> low = ArrayRef(lows).take_back(Enough), high = ArrayRef(highs).take_back(Enough);
-  for (size_t i = 0; i < Enough; ++i)
+  ArrayRef<std::optional<Number>> low = ArrayRef(lows).take_back(RegionsForStride),
+                                  high = ArrayRef(highs).take_back(RegionsForStride);
+  for (size_t i = 0; i < RegionsForStride; ++i)
     if (!low[i] || !high[i] || *high[i] - *low[i] != *high[0] - *low[0])
       return std::nullopt;
   Number step = *low[1] - *low[0], gap = *high[0] - *low[0] + 1;
@@ -188,7 +191,6 @@ std::optional<Number> BoundSearch::extreme(Term quantity, bool isUpper) {
 }
 
 static std::vector<QuantityRow> quantityRows(SmtContext &context, ArrayRef<Term> regions, const Budget &budget) {
-  constexpr size_t MaxVariables = 4;
   TermContext &terms = context.terms();
   std::vector<Term> variables;
   for (Term region : regions)
@@ -197,8 +199,8 @@ static std::vector<QuantityRow> quantityRows(SmtContext &context, ArrayRef<Term>
           (variable->sort().kind == SortKind::Int || variable->sort().kind == SortKind::Bits))
         variables.push_back(variable);
   sort(variables, [](Term a, Term b) { return a->variable() < b->variable(); });
-  if (variables.size() > MaxVariables)
-    variables.resize(MaxVariables);
+  if (variables.size() > tuning::MaxExtrapolatedVariables)
+    variables.resize(tuning::MaxExtrapolatedVariables);
   std::vector<Term> quantities = variables;
   for (size_t i = 0; i < variables.size(); ++i)
     for (size_t j = i + 1; j < variables.size(); ++j)

@@ -84,17 +84,16 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
   // A repair reads and prints the scalars of messages, which parts always have.
   Lowered<SystemParts> parts = lowerParts(composite, loaded.lowering());
   if (!parts)
-    return loaded.failure(parts.error());
+    return loaded.describeFailure(parts.error());
   Lowered<ProgramSystem> system = joinParts(composite, std::move(*parts), loaded.lowering(), {.keepsChoices = true});
   if (!system)
-    return loaded.failure(system.error());
+    return loaded.describeFailure(system.error());
   if (!question.property.empty())
-    if (Lowered<void> watched = addMonitor(*system, composite, question.property, nullptr, loaded.lowering());
-        !watched)
-      return loaded.failure(watched.error());
+    if (Lowered<void> watched = addMonitor(*system, composite, question.property, nullptr, loaded.lowering()); !watched)
+      return loaded.describeFailure(watched.error());
   if (model.findObserver(question.property) &&
       !checkMonitorConstraints(*system, loaded.lowering().theDiagnostics(), loaded.lowering().theBudget()))
-    return loaded.failure();
+    return loaded.describeFailure();
   target.system = std::move(*system);
   target.needsSolver = isLeftToSolver(target.system);
   for (auto [position, leaf] : enumerate(composite.leaves)) {
@@ -116,7 +115,7 @@ Error TargetFinder::addNetwork() {
   Lowered<LtsRef> property =
       network && isMonitored ? loaded.lowering().lts(*model.findDefinition(question.property)) : notLowered();
   if (!network || (isMonitored && !property))
-    return loaded.failure(network ? property.error() : network.error());
+    return loaded.describeFailure(network ? property.error() : network.error());
   target.hasPriority = network->priority.has_value();
   ProgramSystem &system = target.system;
   system.terms = std::make_shared<TermContext>();
@@ -125,7 +124,7 @@ Error TargetFinder::addNetwork() {
   for (auto [position, component] : enumerate(network->components)) {
     system.components.push_back(programOf(*component.lts, component.name));
     for (LabelId label : component.lts->alphabet().labels())
-      if (LabelId seen = network->visible(label); seen == LabelTable::Tau)
+      if (LabelId seen = network->visibleLabelOf(label); seen == LabelTable::Tau)
         hidden.insert(label);
       else if (seen != label)
         system.seenAs[label] = seen;
@@ -166,15 +165,15 @@ Expected<RepairTarget> TargetFinder::run() {
 }
 
 Expected<RepairTarget> targetOf(LoadedModel &loaded, const RemovalQuestion &question, bool mayKeepChoices) {
-  Expected<RepairTarget> target = loaded.isGood() ? TargetFinder(loaded, question).run() : loaded.failure();
+  Expected<RepairTarget> target = loaded.isLoaded() ? TargetFinder(loaded, question).run() : loaded.describeFailure();
   if (!target || !loaded.theModel().findSystem(question.system) || (mayKeepChoices && target->needsGuards()))
     return target;
-  Lowered<void> copied = expandWithinBudget(target->system, loaded.lowering());
+  Lowered<void> copied = expandBindersWithinBudget(target->system, loaded.lowering());
   for (Program &own : target->own)
     if (copied)
-      copied = expandWithinBudget(own, *target->system.terms, loaded.lowering());
+      copied = expandBindersWithinBudget(own, *target->system.terms, loaded.lowering());
   if (!copied)
-    return loaded.failure(copied.error());
+    return loaded.describeFailure(copied.error());
   return target;
 }
 

@@ -104,11 +104,11 @@ Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, 
   };
   for (const ComponentRepair::Gate &gate : repair.gates())
     say("`" + printWithin(original, gate.condition, target.system.variables) + "` is assumed at " +
-        shownLocation(original, gate.origin));
+        describeLocationForUser(original, gate.origin));
   if (!repair.onlyConstraints())
     say("the traces that lead to the violation are removed");
   for (auto [location, origin] : zip(repair.program().locations, repair.origins()))
-    written.rejects |= !location.accepting && original.locations[origin].accepting;
+    written.addsRejectingStates |= !location.accepting && original.locations[origin].accepting;
 
   const ComponentModel *model = target.models[copy];
   auto edits = model ? ComponentText(original, *model, text).edits(repair, target.system.variables) : std::nullopt;

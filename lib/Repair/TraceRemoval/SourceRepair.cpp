@@ -28,7 +28,7 @@ static bool beginsWith(StringRef text, StringRef word) {
          (text.size() == word.size() || !(isAlnum(text[word.size()]) || text[word.size()] == '_'));
 }
 
-bool ComponentText::hasPlaceFor(Location location) const {
+bool ComponentText::canInsertAt(Location location) const {
   if (component.isAutomaton) {
     size_t count = 0;
     for (const ProgramTransition &transition : program.transitions) {
@@ -89,7 +89,7 @@ static bool beginsBranch(const ir::Stmt &statement, SMLoc position) {
   });
 }
 
-bool ComponentText::hasPlaceBefore(ArrayRef<ProgramTransition> actions) const {
+bool ComponentText::canInsertBefore(ArrayRef<ProgramTransition> actions) const {
   SMRange range = actions.front().range;
   if (!contains(range) || !all_of(actions, [&](const ProgramTransition &action) {
         return contains(action.range) && action.range.Start == range.Start;
@@ -128,7 +128,7 @@ size_t ComponentText::endOf(const ir::Stmt &statement) const {
 
 /// A line of its own, indented like the statement, if the statement begins its line. A statement that is the body of
 /// something gets braces.
-std::vector<SourceEdit> ComponentText::assumeBefore(SMRange range, StringRef condition) const {
+std::vector<SourceEdit> ComponentText::insertAssumeBefore(SMRange range, StringRef condition) const {
   size_t start = offsetOf(range.Start);
   StringRef before = buffer.take_front(start), line = before.substr(before.rfind('\n') + 1), code = codeBefore(start);
   bool isOnItsOwnLine = line.trim().empty();
@@ -145,9 +145,9 @@ std::vector<SourceEdit> ComponentText::assumeBefore(SMRange range, StringRef con
   return {{code.size(), 0, " {"}, {start, 0, std::move(assume)}, {end, 0, "\n" + indentation + "}"}};
 }
 
-std::vector<SourceEdit> ComponentText::assumeAt(Location location, StringRef condition) const {
+std::vector<SourceEdit> ComponentText::insertAssumeAt(Location location, StringRef condition) const {
   if (!component.isAutomaton)
-    return assumeBefore(program.locations[location].range, condition);
+    return insertAssumeBefore(program.locations[location].range, condition);
   std::vector<SourceEdit> edits;
   std::vector<const char *> done;
   for (const ProgramTransition &transition : program.transitions) {
@@ -160,11 +160,12 @@ std::vector<SourceEdit> ComponentText::assumeAt(Location location, StringRef con
   return edits;
 }
 
-std::vector<SourceEdit> ComponentText::assumeBefore(ArrayRef<ProgramTransition> actions, StringRef condition) const {
+std::vector<SourceEdit> ComponentText::insertAssumeBefore(ArrayRef<ProgramTransition> actions,
+                                                          StringRef condition) const {
   SMRange range = actions.front().range;
   if (component.isAutomaton)
     return {{offsetOf(range.Start), 0, ("[" + condition + "] -> ").str()}};
-  return assumeBefore(range, condition);
+  return insertAssumeBefore(range, condition);
 }
 
 std::optional<std::vector<SourceEdit>> ComponentText::edits(const ComponentRepair &repair,
@@ -173,11 +174,12 @@ std::optional<std::vector<SourceEdit>> ComponentText::edits(const ComponentRepai
     return std::nullopt;
   std::vector<SourceEdit> result;
   for (const ComponentRepair::Gate &gate : repair.gates()) {
-    bool isThere = !gate.isBranch && hasPlaceFor(gate.origin);
-    if (gate.isAtEnd || (!isThere && !hasPlaceBefore(gate.guarded)))
+    bool isThere = !gate.isBranch && canInsertAt(gate.origin);
+    if (gate.isAtEnd || (!isThere && !canInsertBefore(gate.guarded)))
       return std::nullopt;
     std::string condition = printWithin(program, gate.condition, variables);
-    append_range(result, isThere ? assumeAt(gate.origin, condition) : assumeBefore(gate.guarded, condition));
+    append_range(result,
+                 isThere ? insertAssumeAt(gate.origin, condition) : insertAssumeBefore(gate.guarded, condition));
   }
   return result;
 }

@@ -19,7 +19,8 @@ public:
       : system(system), component(component), options(options), repair(repair), context(*system.terms), budget(budget) {
   }
 
-  /// Adds a constraint that blocks the error trace `run`, and describes it in `step`. Returns false if no constraint can block the trace.
+  /// Adds a constraint that blocks the error trace `run`, and describes it in `step`. Returns false if no constraint
+  /// can block the trace.
   bool block(llvm::ArrayRef<SystemStep> run, RepairStep &step);
 
   std::vector<Term> candidateConditions; ///< The conditions that the last call of block() considered.
@@ -27,14 +28,15 @@ public:
 private:
   struct Site : AbducedConstraint {
     Location location = 0;
-    std::optional<uint32_t> next = {}; ///< The component's next transition on the run.
-    bool isEnd = false; ///< True if the constraint comes after the component's last step in the run, so it can only make the final state non-accepting.
-    bool isWritable = true;
+    std::optional<uint32_t> nextTransition = {}; ///< The component's next transition on the run.
+    bool isAfterLastStep = false; ///< True if the constraint comes after the component's last step in the run, so it
+                                  ///< can only make the final state non-accepting.
+    bool isExpressibleInSource = true;
   };
   Site siteOf(llvm::ArrayRef<SystemStep> run, const AbducedConstraint &constraint) const;
   ComponentRepair withConstraintAt(const Site &site);
   Verdict quickCheck(const Program &program) const;
-  bool isPassable(const Site &site);
+  bool canSomeRunPass(const Site &site);
   std::optional<Site> findSufficientSite(llvm::ArrayRef<Site> sites);
 
   const ProgramSystem &system;
@@ -43,7 +45,8 @@ private:
   ComponentRepair &repair;
   SmtContext context;
   const Budget &budget;
-  /// For each location of the original component, the sets of valuations that earlier constraints excluded without making the property hold.
+  /// For each location of the original component, the sets of valuations that earlier constraints excluded without
+  /// making the property hold.
   std::map<Location, std::vector<Term>> excludedRegions;
 };
 

@@ -9,6 +9,7 @@
 
 #include "tenon/Repair/TraceRemoval/SourceRepair.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -25,9 +26,9 @@ Expected<RemovalScope> scopeOfRemoval(LoadedModel &loaded, const RemovalQuestion
 
 /// Copies the statistics and the assumption of `learned` to `proof`. Keeps an earlier iteration's assumption if this
 /// one has none.
-static void takeProof(LearnedProof &proof, const RepairTarget &target, size_t copy, const AgrResult &learned) {
+static void copyProofInto(LearnedProof &proof, const RepairTarget &target, size_t copy, const AgrResult &learned) {
   proof.component = target.definition;
-  proof.states = learned.component ? learned.component->fullSize() : 0;
+  proof.componentStateCount = learned.component ? learned.component->fullSize() : 0;
   proof.membershipQueries = learned.statistics.membershipQueries;
   proof.equivalenceQueries = learned.statistics.equivalenceQueries;
   if (std::optional<AssumptionReport> assumption = reportAssumption(target, copy, learned);
@@ -42,14 +43,14 @@ std::optional<LearnedProof> learnProof(LoadedModel &loaded, const RemovalQuestio
     return std::nullopt;
   options.maxRepairs = 0;
   LearnedProof proof;
-  takeProof(proof, *target, 0, repairComponent(target->system, target->copies.front(), options, budget));
+  copyProofInto(proof, *target, 0, repairComponent(target->system, target->copies.front(), options, budget));
   return proof;
 }
 
 /// Runs the repair loop once. All instances of a definition change together, so if there are several, it removes only
 /// one error trace, from the instance that moves last in it.
-static AgrResult loopOnce(LoadedModel &loaded, const RepairTarget &target, size_t &copy, AgrOptions options,
-                          const Budget &limits) {
+static AgrResult runRepairLoopOnce(LoadedModel &loaded, const RepairTarget &target, size_t &copy, AgrOptions options,
+                                   const Budget &limits) {
   SearchAnswer answer;
   if (target.copies.size() > 1)
     answer = ErrorSearch(target.system, 0, {}, limits, options.maxWork).check(target.system.components.front());
@@ -60,18 +61,18 @@ static AgrResult loopOnce(LoadedModel &loaded, const RepairTarget &target, size_
   uint32_t position = target.copies[copy];
   if (const ComponentModel *model = target.models[copy]) {
     ComponentText source(target.system.components[position], *model, loaded.text());
-    options.hasPlaceFor = [=](Location location) { return source.hasPlaceFor(location); };
-    options.hasPlaceBefore = [=](ArrayRef<ProgramTransition> actions) { return source.hasPlaceBefore(actions); };
+    options.hasPlaceFor = [=](Location location) { return source.canInsertAt(location); };
+    options.hasPlaceBefore = [=](ArrayRef<ProgramTransition> actions) { return source.canInsertBefore(actions); };
   }
   return answer.verdict == Verdict::Violated ? repairRun(target.system, position, answer.run, options, limits)
                                              : repairComponent(target.system, position, options, limits);
 }
 
-static void takeSteps(RemovalResult &removal, const AgrResult &result) {
+static void copyRepairSteps(RemovalResult &removal, const AgrResult &result) {
   removal.outcome = result.outcome;
   removal.reason = result.reason;
   if (!result.cycle.empty()) {
-    removal.cycle = result.cycle;
+    removal.repeatedSteps = result.cycle;
     removal.reason = "exact removal does not end, as error traces repeat " + join(result.cycle, ", ") + " (" +
                      methodAdvice("approximate") + " or aggressive may)";
   }
@@ -86,10 +87,9 @@ static void takeSteps(RemovalResult &removal, const AgrResult &result) {
 Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const RemovalQuestion &question,
                                      const RemovalOptions &options, const Budget &budget, const Budget &limits) {
   using enum RepairOutcome;
-  constexpr unsigned MaxRounds = 60;
   RemovalResult removal;
   RepairedText written{text.str()};
-  for (unsigned round = 0; round < MaxRounds; ++round) {
+  for (unsigned iteration = 0; iteration < tuning::MaxTraceRemovalIterations; ++iteration) {
     LoadedModel loaded(written.text, file, options.sema, budget);
     Expected<RepairTarget> target = targetOf(loaded, question, /*mayKeepChoices=*/true);
     if (!target)
@@ -106,9 +106,9 @@ Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const Remov
       break;
     }
     size_t copy = 0;
-    AgrResult result = loopOnce(loaded, *target, copy, options.loop, limits);
-    takeProof(removal.proof, *target, copy, result);
-    takeSteps(removal, result);
+    AgrResult result = runRepairLoopOnce(loaded, *target, copy, options.repairLoopOptions, limits);
+    copyProofInto(removal.proof, *target, copy, result);
+    copyRepairSteps(removal, result);
     if (result.outcome == Verified) {
       bool isEmpty = isTrivial(target->system, target->system.components[target->copies.front()], {}, limits);
       removal.outcome = isEmpty ? Trivial : Repaired;
@@ -123,7 +123,7 @@ Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const Remov
     if (target->copies.size() == 1)
       break;
   }
-  removal.written = std::move(written);
+  removal.repairedText = std::move(written);
   return removal;
 }
 

@@ -14,13 +14,13 @@ bool isTrivial(const ProgramSystem &system, const Program &component, const Prog
   TraceAlphabet letters;
   if (!acceptsSomething(TraceAutomaton(program, letters)))
     return true;
-  if (system.variables.empty() || !component.process.empty())
+  if (system.variables.empty() || !component.sourceLtsName.empty())
     return false;
   // The component by itself with a monitor that always rejects, where the start does not count.
   auto start = static_cast<Location>(program.locations.size());
   program.locations.push_back(program.locations[program.initial]);
   program.locations[start].accepting = false;
-  std::vector<ProgramTransition> first(program.from(program.initial));
+  std::vector<ProgramTransition> first(program.transitionsFrom(program.initial));
   for (ProgramTransition &transition : first)
     transition.from = start;
   append_range(program.transitions, first);
@@ -33,7 +33,7 @@ bool isTrivial(const ProgramSystem &system, const Program &component, const Prog
   alone.hidden.clear();
   alone.seenAs.clear();
   Monitor monitor;
-  monitor.partial = true;
+  monitor.isObserver = true;
   monitor.program.locations.emplace_back().accepting = false;
   alone.monitor = std::move(monitor);
   return checkProgram(alone, check, budget).verdict == Verdict::Holds;

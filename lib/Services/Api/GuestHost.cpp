@@ -66,7 +66,7 @@ bool runCatchingExceptions(function_ref<void()> work) {
 
 /// Blocks signals in this thread, so that the embedding program's threads receive them. Crash signals stay unblocked,
 /// since they cannot be delivered elsewhere.
-static void leaveSignalsToOwner() {
+static void blockSignalsInThread() {
   sigset_t signals;
   sigfillset(&signals);
   for (int crash : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGSYS, SIGABRT})
@@ -76,7 +76,7 @@ static void leaveSignalsToOwner() {
 
 /// Makes LLVM throw on a fatal error, instead of printing and aborting. The library has its own hidden copy of LLVM, so
 /// the embedding program's handlers are not affected.
-static void throwWhereLlvmFails() {
+static void makeLlvmErrorsThrow() {
   static std::once_flag once;
   std::call_once(once, [] {
     install_bad_alloc_error_handler([](void *, const char *, bool) { throw std::bad_alloc(); });
@@ -89,8 +89,8 @@ extern "C" [[noreturn]] void __wrap_exit(int) { // NOLINT(readability-identifier
   throw std::runtime_error("exit");
 }
 
-std::optional<Shortage> runAsGuest(function_ref<void()> work, Budget &budget,
-                                   const std::function<bool()> &shouldCancel) {
+std::optional<Shortage> runInLibraryThread(function_ref<void()> work, Budget &budget,
+                                           const std::function<bool()> &shouldCancel) {
   constexpr std::chrono::milliseconds Interval(10);
   if (shouldCancel && shouldCancel())
     budget.cancel();
@@ -100,7 +100,7 @@ std::optional<Shortage> runAsGuest(function_ref<void()> work, Budget &budget,
   std::condition_variable change;
   bool hasEnded = false;
   auto run = [&] {
-    leaveSignalsToOwner();
+    blockSignalsInThread();
     // Parse and print numbers in the C locale, as the command does, whatever the process's locale is.
     static const locale_t PlainLocale = newlocale(LC_ALL_MASK, "C", nullptr);
     uselocale(PlainLocale);
@@ -116,7 +116,7 @@ std::optional<Shortage> runAsGuest(function_ref<void()> work, Budget &budget,
   };
   Thread thread;
   runCatchingExceptions([&] {
-    throwWhereLlvmFails();
+    makeLlvmErrorsThrow();
     thread = threadWithLargeStack(run);
   });
   if (!thread)

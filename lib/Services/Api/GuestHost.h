@@ -13,8 +13,8 @@ namespace tenon {
 /// Runs `work` in a thread with a large stack, and waits for it. Meanwhile polls `shouldCancel`, which may be empty,
 /// and cancels the budget if that returns true. Returns nullopt on success. If the work could not start or has thrown,
 /// returns the resource that ran out, or else Shortage::Unknown. Only exceptions from `shouldCancel` propagate.
-std::optional<Shortage> runAsGuest(llvm::function_ref<void()> work, Budget &budget,
-                                   const std::function<bool()> &shouldCancel);
+std::optional<Shortage> runInLibraryThread(llvm::function_ref<void()> work, Budget &budget,
+                                           const std::function<bool()> &shouldCancel);
 
 } // namespace tenon
 

@@ -58,8 +58,8 @@ static api::Result toApi(const Answer &answer) {
   result.isVacuous = answer.vacuous;
   result.isAsWanted = answer.meetsExpectation();
   result.reason = answer.reason;
-  if (const std::optional<Run> &run = answer.counterexample; run && run->word)
-    result.trace = {{}, toApi(runOfWord(*run->word).trace), {}};
+  if (const std::optional<Run> &run = answer.counterexample; run && run->visibleLabels)
+    result.trace = {{}, toApi(runOfWord(*run->visibleLabels).trace), {}};
   else if (run)
     result.trace = {toApi(run->initialValues), toApi(run->trace), toApi(run->cycle)};
   for (const AssumptionReport &assumption : answer.assumptions)
@@ -75,26 +75,26 @@ static api::Result toApi(const MutationReport &report) {
   result.verdict = toApi(report.verdict);
   result.isVacuous = report.isVacuous;
   result.isAsWanted = exitCodeOf(report) == ExitCode::Success;
-  result.reason = (report.repairs.empty() ? "" : countOf(report.repairs.size(), "repair")) + report.summary;
+  result.reason = (report.repairs.empty() ? "" : countWithNoun(report.repairs.size(), "repair")) + report.summary;
   return result;
 }
 
-Error undecidedBecause(const Twine &reason) {
+Error makeUndecidedError(const Twine &reason) {
   return createStringError(std::make_error_code(std::errc::operation_canceled), reason);
 }
 
 void Reporter::add(const DiagnosticEngine &engine) {
   raw_string_ostream os(diagnosticsText);
   engine.print(os);
-  for (PlacedDiagnostic &diagnostic : placed(engine)) {
-    diagnostic.input = path;
+  for (PlacedDiagnostic &diagnostic : toPlacedDiagnostic(engine)) {
+    diagnostic.input = inputPath;
     diagnostics.push_back(std::move(diagnostic));
   }
 }
 
 void Reporter::add(Error error) {
   auto keep = [this](PlacedDiagnostic diagnostic) {
-    diagnostic.input = path;
+    diagnostic.input = inputPath;
     if (!is_contained(diagnostics, diagnostic))
       diagnostics.push_back(std::move(diagnostic));
   };
@@ -113,12 +113,12 @@ void Reporter::add(Error error) {
       });
 }
 
-ReportOptions Reporter::style() const {
+ReportOptions Reporter::textOptions() const {
   auto isWarning = [](const PlacedDiagnostic &diagnostic) { return diagnostic.severity == PlacedDiagnostic::Warning; };
-  return {.warnings = static_cast<size_t>(count_if(diagnostics, isWarning))};
+  return {.warningCount = static_cast<size_t>(count_if(diagnostics, isWarning))};
 }
 
-api::Report Reporter::begin(ExitCode code) const {
+api::Report Reporter::reportWithDiagnostics(ExitCode code) const {
   api::Report result;
   for (const PlacedDiagnostic &diagnostic : diagnostics) {
     result.diagnostics.push_back(toApi(diagnostic));
@@ -137,14 +137,14 @@ api::Report Reporter::report() const {
 }
 
 api::Report Reporter::report(std::vector<Answer> answers) const {
-  FileReport file{path, std::move(answers)};
-  api::Report result = begin(exitCodeOf(file.results));
+  FileReport file{inputPath, std::move(answers)};
+  api::Report result = reportWithDiagnostics(exitCodeOf(file.results));
   for (const Answer &answer : file.results)
     result.results.push_back(toApi(answer));
   raw_string_ostream text(result.text), json(result.json);
   if (!file.results.empty())
-    writeText(file, style(), watch.seconds(), text);
-  writeJson(file, diagnostics, watch.seconds(), json);
+    writeText(file, textOptions(), stopwatch.seconds(), text);
+  writeJson(file, diagnostics, stopwatch.seconds(), json);
   return result;
 }
 
@@ -152,13 +152,13 @@ api::Report Reporter::report(ArrayRef<MutationReport> mutations) const {
   ExitCode code = ExitCode::Success;
   for (const MutationReport &mutation : mutations)
     code = worseOf(code, exitCodeOf(mutation));
-  api::Report result = begin(code);
+  api::Report result = reportWithDiagnostics(code);
   raw_string_ostream text(result.text), json(result.json);
   for (const MutationReport &mutation : mutations) {
     result.results.push_back(toApi(mutation));
-    writeText(mutation, style(), text);
+    writeText(mutation, textOptions(), text);
   }
-  writeJson(mutations, diagnostics, watch.seconds(), json);
+  writeJson(mutations, diagnostics, stopwatch.seconds(), json);
   return result;
 }
 
@@ -168,12 +168,12 @@ api::Report Reporter::report(const logs::LogReport &followed) {
       diagnosticsText += logs::errorText(*log.error);
       diagnostics.push_back(*log.error);
     }
-  api::Report result = begin(followed.exitCode());
+  api::Report result = reportWithDiagnostics(followed.exitCode());
   for (const logs::LogResult &log : followed.logs)
     result.results.emplace_back(toApi(logs::answerOf(log))).kind = "log";
   raw_string_ostream text(result.text), json(result.json);
-  logs::writeLogText(followed, style(), text);
-  logs::writeLogJson(followed, diagnostics, watch.seconds(), json);
+  logs::writeLogText(followed, textOptions(), text);
+  logs::writeLogJson(followed, diagnostics, stopwatch.seconds(), json);
   return result;
 }
 

@@ -13,7 +13,7 @@ namespace tenon {
 /// Collects the diagnostics and results of one API call, and builds its report.
 class Reporter {
 public:
-  explicit Reporter(llvm::StringRef modelPath) : path(modelPath) {}
+  explicit Reporter(llvm::StringRef modelPath) : inputPath(modelPath) {}
 
   /// Appends the engine's diagnostics to the report.
   void add(const DiagnosticEngine &engine);
@@ -27,17 +27,17 @@ public:
   api::Report report(const logs::LogReport &followed);
 
 private:
-  api::Report begin(ExitCode code) const;
-  ReportOptions style() const;
+  api::Report reportWithDiagnostics(ExitCode code) const;
+  ReportOptions textOptions() const;
 
-  std::string path;
+  std::string inputPath;
   std::vector<PlacedDiagnostic> diagnostics;
   std::string diagnosticsText;
-  Stopwatch watch;
+  Stopwatch stopwatch;
 };
 
 /// Returns an error that means "stopped by a resource limit", as opposed to "the input is invalid".
-llvm::Error undecidedBecause(const llvm::Twine &reason);
+llvm::Error makeUndecidedError(const llvm::Twine &reason);
 
 } // namespace tenon
 

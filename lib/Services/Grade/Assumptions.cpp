@@ -13,12 +13,13 @@ std::vector<const ast::Definition *> restrictionsOf(StringRef system, const Mode
   std::vector<const ast::Definition *> all;
   if (const SystemModel *data = model.findSystem(system))
     for (const Restriction &restriction : data->restrictions)
-      if (restriction.written)
-        all.push_back(restriction.written);
+      if (restriction.sourceDefinition)
+        all.push_back(restriction.sourceDefinition);
   return all;
 }
 
-static bool restrictsAny(const ast::Definition *definition, ArrayRef<GradedSystem> graded, const Model &model) {
+static bool restrictsGradedSystem(const ast::Definition *definition, ArrayRef<GradedSystem> graded,
+                                  const Model &model) {
   return any_of(
       graded, [&](const GradedSystem &system) { return is_contained(restrictionsOf(system.name, model), definition); });
 }
@@ -31,20 +32,20 @@ static bool isBoundDefinition(const ast::Definition *definition) {
 std::vector<const ast::Definition *> ungradedRestrictions(const LoadedModel &exercise, ArrayRef<GradedSystem> graded) {
   std::vector<const ast::Definition *> all = exercise.definitions();
   erase_if(all, [&](const ast::Definition *one) {
-    return !isa<ast::RestrictionDefinition>(one) || restrictsAny(one, graded, exercise.theModel());
+    return !isa<ast::RestrictionDefinition>(one) || restrictsGradedSystem(one, graded, exercise.theModel());
   });
   return all;
 }
 
 std::vector<const ast::Definition *> boundsOfReference(const Exercise &exercise) {
-  std::vector<const ast::Definition *> all = exercise.source().definitions();
+  std::vector<const ast::Definition *> all = exercise.sourceModel().definitions();
   erase_if(all, [&](const ast::Definition *one) {
-    return !isBoundDefinition(one) || !restrictsAny(one, exercise.systems, exercise.source().theModel());
+    return !isBoundDefinition(one) || !restrictsGradedSystem(one, exercise.systems, exercise.sourceModel().theModel());
   });
   return all;
 }
 
-std::vector<TextOverwrite> withoutBounds(const LoadedModel &submission) {
+std::vector<TextOverwrite> editsRemovingBounds(const LoadedModel &submission) {
   std::vector<TextOverwrite> places;
   for (const ast::Definition *definition : submission.definitions())
     if (isBoundDefinition(definition))
@@ -61,10 +62,10 @@ static std::vector<const ComponentModel *> componentsIn(StringRef system, const 
   return components;
 }
 
-std::vector<TextOverwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise) {
+std::vector<TextOverwrite> editsRemovingExcessFairness(const LoadedModel &submission, const Exercise &exercise) {
   bool hasMarks = false, hasStrong = false;
   for (const GradedSystem &system : exercise.systems)
-    for (const ComponentModel *component : componentsIn(system.name, exercise.source().theModel())) {
+    for (const ComponentModel *component : componentsIn(system.name, exercise.sourceModel().theModel())) {
       hasMarks |= component->fairness.isValid();
       hasStrong |= component->hasStrongFairness;
     }
@@ -82,9 +83,9 @@ static bool hasToken(StringRef text, StringRef word) {
   return is_contained(map_range(tokenize(text), std::mem_fn(&TextToken::text)), word);
 }
 
-static bool isLocking(const ast::Statement *statement) {
+static bool beginsByLockingMutex(const ast::Statement *statement) {
   if (const auto *block = dyn_cast<ast::BlockStatement>(statement))
-    return !block->items.empty() && isLocking(block->items.front());
+    return !block->items.empty() && beginsByLockingMutex(block->items.front());
   const auto *simple = dyn_cast<ast::StepStatement>(statement);
   return isa<ast::SynchronizedStatement>(statement) ||
          (simple && simple->step.kind == ast::SimpleStatement::Kind::Call &&
@@ -106,9 +107,9 @@ static std::vector<const ast::IdleStatement *> idleStatementsIn(const ast::Defin
 /// - A component that the reference lacks may be a server. It keeps `idle` if the reference uses `idle` or has fewer
 ///   components than the submission.
 /// - `idle` on a mutex acquisition stays only if the reference has such an annotation too.
-static void removeExcessIdle(const LoadedModel &submission, const Exercise &exercise,
-                             std::vector<TextOverwrite> &words) {
-  const LoadedModel &reference = exercise.source();
+static void addEditsRemovingExcessIdle(const LoadedModel &submission, const Exercise &exercise,
+                                       std::vector<TextOverwrite> &words) {
+  const LoadedModel &reference = exercise.sourceModel();
   StringSet<> idleNames, components;
   bool locksIdly = false;
   for (const ast::Definition *definition : reference.definitions()) {
@@ -117,15 +118,16 @@ static void removeExcessIdle(const LoadedModel &submission, const Exercise &exer
     if (isa<ast::ComponentDefinition>(definition))
       components.insert(definition->name.name);
     for (const ast::IdleStatement *idle : idleStatementsIn(definition))
-      locksIdly |= isLocking(idle->marked);
+      locksIdly |= beginsByLockingMutex(idle->marked);
   }
   DefinitionGraph mentions(reference);
   auto isIdle = [&](const StringSet<> &parts) {
     return any_of(parts.keys(), [&](StringRef part) { return idleNames.contains(part); });
   };
   bool mayHaveServer = any_of(exercise.systems, [&](const GradedSystem &system) {
-    return isIdle(mentions.dependenciesOf(system.name)) || componentsIn(system.own, submission.theModel()).size() >
-                                                               componentsIn(system.name, reference.theModel()).size();
+    return isIdle(mentions.dependenciesOf(system.name)) ||
+           componentsIn(system.gradedDefinition, submission.theModel()).size() >
+               componentsIn(system.name, reference.theModel()).size();
   });
   for (const ast::SourceFile &file : submission.frontend().files())
     for (const ast::Definition *definition :
@@ -136,18 +138,18 @@ static void removeExcessIdle(const LoadedModel &submission, const Exercise &exer
               ? isIdle(mentions.dependenciesOf(name, [&](StringRef part) { return components.contains(part); }))
               : mayHaveServer;
       for (const ast::IdleStatement *idle : idleStatementsIn(definition))
-        if (!counts || (isLocking(idle->marked) && !locksIdly))
+        if (!counts || (beginsByLockingMutex(idle->marked) && !locksIdly))
           words.push_back({spellingOf(idle->range).take_front(StringRef("idle").size())});
     }
 }
 
-std::vector<TextOverwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise) {
+std::vector<TextOverwrite> editsRemovingWaitAnnotations(const LoadedModel &submission, const Exercise &exercise) {
   std::vector<TextOverwrite> words;
-  if (!submission.isGood())
+  if (!submission.isLoaded())
     return words;
-  removeExcessIdle(submission, exercise, words);
+  addEditsRemovingExcessIdle(submission, exercise, words);
   auto isInExercise = [&](StringRef word) {
-    return any_of(exercise.source().definitions(),
+    return any_of(exercise.sourceModel().definitions(),
                   [&](const ast::Definition *one) { return hasToken(spellingOf(one->range), word); });
   };
   for (const ast::Definition *definition : submission.definitions())
@@ -159,7 +161,7 @@ std::vector<TextOverwrite> withoutWaitAnnotations(const LoadedModel &submission,
       words.push_back({keepsDot ? crash : whole.substr(offset)});
     }
   StringRef open = warningName(Warning::OpenChannel);
-  if (!exercise.source().theModel().spawned.empty() && !exercise.source().text().contains(open))
+  if (!exercise.sourceModel().theModel().spawned.empty() && !exercise.sourceModel().text().contains(open))
     for (const ast::SourceFile &file : submission.frontend().files())
       for (const ast::Comment &comment : file.comments)
         if (StringRef text = spellingOf(comment.range); text.contains(open) && !file.isLibrary)
@@ -167,7 +169,7 @@ std::vector<TextOverwrite> withoutWaitAnnotations(const LoadedModel &submission,
   return words;
 }
 
-bool isUnfair(StringRef system, const Model &model) {
+bool hasUnfairStatement(StringRef system, const Model &model) {
   return any_of(componentsIn(system, model), [](const ComponentModel *one) { return one->unfair.isValid(); });
 }
 

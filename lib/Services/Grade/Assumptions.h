@@ -22,16 +22,18 @@ std::vector<const ast::Definition *> boundsOfReference(const Exercise &exercise)
 
 /// A piece of a file and its replacement text, which must not be longer.
 struct TextOverwrite {
-  llvm::StringRef place, text = {};
+  llvm::StringRef replacedText, replacement = {};
 };
-/// Returns edits that weaken a submission's fairness annotations to the strongest kind that the reference solution uses. For example, `strong` becomes `weak`, or is erased if the reference has no fairness annotations.
-std::vector<TextOverwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise);
-/// Returns edits that erase a submission's annotations that permit a thread to wait forever: `idle`, `or crash`, `or restart` and `// tenon: allow open-channel`. Annotations that the reference solution also uses are kept.
-std::vector<TextOverwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise);
+/// Returns edits that weaken a submission's fairness annotations to the strongest kind that the reference solution
+/// uses. For example, `strong` becomes `weak`, or is erased if the reference has no fairness annotations.
+std::vector<TextOverwrite> editsRemovingExcessFairness(const LoadedModel &submission, const Exercise &exercise);
+/// Returns edits that erase a submission's annotations that permit a thread to wait forever: `idle`, `or crash`, `or
+/// restart` and `// tenon: allow open-channel`. Annotations that the reference solution also uses are kept.
+std::vector<TextOverwrite> editsRemovingWaitAnnotations(const LoadedModel &submission, const Exercise &exercise);
 /// Returns edits that remove the bounds of a submission.
-std::vector<TextOverwrite> withoutBounds(const LoadedModel &submission);
+std::vector<TextOverwrite> editsRemovingBounds(const LoadedModel &submission);
 /// Returns true if a system has an `unfair` statement.
-bool isUnfair(llvm::StringRef system, const Model &model);
+bool hasUnfairStatement(llvm::StringRef system, const Model &model);
 
 } // namespace tenon
 

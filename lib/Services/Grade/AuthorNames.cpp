@@ -31,7 +31,8 @@ static NameWords wordsOfName(StringRef name) {
   return words;
 }
 
-/// Returns the words of a file name that could identify its author. Drops words that describe the assignment (`final`, or those in `ofWork`), and mere version numbers. So `ada_final` gives `ada`, and `draft2` gives nothing.
+/// Returns the words of a file name that could identify its author. Drops words that describe the assignment (`final`,
+/// or those in `ofWork`), and mere version numbers. So `ada_final` gives `ada`, and `draft2` gives nothing.
 static NameWords authorWordsOf(StringRef name, const NameWords &ofWork) {
   static const NameWords OfAnyWork =
       wordsOfName("answer attempt backup bak copy draft example examples exercise final first fixed last latest main "
@@ -43,7 +44,8 @@ static NameWords authorWordsOf(StringRef name, const NameWords &ofWork) {
   return std::erase_if(words, isOfWork) > 0 && all_of(words, isSmall) ? NameWords() : words;
 }
 
-/// Returns, for each solution in a folder, the words of its name that could identify its author. Words that occur in the names of all the solutions are dropped.
+/// Returns, for each solution in a folder, the words of its name that could identify its author. Words that occur in
+/// the names of all the solutions are dropped.
 static std::vector<NameWords> authorsIn(const FolderOfSolutions &folder, ArrayRef<StringRef> titles) {
   NameWords ofWork = wordsOfName(join(titles, " ") + " " + folder.name.str());
   std::erase_if(ofWork, [](StringRef word) { return word.size() == 1 || isDigit(word.front()); });
@@ -58,9 +60,12 @@ static std::vector<NameWords> authorsIn(const FolderOfSolutions &folder, ArrayRe
   return authors;
 }
 
-/// A majority vote decides whether the class is divided into sections. A folder whose solutions have several author names votes for sections if at least half of those names occur in no other folder. A solution without an author name, or outside any folder, votes against. A name that occurs in most folders, and in more than two, is assumed to be the assignment's title and not an author.
+/// A majority vote decides whether the class is divided into sections. A folder whose solutions have several author
+/// names votes for sections if at least half of those names occur in no other folder. A solution without an author
+/// name, or outside any folder, votes against. A name that occurs in most folders, and in more than two, is assumed to
+/// be the assignment's title and not an author.
 std::vector<FolderRole> rolesOfFolders(ArrayRef<FolderOfSolutions> folders, size_t loose, ArrayRef<StringRef> titles) {
-  constexpr size_t MaxNamesakes = 2;
+  constexpr size_t MaxStudentsWithSameName = 2;
   std::vector<std::vector<NameWords>> authors;
   std::map<NameWords, size_t> uses;
   for (const FolderOfSolutions &folder : folders) {
@@ -69,14 +74,14 @@ std::vector<FolderRole> rolesOfFolders(ArrayRef<FolderOfSolutions> folders, size
       ++uses[author];
   }
   auto isNobody = [&](const NameWords &name) {
-    return name.empty() || uses[name] > std::max(MaxNamesakes, folders.size() / 2);
+    return name.empty() || uses[name] > std::max(MaxStudentsWithSameName, folders.size() / 2);
   };
   std::vector<FolderRole> roles;
   size_t sections = 0, students = loose;
   for (const std::vector<NameWords> &found : authors) {
     size_t named = count_if(found, std::not_fn(isNobody));
     size_t unique = count_if(found, [&](const NameWords &name) { return !name.empty() && uses[name] == 1; });
-    roles.push_back(named > 1 ? FolderRole::Doubtful : FolderRole::Student);
+    roles.push_back(named > 1 ? FolderRole::MaybeSeveralStudents : FolderRole::SingleStudent);
     if (named > 1 && 2 * unique >= found.size())
       ++sections;
     else if (named < found.size())
@@ -87,12 +92,12 @@ std::vector<FolderRole> rolesOfFolders(ArrayRef<FolderOfSolutions> folders, size
   for (auto [role, found, folder] : zip(roles, authors, folders))
     if (students == 0 && any_of(found, isUnique) &&
         !all_of(authorsIn({folder.name, folder.otherModels}, titles), isNobody))
-      role = FolderRole::Doubtful;
+      role = FolderRole::MaybeSeveralStudents;
   if (sections <= students || 2 * sections < folders.size())
     return roles;
   for (auto [role, found] : zip(roles, authors))
-    if (role == FolderRole::Doubtful || (!found.empty() && none_of(found, isNobody)))
-      role = FolderRole::Section;
+    if (role == FolderRole::MaybeSeveralStudents || (!found.empty() && none_of(found, isNobody)))
+      role = FolderRole::ClassSection;
   return roles;
 }
 

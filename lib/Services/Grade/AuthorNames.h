@@ -15,16 +15,19 @@ namespace tenon {
 struct FolderOfSolutions {
   llvm::StringRef name;
   std::vector<std::string> solutions = {};
-  std::vector<std::string> otherModels = {}; ///< The names of the models that neither define the graded system nor are included by another file.
+  std::vector<std::string> otherModels =
+      {}; ///< The names of the models that neither define the graded system nor are included by another file.
 };
 
 enum class FolderRole {
-  Student,
-  Doubtful, ///< Treated as one student's folder, although its solutions may come from several students.
-  Section,  ///< Each entry in the folder belongs to a different student.
+  SingleStudent,
+  MaybeSeveralStudents, ///< Treated as one student's folder, although its solutions may come from several students.
+  ClassSection,         ///< Each entry in the folder belongs to a different student.
 };
 
-/// Decides from names alone whether each folder belongs to one student (`ada/shop.lts`, `ada/shop-old.lts`) or is a section of the class (`monday/ada.lts`, `monday/bob.lts`). `loose` is the number of solutions outside the folders. `titles` are the names of the exercise's file and system.
+/// Decides from names alone whether each folder belongs to one student (`ada/shop.lts`, `ada/shop-old.lts`) or is a
+/// section of the class (`monday/ada.lts`, `monday/bob.lts`). `loose` is the number of solutions outside the folders.
+/// `titles` are the names of the exercise's file and system.
 std::vector<FolderRole> rolesOfFolders(llvm::ArrayRef<FolderOfSolutions> folders, size_t loose,
                                        llvm::ArrayRef<llvm::StringRef> titles);
 

@@ -13,9 +13,9 @@ namespace tenon {
 /// A definition with a syntax error, or stray text between definitions. Positions are offsets in the whole text.
 struct BrokenPiece {
   size_t begin = 0, end = 0;
-  size_t place = 0; ///< The offset of the piece's first syntax error.
+  size_t errorOffset = 0; ///< The offset of the piece's first syntax error.
   std::string message;
-  std::string name; ///< The name that the piece was meant to define, if any.
+  std::string definedName; ///< The name that the piece was meant to define, if any.
 };
 
 /// Returns the pieces that must be removed for a text to parse, in order, and at most MaxSyntaxErrors of them. A

@@ -11,7 +11,7 @@ namespace tenon {
 /// A file, folder or archive that belongs to one student, with all its contents.
 struct StudentFiles {
   FileOwner owner;
-  std::string place;
+  std::string rootPath;
   llvm::ArrayRef<SavedFile> files;
   bool mayHaveSeveralAuthors = false; ///< True if the names of the solutions in `files` suggest different students.
 };

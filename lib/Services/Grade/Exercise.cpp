@@ -18,6 +18,7 @@
 #include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -27,7 +28,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::string familyOf(LabelPath label) {
+static std::string labelShapeKeyOf(LabelPath label) {
   return dottedText(wordsOfPath(label)) + "/" + std::to_string(label.size());
 }
 
@@ -43,7 +44,7 @@ static bool readPoints(StringRef text, double &points) {
 }
 
 void Exercise::readDirective(StringRef text, SMRange place) {
-  DiagnosticEngine &diagnostics = written->frontend().diagnosticEngine();
+  DiagnosticEngine &diagnostics = writtenModel->frontend().diagnosticEngine();
   StringRef word = getToken(text).first, rest = getToken(text).second.trim();
   if (word == "system" && !rest.empty() && systems.empty()) {
     SmallVector<StringRef> names;
@@ -51,10 +52,10 @@ void Exercise::readDirective(StringRef text, SMRange place) {
     for (StringRef name : names)
       if (std::ranges::count(systems, name.str(), &GradedSystem::name) == 0)
         systems.emplace_back().name = name;
-    systemPlace = place;
-  } else if (word == "actions" && !rest.empty() && actions.empty()) {
-    actions = rest;
-    actionsPlace = place;
+    systemDirectiveRange = place;
+  } else if (word == "actions" && !rest.empty() && actionsDirectiveText.empty()) {
+    actionsDirectiveText = rest;
+    actionsDirectiveRange = place;
   } else if (word == "relation" && (rest == "weak" || rest == "failures" || rest == "trace")) {
     relation = rest == "weak" ? Relation::Weak : rest == "failures" ? Relation::Failures : Relation::Trace;
   } else if (rest.empty() && (word == "lenient" || word == "partial-credit" || word == "by-student")) {
@@ -62,12 +63,13 @@ void Exercise::readDirective(StringRef text, SMRange place) {
   } else if (word == "handout" && !rest.empty()) {
     SmallString<128> file = sys::path::parent_path(path);
     sys::path::append(file, rest.trim('"'));
-    files.push_back(realPathOf(file));
+    exerciseFilePaths.push_back(realPathOf(file));
     if (Error error = readSavedText(file).moveInto(handouts[sys::path::filename(file)]))
       diagnostics.error(place, toString(std::move(error)));
   } else if (double points = 0; readPoints(text, points)) {
-    StringRef before = written->text().take_front(place.Start.getPointer() - written->text().begin()).rtrim(" \t");
-    ArrayRef<Goal> all = written->theModel().goals;
+    StringRef before =
+        writtenModel->text().take_front(place.Start.getPointer() - writtenModel->text().begin()).rtrim(" \t");
+    ArrayRef<Goal> all = writtenModel->theModel().goals;
     const Goal *goal = find_if(all, [&](const Goal &one) { return one.range.End.getPointer() == before.end(); });
     if (goal == all.end())
       diagnostics.error(place, "points stand behind their goal, on its line");
@@ -80,15 +82,15 @@ void Exercise::readDirective(StringRef text, SMRange place) {
   }
 }
 
-SemaOptions Exercise::plainOptions() const {
+SemaOptions Exercise::optionsWithoutForcedSteps() const {
   SemaOptions plain = settings.sema;
   plain.spelledSteps.reset();
   return plain;
 }
 
 Error Exercise::errorAt(SMRange place, const Twine &message) {
-  written->frontend().diagnosticEngine().error(place, message);
-  return written->failure();
+  writtenModel->frontend().diagnosticEngine().error(place, message);
+  return writtenModel->describeFailure();
 }
 
 std::pair<StringRef, StringRef> subjectAndPropertyOf(const Goal &goal) {
@@ -97,24 +99,28 @@ std::pair<StringRef, StringRef> subjectAndPropertyOf(const Goal &goal) {
   return {goal.subject.text, goal.property.text};
 }
 
-static bool isCheck(const Goal &goal) {
+static bool isCheckGoal(const Goal &goal) {
   return goal.kind != Goal::Kind::Interface && goal.kind != Goal::Kind::Repair && goal.kind != Goal::Kind::Contract;
 }
 
-static bool isAbout(const Goal &goal, const StringSet<> &names) {
-  return isCheck(goal) && (names.contains(goal.subject.text) || names.contains(goal.property.text));
+static bool isCheckGoalAbout(const Goal &goal, const StringSet<> &names) {
+  return isCheckGoal(goal) && (names.contains(goal.subject.text) || names.contains(goal.property.text));
 }
 
-/// Determines which systems are graded. A goal's subject is added unless the goal is already about a graded system. The teacher's helper definitions are never added: parts of a graded system, specifications, and the test environment of a system that `grade: system` names.
-void Exercise::chooseSystems() {
-  const Model &model = written->theModel();
-  auto subjectOf = [](const Goal &goal) { return isCheck(goal) ? subjectAndPropertyOf(goal).first : systemOf(goal); };
+/// Determines which systems are graded. A goal's subject is added unless the goal is already about a graded system. The
+/// teacher's helper definitions are never added: parts of a graded system, specifications, and the test environment of
+/// a system that `grade: system` names.
+void Exercise::chooseGradedSystems() {
+  const Model &model = writtenModel->theModel();
+  auto subjectOf = [](const Goal &goal) {
+    return isCheckGoal(goal) ? subjectAndPropertyOf(goal).first : systemOf(goal);
+  };
   auto isAboutOwn = [&](const Goal &goal) {
-    return !subjectOf(goal).empty() && written->definitionOf(subjectOf(goal));
+    return !subjectOf(goal).empty() && writtenModel->definitionOf(subjectOf(goal));
   };
   if (auto first = find_if(model.goals, isAboutOwn); systems.empty())
     systems.emplace_back().name = first == model.goals.end() ? "" : subjectOf(*first);
-  DefinitionGraph mentions(*written);
+  DefinitionGraph mentions(*writtenModel);
   StringSet<> covered, means;
   auto addTo = [](StringSet<> &all, const StringSet<> &more) { all.insert(more.keys().begin(), more.keys().end()); };
   auto cover = [&](StringRef system) {
@@ -125,22 +131,23 @@ void Exercise::chooseSystems() {
     cover(system.name);
   for (const Goal &goal : model.goals) {
     addTo(means, mentions.dependenciesOf(subjectAndPropertyOf(goal).second));
-    if (systemPlace.isValid() && isAbout(goal, covered))
+    if (systemDirectiveRange.isValid() && isCheckGoalAbout(goal, covered))
       addTo(means, mentions.dependenciesOf(subjectAndPropertyOf(goal).first));
   }
   for (const Goal &goal : model.goals)
-    if (StringRef name = subjectAndPropertyOf(goal).first;
-        isCheck(goal) && !isAbout(goal, covered) && !means.contains(name) && written->definitionOf(name))
+    if (StringRef name = subjectAndPropertyOf(goal).first; isCheckGoal(goal) && !isCheckGoalAbout(goal, covered) &&
+                                                           !means.contains(name) && writtenModel->definitionOf(name))
       cover(systems.emplace_back().name = name);
   for (GradedSystem &system : systems) {
     system.isProperty = isDeclaredProperty(system.name, model);
     system.labels = model.labels;
-    system.submittedName = system.own = system.name;
+    system.submittedName = system.gradedDefinition = system.name;
   }
 }
 
-/// Returns edits that replace each goal about variables or threads with a dummy goal, so that all goals keep their indices in `placeholderModel`. Note that `check S;` expands to several goals with the same source range.
-static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise, const std::string &system) {
+/// Returns edits that replace each goal about variables or threads with a dummy goal, so that all goals keep their
+/// indices in `placeholderModel`. Note that `check S;` expands to several goals with the same source range.
+static std::vector<SourceEdit> editsReplacingStateGoals(const LoadedModel &exercise, const std::string &system) {
   const Model &model = exercise.theModel();
   StringRef text = exercise.text();
   auto isInner = [&](const Goal &goal) { return needsInternalState(goal, model); };
@@ -163,64 +170,65 @@ static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise
 std::string Exercise::placeholderSource(ArrayRef<const ast::Definition *> kept) const {
   std::vector<SourceEdit> blanks;
   for (const GradedSystem &system : systems) {
-    StringRef old = spellingOf(written->definitionOf(system.name)->range);
-    blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(),
+    StringRef old = spellingOf(writtenModel->definitionOf(system.name)->range);
+    blanks.push_back({size_t(old.begin() - writtenModel->text().begin()), old.size(),
                       (system.isProperty ? "property " : "") + system.name + " = STOP. "});
   }
-  for (const ast::Definition *definition : written->frontend().files().back().definitions) {
+  for (const ast::Definition *definition : writtenModel->frontend().files().back().definitions) {
     StringRef old = spellingOf(definition->range);
-    size_t offset = old.begin() - written->text().begin();
+    size_t offset = old.begin() - writtenModel->text().begin();
     if (isa<ast::InvariantDefinition, ast::RestrictionDefinition>(definition) && !is_contained(kept, definition))
       blanks.push_back({offset, old.size(), ""});
   }
-  append_range(blanks, standInsForInnerGoals(*written, mainSystem()));
+  append_range(blanks, editsReplacingStateGoals(*writtenModel, mainSystem()));
   std::ranges::sort(blanks, {}, &SourceEdit::offset);
-  return applyEdits(written->text(), blanks);
+  return applyEdits(writtenModel->text(), blanks);
 }
 
 Error Exercise::loadPlaceholderModel(const Budget &budget) {
-  for (const Goal &goal : written->theModel().goals)
+  for (const Goal &goal : writtenModel->theModel().goals)
     if (goal.isPart && goal.expectation == Goal::Expectation::Violated)
       return errorAt(goal.range, "this stands for several goals; write the one that should not hold");
-  for (const Goal &goal : written->theModel().goals)
+  for (const Goal &goal : writtenModel->theModel().goals)
     if (goal.every)
       return errorAt(goal.range, "a submission is graded at one size, so leave `every` out");
   for (const GradedSystem &system : systems)
-    if (!written->definitionOf(system.name))
-      return errorAt(systemPlace,
+    if (!writtenModel->definitionOf(system.name))
+      return errorAt(systemDirectiveRange,
                      "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
   std::string tail;
-  // Wrap the set of the `grade: actions` directive in a menu, so that Sema evaluates it. Also declare each -D parameter in a dummy process, since its only declaration may have been in a system that STOP has replaced.
-  if (!actions.empty())
-    tail += "\nmenu Counted_ = " + actions.str();
+  // Wrap the set of the `grade: actions` directive in a menu, so that Sema evaluates it. Also declare each -D parameter
+  // in a dummy process, since its only declaration may have been in a system that STOP has replaced.
+  if (!actionsDirectiveText.empty())
+    tail += "\nmenu Counted_ = " + actionsDirectiveText.str();
   for (const std::string &name : make_first_range(settings.sema.overrides))
     if (!isLower(name.front()))
       tail += ("\nOverridden_" + Twine(name) + "(" + name + "=0) = STOP.").str();
   std::vector<const ast::Definition *> kept;
   auto load = [&] {
-    return std::make_unique<LoadedModel>(placeholderSource(kept) + tail, path, plainOptions(), budget);
+    return std::make_unique<LoadedModel>(placeholderSource(kept) + tail, path, optionsWithoutForcedSteps(), budget);
   };
   placeholderModel = load();
   size_t lastLine = StringRef(placeholderSource(kept)).count('\n') + 1;
-  for (const PlacedDiagnostic &error : placed(placeholderModel->frontend().diagnosticEngine()))
+  for (const PlacedDiagnostic &error : toPlacedDiagnostic(placeholderModel->frontend().diagnosticEngine()))
     if (error.severity == PlacedDiagnostic::Error) {
       if (error.begin.line > lastLine)
-        return errorAt(actionsPlace, "these are no actions, as '{a, b}' would be: " + error.message);
-      return errorAt(written->definitionOf(mainSystem())->name.range,
+        return errorAt(actionsDirectiveRange, "these are no actions, as '{a, b}' would be: " + error.message);
+      return errorAt(writtenModel->definitionOf(mainSystem())->name.range,
                      "goals see the actions of a submission, but not its parameters or variables: " + error.message);
     }
   // Keep each `bound` and `initially` of an ungraded system, unless it also reads the variables of a graded one.
-  for (const ast::Definition *restriction : ungradedRestrictions(*written, systems)) {
+  for (const ast::Definition *restriction : ungradedRestrictions(*writtenModel, systems)) {
     kept.push_back(restriction);
-    if (std::unique_ptr<LoadedModel> next = load(); next->isGood())
+    if (std::unique_ptr<LoadedModel> next = load(); next->isLoaded())
       placeholderModel = std::move(next);
     else
       kept.pop_back();
   }
   DefinitionGraph mentions(*placeholderModel);
   for (GradedSystem &system : systems) {
-    system.dependents = mentions.dependentsOf(system.name);
-    dependents.insert(system.dependents.keys().begin(), system.dependents.keys().end());
+    system.dependentDefinitions = mentions.dependentsOf(system.name);
+    dependentDefinitions.insert(system.dependentDefinitions.keys().begin(), system.dependentDefinitions.keys().end());
   }
   return rejectSharedVariables();
 }
@@ -236,7 +244,8 @@ static std::set<StringRef> sharedNamesOf(ArrayRef<SystemLeaf> leaves) {
 }
 
 /// Returns the name of a variable that a graded system shares with another part of `composition`, or an empty string.
-static StringRef nameSharedIn(const SystemModel &composition, ArrayRef<GradedSystem> systems, const Model &written) {
+static StringRef findVariableSharedWithGraded(const SystemModel &composition, ArrayRef<GradedSystem> systems,
+                                              const Model &written) {
   StringSet<> used, usedByGraded;
   for (const SystemLeaf &leaf : composition.leaves) {
     bool isGraded = std::ranges::count(systems, leaf.definition, &GradedSystem::name) > 0;
@@ -251,26 +260,29 @@ static StringRef nameSharedIn(const SystemModel &composition, ArrayRef<GradedSys
   return {};
 }
 
-/// Fails if a graded system shares a variable with the rest of a goal's composition. `placeholderModel` connects systems only by their actions, so it would lose the sharing.
+/// Fails if a graded system shares a variable with the rest of a goal's composition. `placeholderModel` connects
+/// systems only by their actions, so it would lose the sharing.
 Error Exercise::rejectSharedVariables() {
   const Model &model = placeholderModel->theModel();
   DiagnosticEngine unheard(placeholderModel->frontend().sourceManager());
   Evaluator evaluator(*model.labels, unheard, settings.sema.language);
-  for (auto [goal, source] : zip(model.goals, written->theModel().goals))
+  for (auto [goal, source] : zip(model.goals, writtenModel->theModel().goals))
     for (StringRef side : {goal.subject.text, goal.property.text}) {
-      if (!isCheck(goal) || !dependents.contains(side) || !written->theModel().hasData(side))
+      if (!isCheckGoal(goal) || !dependentDefinitions.contains(side) || !writtenModel->theModel().hasData(side))
         continue;
       if (std::optional<SystemModel> composition = flattenToProcesses(side, model, evaluator))
-        if (StringRef name = nameSharedIn(*composition, systems, written->theModel()); !name.empty())
+        if (StringRef name = findVariableSharedWithGraded(*composition, systems, writtenModel->theModel());
+            !name.empty())
           return errorAt(source.range, "this goal sees only the actions of a submission, so the rest of " + side +
                                            " cannot share '" + name + "' with it");
     }
   return Error::success();
 }
 
-/// Sets a system's reference solution and its graded actions. The graded actions are the `named` ones, or all actions if the system has none of those.
-static void takeReference(GradedSystem &system, const SystemVersion &version, const std::vector<LabelId> &named,
-                          ArrayRef<GradedStep> steps) {
+/// Sets a system's reference solution and its graded actions. The graded actions are the `named` ones, or all actions
+/// if the system has none of those.
+static void setReferenceAndActions(GradedSystem &system, const SystemVersion &version,
+                                   const std::vector<LabelId> &named, ArrayRef<GradedStep> steps) {
   std::vector<LabelId> all = version.network.visibleAlphabet().labels();
   for (const GradedStep &step : steps)
     all.push_back(step.label);
@@ -278,14 +290,14 @@ static void takeReference(GradedSystem &system, const SystemVersion &version, co
   if (none_of(all, [&](LabelId label) { return system.gradedActions.matches(label); }))
     system.gradedActions = LabelMatcher(system.labels, all);
   for (LabelId label : all)
-    system.gradedFamilies.insert(familyOf(system.labels->path(label)));
+    system.gradedLabelShapes.insert(labelShapeKeyOf(system.labels->path(label)));
   for (LabelId label : all)
     if (system.gradedActions.matches(label))
-      system.watchedLabels.insert(label);
+      system.gradedOrObservedLabels.insert(label);
     else
-      system.gradedFamilies.erase(familyOf(system.labels->path(label)));
+      system.gradedLabelShapes.erase(labelShapeKeyOf(system.labels->path(label)));
   system.reference = version;
-  system.reference.gradedLabels = system.visiblePart(version.network.visibleAlphabet());
+  system.reference.gradedLabels = system.gradedSubsetOf(version.network.visibleAlphabet());
 }
 
 static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, Lowering &lowering) {
@@ -293,13 +305,14 @@ static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, 
     return {};
   std::map<LabelId, GradedChannel> channels;
   for (const Participant &who : participantsOf(system.name, lowering))
-    for (const Participant::Part &part : who.parts)
-      if (part.isChannel && part.role == Participant::Part::Role::Plain && !system.labels->isTagged(part.label)) {
-        GradedChannel &channel = channels[part.label];
-        channel.label = part.label;
-        if (std::optional<uint32_t> number = lowering.theModel().findChannel(part.written)) {
+    for (const Participant::ParticipantAction &part : who.actions)
+      if (part.isChannel && part.role == Participant::ParticipantAction::Role::Plain &&
+          !system.labels->isTagged(part.labelInSystem)) {
+        GradedChannel &channel = channels[part.labelInSystem];
+        channel.label = part.labelInSystem;
+        if (std::optional<uint32_t> number = lowering.theModel().findChannel(part.labelInDefinition)) {
           channel.model = &lowering.theModel().channels[*number];
-          channel.isSent |= is_contained(who.leaf.component->writes, *number);
+          channel.isSentBySystem |= is_contained(who.leaf.component->writes, *number);
         }
       }
   for (const GradedStep &step : stepsOf(system.name, lowering))
@@ -309,78 +322,81 @@ static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, 
   return all;
 }
 
-/// Computes `version.gradedLts` if that is cheap. Compositional minimization does not preserve behavior beyond ERROR, so it is used only if the reference solution cannot reach ERROR.
-static void findVisible(const GradedSystem &system, SystemVersion &version, bool isWeak, Lowering &lowering) {
+/// Computes `version.gradedLts` if that is cheap. Compositional minimization does not preserve behavior beyond ERROR,
+/// so it is used only if the reference solution cannot reach ERROR.
+static void computeGradedLtsIfCheap(const GradedSystem &system, SystemVersion &version, bool isWeak,
+                                    Lowering &lowering) {
   if (version.network.components.size() == 1)
-    version.compose(FewStates, lowering);
-  else if (system.reference.error.holds())
+    version.compose(tuning::MaxStatesToComposeInGrading, lowering);
+  else if (system.reference.errorCheckResult.holds())
     version.minimize(isWeak, lowering.theBudget());
 }
 
-Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering) {
+Error Exercise::chooseGradedActions(const SystemVersions &versions, Lowering &lowering) {
   const LabelTable &labels = *settings.sema.labels;
   std::vector<LabelId> all, named;
-  if (!actions.empty())
+  if (!actionsDirectiveText.empty())
     named = placeholderModel->theModel().menus.back().labels;
   for (auto [system, version] : zip(systems, versions)) {
     append_range(all, version->network.visibleAlphabet().labels());
     std::vector<GradedStep> steps = stepsOf(system.name, lowering);
-    takeReference(system, *version, named, steps);
+    setReferenceAndActions(system, *version, named, steps);
     for (const GradedStep &step : steps)
-      if (step.hasValues && !stepsWithNamedValues.contains(step.word))
-        system.optionalArguments.push_back(step.label);
+      if (step.hasArgumentsInLabels && !stepsWithNamedValues.contains(step.declaredName))
+        system.stepsWithOptionalArguments.push_back(step.label);
     system.channels = visibleChannelsOf(system, lowering);
-    findVisible(system, system.reference, comparesBranching(), lowering);
+    computeGradedLtsIfCheap(system, system.reference, comparesBranching(), lowering);
   }
   for (LabelId name : named)
     if (none_of(all, [&](LabelId label) { return labels.covers(name, label); }))
-      return errorAt(actionsPlace, (systems.size() > 1 ? "the exercise" : mainSystem()) + " has no action '" +
-                                       labels.text(name) + "'");
+      return errorAt(actionsDirectiveRange, (systems.size() > 1 ? "the exercise" : mainSystem()) + " has no action '" +
+                                                labels.text(name) + "'");
   return Error::success();
 }
 
-void Exercise::leaveUngraded(size_t number) {
-  const Goal &goal = written->theModel().goals[number];
+void Exercise::reportUngradedGoal(size_t number) {
+  const Goal &goal = writtenModel->theModel().goals[number];
   StringRef name = subjectAndPropertyOf(goal).first;
   std::string why = "only 'check' goals are graded";
-  if (isCheck(goal)) {
+  if (isCheckGoal(goal)) {
     why = "students are not asked to define " + name.str();
-    if (written->definitionOf(name))
+    if (writtenModel->definitionOf(name))
       why += formatv("; '// grade: system {0}, {1}' asks them",
                      join(map_range(systems, std::mem_fn(&GradedSystem::name)), ", "), name);
   }
   if (goalPoints.contains(number))
-    written->frontend().diagnosticEngine().error(goal.range, "this goal has points, but " + why);
+    writtenModel->frontend().diagnosticEngine().error(goal.range, "this goal has points, but " + why);
   notes.push_back(formatv("`{0}` is not graded: {1}", spellingOf(goal.range), why));
 }
 
-/// Returns true for a `refines` or `simulates` goal that needs the arguments of steps, if some labels in `placeholderModel` omit them.
-bool Exercise::comparesSteps(const Goal &goal) const {
+/// Returns true for a `refines` or `simulates` goal that needs the arguments of steps, if some labels in
+/// `placeholderModel` omit them.
+bool Exercise::needsOmittedStepArguments(const Goal &goal) const {
   if (goal.kind != Goal::Kind::Refines && goal.kind != Goal::Kind::Simulates)
     return false;
   bool hasArguments = false, hasPlainSteps = false;
   for (StringRef side : {goal.subject.text, goal.property.text}) {
-    FeatureSet features = featuresOf(side, "", written->theModel());
+    FeatureSet features = featuresOf(side, "", writtenModel->theModel());
     hasArguments |= features.contains(Feature::StepArguments) || features.contains(Feature::StepValues);
     for (const GradedStep &step : stepsOf(side, placeholderModel->lowering()))
-      hasPlainSteps |= !step.hasValues;
+      hasPlainSteps |= !step.hasArgumentsInLabels;
   }
   return hasArguments && hasPlainSteps;
 }
 
-void Exercise::chooseGoals(Lowering &lowering) {
+void Exercise::chooseGradedGoals(Lowering &lowering) {
   const Model &model = placeholderModel->theModel();
-  for (auto [number, source] : enumerate(written->theModel().goals)) {
-    const Goal &goal = needsInternalState(source, written->theModel()) ? source : model.goals[number];
-    if (!isAbout(goal, dependents)) {
-      leaveUngraded(number);
+  for (auto [number, source] : enumerate(writtenModel->theModel().goals)) {
+    const Goal &goal = needsInternalState(source, writtenModel->theModel()) ? source : model.goals[number];
+    if (!isCheckGoalAbout(goal, dependentDefinitions)) {
+      reportUngradedGoal(number);
       continue;
     }
     goals.emplace_back(goal).range = source.range;
     std::string name = goal.expectation == Goal::Expectation::Violated ? "not " : "";
     if (goal.subject.text != mainSystem())
       name += goal.subject.text.str() + " ";
-    name += RepairQuestion::of(goal).aim();
+    name += RepairQuestion::of(goal).goalText();
     criteria.push_back({name, goalPoints.contains(number) ? goalPoints[number] : 1});
     std::vector<LabelId> labels;
     if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
@@ -390,54 +406,56 @@ void Exercise::chooseGoals(Lowering &lowering) {
                                    : nullptr)
       labels = property->alphabet().labels();
     for (GradedSystem &system : systems)
-      if (isAbout(goal, system.dependents))
-        system.watchedLabels.insert(labels.begin(), labels.end());
+      if (isCheckGoalAbout(goal, system.dependentDefinitions))
+        system.gradedOrObservedLabels.insert(labels.begin(), labels.end());
     if (LabelMatcher own(model.labels, labels);
-        goal.kind != Goal::Kind::Reaches && canPerformAnyOf(*options.check.engines, goal.subject.text, lowering, own))
+        goal.kind != Goal::Kind::Reaches &&
+        canPerformAnyOf(*options.checkOptions.engines, goal.subject.text, lowering, own))
       actionsOfGoals[{goal.subject.text, goal.property.text}] = own;
   }
   criteria.push_back({"behavior", behaviorPoints});
 }
 
-static Error undecidedReference(const Twine &reason) {
+static Error undecidedReferenceError(const Twine &reason) {
   return createStringError(make_error_code(std::errc::operation_canceled), "the reference is undecided: " + reason);
 }
 
 Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowering) {
-  std::vector<Mark> marks = checkGoals(versions, lowering, *written, written->text());
+  std::vector<Mark> marks = checkGoals(versions, lowering, *writtenModel, writtenModel->text());
   if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
-    return undecidedReference(lowering.theBudget().describe(limit));
+    return undecidedReferenceError(lowering.theBudget().describe(limit));
   for (const Goal &goal : goals)
-    if (std::optional<Answer> answer = answerOf(RepairQuestion::of(goal), written->lowering(), settings);
+    if (std::optional<Answer> answer = answerOf(RepairQuestion::of(goal), writtenModel->lowering(), settings);
         answer && answer->vacuous && goal.expectation != Goal::Expectation::Vacuous)
       lowering.theDiagnostics().error(goal.range, answer->reason);
   if (lowering.theDiagnostics().hasErrors())
-    return written->failure();
+    return writtenModel->describeFailure();
   for (auto [goal, mark] : zip(goals, marks))
     if (!mark.holds())
       return errorAt(goal.range, "the reference itself does not meet this goal; 'tenon check' tells why");
   return Error::success();
 }
 
-/// Loads the exercise and its `grade:` directives. The steps named in `steps` get labels that include their arguments, as in `put[1]`.
-Error Exercise::read(StringRef text, const StringSet<> &steps, const Budget &budget) {
-  settings.check = options.check;
+/// Loads the exercise and its `grade:` directives. The steps named in `steps` get labels that include their arguments,
+/// as in `put[1]`.
+Error Exercise::loadTextAndDirectives(StringRef text, const StringSet<> &steps, const Budget &budget) {
+  settings.check = options.checkOptions;
   settings.sema = options.sema;
   settings.sema.labels = std::make_shared<LabelTable>();
-  written = loadWithArguments(steps, settings.sema,
-                              [&] { return std::make_unique<LoadedModel>(text, path, settings.sema, budget); });
-  if (!written->isGood())
-    return written->failure();
-  const SourceMgr &sources = written->frontend().sourceManager();
+  writtenModel = loadWithStepArguments(
+      steps, settings.sema, [&] { return std::make_unique<LoadedModel>(text, path, settings.sema, budget); });
+  if (!writtenModel->isLoaded())
+    return writtenModel->describeFailure();
+  const SourceMgr &sources = writtenModel->frontend().sourceManager();
   for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
-    files.push_back(realPathOf(sources.getMemoryBuffer(id)->getBufferIdentifier()));
-  for (const TextToken &token : tokenize(written->text()))
+    exerciseFilePaths.push_back(realPathOf(sources.getMemoryBuffer(id)->getBufferIdentifier()));
+  for (const TextToken &token : tokenize(writtenModel->text()))
     if (token.kind == TextToken::Kind::Number)
-      numbers.insert(token.text);
-  for (const ast::Comment &comment : written->frontend().files().back().comments)
+      numberLiterals.insert(token.text);
+  for (const ast::Comment &comment : writtenModel->frontend().files().back().comments)
     if (StringRef words = spellingOf(comment.range).trim("/* \t\n"); words.consume_front_insensitive("grade:"))
       readDirective(words, comment.range);
-  chooseSystems();
+  chooseGradedSystems();
   return loadPlaceholderModel(budget);
 }
 
@@ -445,12 +463,12 @@ Error Exercise::read(StringRef text, const StringSet<> &steps, const Budget &bud
 StringSet<> Exercise::comparedSteps() {
   StringSet<> words;
   LabelMatcher gradedActions;
-  if (!actions.empty())
+  if (!actionsDirectiveText.empty())
     gradedActions = LabelMatcher(settings.sema.labels, placeholderModel->theModel().menus.back().labels);
   for (const GradedSystem &system : systems)
-    for (const GradedStep &step : stepsOf(system.name, written->lowering()))
-      if (actions.empty() || gradedActions.matches(step.label))
-        words.insert(step.word);
+    for (const GradedStep &step : stepsOf(system.name, writtenModel->lowering()))
+      if (actionsDirectiveText.empty() || gradedActions.matches(step.label))
+        words.insert(step.declaredName);
   return words;
 }
 
@@ -458,33 +476,34 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
   Expected<std::string> text = readSavedText(path = file);
   if (!text)
     return text.takeError();
-  // Load the exercise twice. Compared steps need labels with arguments, which must be requested before loading, but only a loaded model shows which steps are compared.
+  // Load the exercise twice. Compared steps need labels with arguments, which must be requested before loading, but
+  // only a loaded model shows which steps are compared.
   Exercise draft(options);
   draft.path = path;
-  if (Error error = draft.read(*text, {}, budget))
+  if (Error error = draft.loadTextAndDirectives(*text, {}, budget))
     return error;
-  for (StringRef word : draft.written->theModel().source.spelledSteps.keys())
+  for (StringRef word : draft.writtenModel->theModel().source.spelledSteps.keys())
     stepsWithNamedValues.insert(word);
-  if (Error error = read(*text, comparesArguments ? draft.comparedSteps() : StringSet<>(), budget))
+  if (Error error = loadTextAndDirectives(*text, comparesArguments ? draft.comparedSteps() : StringSet<>(), budget))
     return error;
-  Lowering lowering = withoutMonitors(written->lowering(), systems.front());
+  Lowering lowering = loweringWithoutProperties(writtenModel->lowering(), systems.front());
   Lowered<SystemVersions> versions = lowerSystems(lowering, systems.front());
   if (versions)
-    chooseGoals(lowering);
+    chooseGradedGoals(lowering);
   if (lowering.theDiagnostics().hasErrors())
-    return written->failure();
+    return writtenModel->describeFailure();
   if (!versions)
-    return undecidedReference(versions.error().reason);
-  if (Error error = chooseActions(*versions, lowering))
+    return undecidedReferenceError(versions.error().reason);
+  if (Error error = chooseGradedActions(*versions, lowering))
     return error;
   if (Error error = checkReference(*versions, lowering))
     return error;
   for (GradedSystem &system : systems) {
-    system.threads = requiredThreadCount(system.name, lowering);
+    system.requiredConcurrentThreads = requiredThreadCount(system.name, lowering);
     for (const Diagnostic &refusal : reviewErrorsOf(system.name, lowering))
       system.referenceErrorNames.insert(refusal.name);
   }
-  spelledSteps = namesWithValues(*settings.sema.labels);
+  stepsLabeledWithArguments = namesWithLabelSuffixes(*settings.sema.labels);
   return Error::success();
 }
 
@@ -492,8 +511,8 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
 // Judging
 //===----------------------------------------------------------------------===//
 
-Lowering Exercise::withoutMonitors(Lowering &lowering, const GradedSystem &system) const {
-  lowering.setMaxStates(options.maxStates);
+Lowering Exercise::loweringWithoutProperties(Lowering &lowering, const GradedSystem &system) const {
+  lowering.setMaxStates(options.maxComponentStates);
   if (system.isProperty)
     return {lowering.theModel(), lowering.theDiagnostics(), lowering.theBudget(), settings.sema.language};
   return lowering.withoutProperties(lowering.theDiagnostics(), lowering.theBudget());
@@ -503,30 +522,32 @@ Lowered<SystemVersions> Exercise::lowerSystems(Lowering &lowering, const GradedS
   SystemVersions versions;
   for (const GradedSystem &one : systems) {
     std::optional<SystemVersion> &version = versions.emplace_back();
-    if (!lowering.theModel().findDefinition(one.own))
+    if (!lowering.theModel().findDefinition(one.gradedDefinition))
       continue;
     std::optional<Lowering> other;
     if (one.isProperty != system.isProperty)
-      other.emplace(withoutMonitors(lowering, one));
-    Lowered<SystemVersion> lowered = SystemVersion::lower(*options.check.engines, one.own, other ? *other : lowering);
+      other.emplace(loweringWithoutProperties(lowering, one));
+    Lowered<SystemVersion> lowered =
+        SystemVersion::lower(*options.checkOptions.engines, one.gradedDefinition, other ? *other : lowering);
     if (!lowered)
       return std::unexpected(lowered.error());
     version = std::move(*lowered);
-    version->gradedLabels = one.visiblePart(version->network.visibleAlphabet());
-    for (const GradedStep &step : stepsOf(one.own, lowering))
-      if (is_contained(one.reference.gradedLabels.labels(), step.label) && !one.reference.hasValuesOf(step.label))
+    version->gradedLabels = one.gradedSubsetOf(version->network.visibleAlphabet());
+    for (const GradedStep &step : stepsOf(one.gradedDefinition, lowering))
+      if (is_contained(one.reference.gradedLabels.labels(), step.label) &&
+          !one.reference.hasLabelsWithArguments(step.label))
         version->ignoreArguments(step.label);
   }
   return versions;
 }
 
-bool GradedSystem::counts(LabelId label) const {
-  return gradedActions.matches(label) || gradedFamilies.contains(familyOf(labels->path(label)));
+bool GradedSystem::isGradedLabel(LabelId label) const {
+  return gradedActions.matches(label) || gradedLabelShapes.contains(labelShapeKeyOf(labels->path(label)));
 }
 
-Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
+Alphabet GradedSystem::gradedSubsetOf(const Alphabet &all) const {
   std::vector<LabelId> counted = all.labels(), gradedLabels = counted;
-  erase_if(counted, [&](LabelId label) { return !counts(label); });
+  erase_if(counted, [&](LabelId label) { return !isGradedLabel(label); });
   LabelMatcher matcher(labels, counted);
   erase_if(gradedLabels, [&](LabelId label) { return !matcher.matches(label); });
   return {labels, gradedLabels};
@@ -534,8 +555,8 @@ Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
 
 GradedSystem GradedSystem::forComparisonWith(const SystemVersion &own) const {
   GradedSystem fitted = *this;
-  for (LabelId step : optionalArguments)
-    if (!own.hasValuesOf(step))
+  for (LabelId step : stepsWithOptionalArguments)
+    if (!own.hasLabelsWithArguments(step))
       fitted.reference.ignoreArguments(step);
   fitted.reference.dropIgnoredArguments();
   return fitted;
@@ -547,9 +568,9 @@ static Mark compareRefusals(const Lts &own, const Lts &reference) {
   FailuresComparison found = cantFail(compareFailures(own, reference, Budget()));
   if (found.equivalent)
     return {Mark::Verdict::Holds};
-  if (!found.refused)
+  if (!found.refusalSet)
     return {Mark::Verdict::Violated, found.trace, {}, found.leftHas ? ExtraStepReason : MissingStepReason};
-  std::string refused = "refuse {" + join(*found.refused, ", ") + "}";
+  std::string refused = "refuse {" + join(*found.refusalSet, ", ") + "}";
   return {Mark::Verdict::Violated,
           found.trace,
           {},
@@ -568,7 +589,8 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   if (!runs.equivalent)
     return {Mark::Verdict::Violated, runs.trace, {}, runs.leftHas ? ExtraStepReason : MissingStepReason};
   auto stuck = [&](const Lts &lts) {
-    return runToFailure(*options.check.engines, networkOfOne(std::make_shared<Lts>(lts)), true, Budget());
+    return findErrorOrDeadlockTrace(*options.checkOptions.engines, singleComponentNetwork(std::make_shared<Lts>(lts)),
+                                    true, Budget());
   };
   // Collapse tau cycles, so that a system that loops forever on ungraded actions shows up as deadlocked.
   auto settled = [](const Lts &lts) { return cantFail(minimized(lts, Equivalence::Branching, Budget())); };
@@ -597,7 +619,7 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   return {Mark::Verdict::Holds};
 }
 
-static Mark markOfMissing(const GradedSystem &system) {
+static Mark markForMissingSystem(const GradedSystem &system) {
   return {.verdict = Mark::Verdict::Violated, .reason = system.name + " is not defined"};
 }
 
@@ -605,22 +627,23 @@ Mark Exercise::compare(const GradedSystem &system, SystemVersion &own, Lowering 
   SystemVersion reference = system.forComparisonWith(own).reference;
   if (own.network.components.size() > 1 && haveSameComponents(own.network, reference.network))
     return {Mark::Verdict::Holds};
-  findVisible(system, own, comparesBranching(), lowering);
-  if (!own.visible || !reference.visible) {
-    Mark mark = compareUncomposed(*options.check.engines, own, reference, comparesBranching(), lowering.theBudget());
-    uint64_t maxStates = needsSameBehavior() ? UINT64_MAX : ManyStates;
+  computeGradedLtsIfCheap(system, own, comparesBranching(), lowering);
+  if (!own.gradedLts || !reference.gradedLts) {
+    Mark mark =
+        compareUncomposed(*options.checkOptions.engines, own, reference, comparesBranching(), lowering.theBudget());
+    uint64_t maxStates = requiresReferenceBehavior() ? UINT64_MAX : tuning::MaxOptionalGradingStates;
     if (mark.verdict != Mark::Verdict::Unknown || !own.compose(maxStates, lowering) ||
         !reference.compose(maxStates, lowering))
       return mark;
   }
-  return compare(*own.visible, *reference.visible);
+  return compare(*own.gradedLts, *reference.gradedLts);
 }
 
-Mark Exercise::compareAll(SystemVersions &versions, Lowering &lowering) const {
+Mark Exercise::compareAllWithReferences(SystemVersions &versions, Lowering &lowering) const {
   Mark result{Mark::Verdict::Holds};
   for (auto [system, version] : zip(systems, versions)) {
     if (!version)
-      return markOfMissing(system);
+      return markForMissingSystem(system);
     if (Mark mark = compare(system, *version, lowering); mark.verdict == Mark::Verdict::Unknown) {
       result = mark;
     } else if (!mark.holds()) {
@@ -639,21 +662,25 @@ static std::vector<std::string> visibleActions(ArrayRef<Run::Step> steps) {
   return actions;
 }
 
-/// Returns true if the composition `name` may reach ERROR. Even if one of its parts can, the other parts may prevent that.
+/// Returns true if the composition `name` may reach ERROR. Even if one of its parts can, the other parts may prevent
+/// that.
 static bool mayReachError(const EngineTable &engines, StringRef name, Lowering &lowering) {
   Lowered<Network> network = lowering.networkNamed(name);
   lowering.theDiagnostics().takeSince(0);
-  return network && !runToFailure(engines, *network, /*isDeadlock=*/false, lowering.theBudget()).holds();
+  return network && !findErrorOrDeadlockTrace(engines, *network, /*isDeadlock=*/false, lowering.theBudget()).holds();
 }
 
-/// Checks a goal, first by a bounded explicit-state search, which gives shortest counterexamples, and then by the method that the goal names. It is no error if that method does not apply to the submission. `errs` is true if the submission can reach ERROR.
-std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
-  CheckOptions check = options.check;
-  check.review = goal.expectation == Goal::Expectation::Vacuous;
+/// Checks a goal, first by a bounded explicit-state search, which gives shortest counterexamples, and then by the
+/// method that the goal names. It is no error if that method does not apply to the submission. `errs` is true if the
+/// submission can reach ERROR.
+std::vector<Answer> Exercise::runCheckerOnGoal(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
+  CheckOptions check = options.checkOptions;
+  check.reviewsResults = goal.expectation == Goal::Expectation::Vacuous;
   Question question(check, goal);
   Method named = {question.method.engine, question.method.isExplicitAuto};
   if (goal.mapping.empty())
-    question.goal = nullptr; // Detach the goal, so that errors about its method or source range are not blamed on the student.
+    question.goal =
+        nullptr; // Detach the goal, so that errors about its method or source range are not blamed on the student.
   std::vector<Answer> results;
   auto decides = [&](Method method, std::optional<uint64_t> maxStates) {
     question.method = method;
@@ -664,28 +691,33 @@ std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowerin
     return !results.empty() && !is_contained(map_range(results, std::mem_fn(&Answer::verdict)), Verdict::Unknown);
   };
   // Set no state limit if vacuity is checked, since that check would misread an exhausted limit as a reachable action.
-  if (decides({&check.engines->direct()}, check.review ? std::nullopt : std::optional(errs ? ManyStates : FewStates)))
+  if (decides({&check.engines->direct()},
+              check.reviewsResults
+                  ? std::nullopt
+                  : std::optional(errs ? tuning::MaxOptionalGradingStates : tuning::MaxStatesToComposeInGrading)))
     return results;
-  // Stop if ERROR is reachable. The goal fails anyway, and only the explicit-state search above could find a different violation.
+  // Stop if ERROR is reachable. The goal fails anyway, and only the explicit-state search above could find a different
+  // violation.
   if (errs && goal.kind == Goal::Kind::Satisfies && mayReachError(*check.engines, goal.subject.text, lowering))
     return results;
   decides(named, {});
   return results;
 }
 
-/// Returns the result for one goal of the exercise. `asked` is the copy of `goal` in the model of `lowering`. The checker's explanations are replaced with generic ones, because they would reveal the exercise's text to the student.
+/// Returns the result for one goal of the exercise. `asked` is the copy of `goal` in the model of `lowering`. The
+/// checker's explanations are replaced with generic ones, because they would reveal the exercise's text to the student.
 Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
                          Budget &budget) const {
   const Mark *erring = nullptr;
   for (auto [system, version] : zip(systems, versions)) {
-    if (!isAbout(goal, system.dependents))
+    if (!isCheckGoalAbout(goal, system.dependentDefinitions))
       continue;
     if (!version)
-      return markOfMissing(system);
-    if (!version->error.holds() && system.reference.error.holds())
-      erring = &version->error;
+      return markForMissingSystem(system);
+    if (!version->errorCheckResult.holds() && system.reference.errorCheckResult.holds())
+      erring = &version->errorCheckResult;
   }
-  std::vector<Answer> results = ask(asked, erring != nullptr, lowering, budget);
+  std::vector<Answer> results = runCheckerOnGoal(asked, erring != nullptr, lowering, budget);
   if (results.empty())
     return {Mark::Verdict::Unknown};
   auto result = find_if_not(results, std::mem_fn(&Answer::meetsExpectation));
@@ -696,11 +728,11 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   if (result == results.end()) {
     // The checker may stop once a formula is satisfied, and so miss a later ERROR. Check for that separately.
     if (erring && goal.kind == Goal::Kind::Satisfies &&
-        mayReachError(*options.check.engines, asked.subject.text, lowering))
+        mayReachError(*options.checkOptions.engines, asked.subject.text, lowering))
       return *erring;
     auto own = actionsOfGoals.find({goal.subject.text, goal.property.text});
     if (own != actionsOfGoals.end() &&
-        !canPerformAnyOf(*options.check.engines, asked.subject.text, lowering, own->second))
+        !canPerformAnyOf(*options.checkOptions.engines, asked.subject.text, lowering, own->second))
       return {.verdict = Mark::Verdict::Vacuous, .reason = "nothing happens that this goal is about"};
     return {Mark::Verdict::Holds};
   }
@@ -709,11 +741,11 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   if (result->verdict == Verdict::Holds && goal.expectation == Goal::Expectation::Vacuous)
     return {.verdict = Mark::Verdict::Violated, .reason = "what this goal is about should never happen"};
   std::optional<Run> run = result->counterexample;
-  if (run && run->word)
-    run = runOfWord(*run->word);
+  if (run && run->visibleLabels)
+    run = runOfWord(*run->visibleLabels);
   if (!run && goal.kind == Goal::Kind::Reaches)
     return {.verdict = Mark::Verdict::Violated, .reason = "no run gets there"};
-  if (!run || !dependents.contains(goal.subject.text))
+  if (!run || !dependentDefinitions.contains(goal.subject.text))
     return {Mark::Verdict::Violated};
   Mark mark{Mark::Verdict::Violated, visibleActions(run->trace), visibleActions(run->cycle)};
   bool isEndless = result->kind == CheckKind::Progress || !run->cycle.empty();
@@ -731,7 +763,8 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
     mark.setFinalStateReason("it is in ERROR");
   else if (isEndless && mark.cycle.empty())
     mark.setFinalStateReason("nothing happens any more");
-  else if (!isEndless && std::ranges::count(systems, StringRef(run->culprit).split('.').first, &GradedSystem::name) > 0)
+  else if (!isEndless &&
+           std::ranges::count(systems, StringRef(run->failingComponent).split('.').first, &GradedSystem::name) > 0)
     mark.setFinalStateReason("it is in ERROR");
   else if (!isEndless)
     mark.reason = "the last step is not allowed";
@@ -740,16 +773,17 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
 
 bool Exercise::hasInternalStateGoal(const GradedSystem &system) const {
   return any_of(goals, [&](Goal goal) {
-    goal.fairness = Goal::Fairness::On; // Override the goal's fairness, so that a liveness goal does not count merely because it assumes fair threads.
-    return isAbout(goal, system.dependents) && needsInternalState(goal, written->theModel());
+    goal.fairness = Goal::Fairness::On; // Override the goal's fairness, so that a liveness goal does not count merely
+                                        // because it assumes fair threads.
+    return isCheckGoalAbout(goal, system.dependentDefinitions) && needsInternalState(goal, writtenModel->theModel());
   });
 }
 
 std::vector<Diagnostic> Exercise::reviewErrorsOf(StringRef system, Lowering &lowering) const {
   if (!lowering.theModel().hasData(system))
     return {};
-  CheckOptions check = options.check;
-  check.review = true;
+  CheckOptions check = options.checkOptions;
+  check.reviewsResults = true;
   size_t mark = lowering.theDiagnostics().all().size();
   Checker(lowering, check).reviewer().warnAboutSystem(system);
   std::vector<Diagnostic> found = lowering.theDiagnostics().takeSince(mark);
@@ -761,7 +795,7 @@ void Exercise::reportModelErrors(const GradedSystem &system, Lowering &lowering)
   // Do not report an action without a partner, since the comparison with the reference covers the actions.
   for (const Diagnostic &refusal : reviewErrorsOf(system.submittedName, lowering))
     if (refusal.name != warningName(Warning::LoneAction) && !system.referenceErrorNames.contains(refusal.name) &&
-        !written->text().contains(refusal.name))
+        !writtenModel->text().contains(refusal.name))
       lowering.theDiagnostics().add(refusal);
 }
 
@@ -771,22 +805,25 @@ static std::vector<LabelId> channelNamesOf(const GradedSystem &system) {
   return names;
 }
 
-/// Returns the labels that must be in a graded system's alphabet, because the exercise's processes could otherwise perform them without it. With `meetsComponents`, the result also has the names of the system's channels, where `c` covers every `c[i]`.
-static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool meetsComponents) {
+/// Returns the labels that must be in a graded system's alphabet, because the exercise's processes could otherwise
+/// perform them without it. With `meetsComponents`, the result also has the names of the system's channels, where `c`
+/// covers every `c[i]`.
+static std::vector<LabelId> requiredAlphabetOf(const GradedSystem &system, bool meetsComponents) {
   std::vector<LabelId> blocked = system.reference.gradedLabels.labels();
   if (meetsComponents)
     append_range(blocked, channelNamesOf(system));
   return blocked;
 }
 
-/// Returns the labels that a submitted system must block but lacks in its alphabet, as a comma-separated list in source syntax. The candidates come from requiredAlphabetOf() and from `drivers`.
-static std::string lackingActionsOf(const GradedSystem &system, const SystemVersion &version, bool meetsComponents,
-                                    const DriverChannels &drivers) {
+/// Returns the labels that a submitted system must block but lacks in its alphabet, as a comma-separated list in source
+/// syntax. The candidates come from requiredAlphabetOf() and from `drivers`.
+static std::string listMissingAlphabetLabels(const GradedSystem &system, const SystemVersion &version,
+                                             bool meetsComponents, const DriverChannels &drivers) {
   Alphabet own = version.network.visibleAlphabet();
   std::vector<LabelId> names = channelNamesOf(system);
   LabelMatcher channels(system.labels, names);
   std::vector<std::string> lacking;
-  for (LabelId label : labelsBlockedBy(system, meetsComponents)) {
+  for (LabelId label : requiredAlphabetOf(system, meetsComponents)) {
     auto isValue = [&](LabelId other) { return system.labels->covers(label, other); };
     bool isChannel = is_contained(names, label), goesWithChannel = meetsComponents && channels.matches(label);
     if (isChannel ? none_of(own.labels(), isValue)
@@ -800,8 +837,9 @@ static std::string lackingActionsOf(const GradedSystem &system, const SystemVers
 
 /// Returns the exercise's declarations of shared variables that no graded system uses and the submission does not
 /// declare.
-static std::vector<const ast::Definition *>
-variablesOfDrivers(const LoadedModel &exercise, ArrayRef<GradedSystem> systems, const LoadedModel &submission) {
+static std::vector<const ast::Definition *> exerciseOnlySharedVariables(const LoadedModel &exercise,
+                                                                        ArrayRef<GradedSystem> systems,
+                                                                        const LoadedModel &submission) {
   std::set<StringRef> taken;
   for (const GradedSystem &system : systems)
     if (const SystemModel *graded = exercise.theModel().findSystem(system.name))
@@ -825,23 +863,25 @@ std::unique_ptr<LoadedModel> Exercise::submissionWithGoal(const Goal &goal, Load
                                                           const StringMap<std::string> &blocked) const {
   const SourceMgr &sources = loaded.frontend().sourceManager();
   StringRef file = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
-  // Try the goal with copies of the exercise's types first, and then with the submission's types. The latter are needed if the goal passes a submission's variable to a function.
+  // Try the goal with copies of the exercise's types first, and then with the submission's types. The latter are needed
+  // if the goal passes a submission's variable to a function.
   std::vector<GoalAdaptation> fits{{false, {}, blocked}, {true, {}, blocked}};
-  // Copy the shared variables of the exercise's test processes only as a fallback, because their names may clash with names in the submission.
-  std::vector<const ast::Definition *> variables = variablesOfDrivers(*written, systems, loaded);
+  // Copy the shared variables of the exercise's test processes only as a fallback, because their names may clash with
+  // names in the submission.
+  std::vector<const ast::Definition *> variables = exerciseOnlySharedVariables(*writtenModel, systems, loaded);
   if (!variables.empty())
     for (bool usesSubmissionTypes : {false, true})
       fits.push_back({usesSubmissionTypes, variables, blocked});
   for (const GoalAdaptation &fit : fits) {
-    std::string added = goalTextToAdd(goal, *written, systems, settings.sema, fit);
-    StringSet<> hidden = builtinsHiddenBy(loaded, added, *written);
+    std::string added = goalTextToAdd(goal, *writtenModel, systems, settings.sema, fit);
+    StringSet<> hidden = builtinsShadowedBy(loaded, added, *writtenModel);
     auto overlay = [hidden, inner = loaded.frontend().overlay](StringRef name) {
       std::optional<std::string> included = inner ? inner(name) : std::nullopt;
       return included ? std::optional(withFunctionsRenamed(*included, hidden)) : std::nullopt;
     };
-    auto joined = std::make_unique<LoadedModel>(withFunctionsRenamed(text, hidden) + added, file, plainOptions(),
-                                                budget, overlay);
-    if (joined->isGood())
+    auto joined = std::make_unique<LoadedModel>(withFunctionsRenamed(text, hidden) + added, file,
+                                                optionsWithoutForcedSteps(), budget, overlay);
+    if (joined->isLoaded())
       return joined;
   }
   return nullptr;
@@ -853,13 +893,13 @@ Mark Exercise::checkInSubmission(const Goal &goal, const SystemVersions &version
   DriverChannels drivers(goal, systems, versions, placeholderModel->lowering());
   bool meetsComponents = placeholderModel->theModel().hasData(goal.subject.text);
   for (auto [system, version] : zip(systems, versions)) {
-    if (!isAbout(goal, system.dependents))
+    if (!isCheckGoalAbout(goal, system.dependentDefinitions))
       continue;
     if (!version)
-      return markOfMissing(system);
+      return markForMissingSystem(system);
     if (system.name != goal.subject.text && !system.isProperty)
       if (std::string lacking =
-              lackingActionsOf(system.forComparisonWith(*version), *version, meetsComponents, drivers);
+              listMissingAlphabetLabels(system.forComparisonWith(*version), *version, meetsComponents, drivers);
           !lacking.empty())
         blocked[system.name] = std::move(lacking);
   }
@@ -872,7 +912,7 @@ Mark Exercise::checkInSubmission(const Goal &goal, const SystemVersions &version
   asked.fairness = goal.fairness;
   // Use the exercise's default fairness, even if the submission has no component.
   if (goal.kind == Goal::Kind::Satisfies &&
-      Question(options.check, goal).fairnessIn(written->theModel()) == Choice::Weak)
+      Question(options.checkOptions, goal).fairnessIn(writtenModel->theModel()) == Choice::Weak)
     asked.fairness = Goal::Fairness::Weak;
   return checkGoal(goal, asked, versions, lowering, budget);
 }
@@ -880,25 +920,27 @@ Mark Exercise::checkInSubmission(const Goal &goal, const SystemVersions &version
 /// Returns true if a goal is checked under `fair on`, which would force a submission's `unfair` statements to run.
 bool Exercise::forcesUnfairSteps(const Goal &goal, const Model &submission) const {
   if (goal.kind != Goal::Kind::Satisfies ||
-      Question(options.check, goal).fairnessIn(written->theModel()) != Choice::Fair ||
-      none_of(systems,
-              [&](const GradedSystem &one) { return isAbout(goal, one.dependents) && isUnfair(one.own, submission); }))
+      Question(options.checkOptions, goal).fairnessIn(writtenModel->theModel()) != Choice::Fair ||
+      none_of(systems, [&](const GradedSystem &one) {
+        return isCheckGoalAbout(goal, one.dependentDefinitions) && hasUnfairStatement(one.gradedDefinition, submission);
+      }))
     return false;
-  const Model &model = written->theModel();
+  const Model &model = writtenModel->theModel();
   if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
     return needsInternalState(goal, model) || !isSafety(model, *assertion->formula);
   return !model.findProgressTests(goal.property.text).empty();
 }
 
-/// Returns true if a formula or progress test could hold vacuously even though some of its actions occur. That is possible only if the submission lacks one of the goal's actions, or if the goal ignores finite runs.
+/// Returns true if a formula or progress test could hold vacuously even though some of its actions occur. That is
+/// possible only if the submission lacks one of the goal's actions, or if the goal ignores finite runs.
 bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) const {
   if (goal.kind != Goal::Kind::Satisfies || goal.expectation == Goal::Expectation::Violated ||
       goal.expectation == Goal::Expectation::Vacuous)
     return false;
-  const Model &model = written->theModel();
+  const Model &model = writtenModel->theModel();
   std::vector<LabelId> lacking;
   if (const AssertionModel *assertion = model.findAssertion(goal.property.text)) {
-    if (Question(options.check, goal).meaning.fair == Choice::Arbitrary)
+    if (Question(options.checkOptions, goal).semantics.fairness == Choice::Arbitrary)
       return true;
     collectLabels(model, *assertion->formula, lacking);
   }
@@ -913,14 +955,15 @@ bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) co
   return !lacking.empty();
 }
 
-/// Returns true if a goal holds vacuously. The goal is checked in the submission's own text, because `placeholderModel` adds all graded actions to each system's alphabet, which hides missing ones.
+/// Returns true if a goal holds vacuously. The goal is checked in the submission's own text, because `placeholderModel`
+/// adds all graded actions to each system's alphabet, which hides missing ones.
 bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, Budget &budget) const {
   std::unique_ptr<LoadedModel> joined = submissionWithGoal(goal, loaded, text, budget, /*blocked=*/{});
   if (!joined)
     return false;
   Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
-  CheckOptions check = options.check;
-  check.review = true;
+  CheckOptions check = options.checkOptions;
+  check.reviewsResults = true;
   Question question(check, joined->theModel().goals.back());
   question.method = {};
   return any_of(Checker(lowering, check).ask(question),
@@ -933,9 +976,10 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
   Budget budget;
   budget.inherit(origin.theBudget());
   std::vector<Mark> marks(goals.size());
-  // Group the goals that can share a lowering. Such goals substitute the systems with the same options, and need no DriverChannels.
+  // Group the goals that can share a lowering. Such goals substitute the systems with the same options, and need no
+  // DriverChannels.
   auto hasDriver = [&](StringRef side) {
-    return dependents.contains(side) && placeholderModel->theModel().hasData(side);
+    return dependentDefinitions.contains(side) && placeholderModel->theModel().hasData(side);
   };
   std::map<std::tuple<bool, bool, size_t>, std::vector<size_t>> byForm;
   std::vector<DriverChannels> connections;
@@ -950,23 +994,24 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
     const DriverChannels &drivers = connections[positions.front()];
     Lowering lowering(placeholderModel->theModel(), unheard, budget, settings.sema.language);
     if (drivers.empty())
-      lowering.reuse(placeholderModel->lowering(), dependents);
+      lowering.reuse(placeholderModel->lowering(), dependentDefinitions);
     drivers.expandWholeChannels(lowering);
     for (auto [system, version] : zip(systems, versions))
       if (version) {
-        std::vector<LabelId> blocked = labelsBlockedBy(system, meetsComponents);
+        std::vector<LabelId> blocked = requiredAlphabetOf(system, meetsComponents);
         append_range(blocked, drivers.messagesBlockedBy(system));
         lowering.substitute(system.name, version->network, std::move(blocked), origin.channelsOf(version->network.name),
                             restMatters);
       }
     for (size_t position : positions) {
       const Goal &goal = goals[position];
-      // `fair on` would force the submission's `unfair` statements to run, so check under weak fairness instead. A goal that holds then also holds under `fair on`. The converse fails, so goals with `expect violated` are excluded.
+      // `fair on` would force the submission's `unfair` statements to run, so check under weak fairness instead. A goal
+      // that holds then also holds under `fair on`. The converse fails, so goals with `expect violated` are excluded.
       if (goal.expectation != Goal::Expectation::Violated && forcesUnfairSteps(goal, origin.theModel())) {
         Goal weak = goal;
         weak.fairness = Goal::Fairness::Weak;
         marks[position] = checkInSubmission(weak, versions, loaded, text, budget);
-      } else if (needsInternalState(goal, written->theModel()) || comparesSteps(goal)) {
+      } else if (needsInternalState(goal, writtenModel->theModel()) || needsOmittedStepArguments(goal)) {
         marks[position] = checkInSubmission(goal, versions, loaded, text, budget);
       } else {
         marks[position] = checkGoal(goal, goal, versions, lowering, budget);

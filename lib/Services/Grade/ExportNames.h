@@ -14,13 +14,13 @@ namespace tenon {
 
 /// The student or group to whom a file or folder belongs.
 struct FileOwner {
-  enum class Source { Plain, Moodle, Canvas };
+  enum class Source { PlainFileName, Moodle, Canvas };
 
-  Source source = Source::Plain;
-  std::string key; ///< A key that is equal for all files of one student.
+  Source source = Source::PlainFileName;
+  std::string studentKey; ///< A key that is equal for all files of one student.
   std::string name, id = {};
   std::string originalName = {}; ///< The student's original name for the file.
-  uint64_t upload = 0;
+  uint64_t canvasUploadNumber = 0;
   bool isFeedback = false; ///< True if a teacher wrote the file.
 };
 

@@ -3,9 +3,9 @@
 #include "tenon/Services/Grade/Grade.h"
 
 #include "tenon/Services/Report/Report.h"
+#include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
-#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -21,18 +21,18 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string Mark::word() const {
+std::string Mark::verdictText() const {
   static constexpr const char *Names[] = {"holds", "violated", "vacuous", "unknown"};
   return Names[static_cast<size_t>(verdict)];
 }
 
-std::string Submission::word() const {
+std::string Submission::statusText() const {
   static constexpr const char *Names[] = {"passed", "failed", "error", "undecided"};
   return Names[static_cast<size_t>(status)];
 }
 
 /// Replaces control characters with spaces, so that submitted names and text cannot break a row or control a terminal.
-static std::string oneLine(StringRef text) {
+static std::string sanitizedLine(StringRef text) {
   std::string line = toValidUtf8(text);
   std::ranges::replace_if(
       line, [](char c) { return isASCII(c) && !isPrint(c); }, ' ');
@@ -43,54 +43,56 @@ static std::string pointsText(double points) {
   return to_string(format("%.10g", points));
 }
 
-static double mostPoints(const Gradebook &book) {
+static double maxTotalPoints(const Gradebook &book) {
   double sum = 0;
   for (const Criterion &criterion : book.criteria)
     sum += criterion.points;
   return sum;
 }
 
-static std::string outcomeOf(const Gradebook &book, const Submission &submission) {
-  return submission.marks.empty() && submission.points == 0 ? submission.word()
-                                                            : submission.word() + ", " + pointsText(submission.points) +
-                                                                  " of " + pointsText(mostPoints(book)) + " points";
+static std::string statusAndPointsText(const Gradebook &book, const Submission &submission) {
+  return submission.marks.empty() && submission.points == 0
+             ? submission.statusText()
+             : submission.statusText() + ", " + pointsText(submission.points) + " of " +
+                   pointsText(maxTotalPoints(book)) + " points";
 }
 
 static std::string groupTitle(const Gradebook &book, size_t number) {
-  const std::vector<Submission> &group = book.groups[number];
-  return formatv("group {0}: {1}, {2}", number + 1, countOf(group.size(), "submission"),
-                 outcomeOf(book, group.front()));
+  const std::vector<Submission> &group = book.submissionGroups[number];
+  return formatv("group {0}: {1}, {2}", number + 1, countWithNoun(group.size(), "submission"),
+                 statusAndPointsText(book, group.front()));
 }
 
-static std::string runText(const Mark &mark) {
+static std::string counterexampleText(const Mark &mark) {
   std::vector<std::string> parts{
       join(mark.trace, ", "), mark.cycle.empty() ? "" : "then for ever " + join(mark.cycle, ", "), mark.shownReason()};
-  if (mark.trace.empty() && mark.cycle.empty() && mark.isAboutState)
+  if (mark.trace.empty() && mark.cycle.empty() && mark.reasonDescribesFinalState)
     parts.back() = "at the start " + mark.reason;
   erase(parts, "");
   return join(parts, "; ");
 }
 
-static std::string whose(const Submission &submission) {
+static std::string studentOrFileName(const Submission &submission) {
   return submission.student.empty() ? submission.file
                                     : submission.student + (submission.id.empty() ? "" : " (" + submission.id + ")");
 }
 
 /// Returns the assumptions and remarks that a submission's grade depends on.
-static std::vector<std::string> conditionsOf(const Submission &submission) {
+static std::vector<std::string> assumptionsAndRemarksOf(const Submission &submission) {
   std::vector<std::string> remarks = submission.remarks;
   if (!submission.assumptions.empty())
     remarks.insert(remarks.begin(), "assumed: " + join(submission.assumptions, "; "));
   return remarks;
 }
 
-/// Returns all remarks on a submission: assumptions, grading notes, diagnostics and hints. `owner` is prepended to each remark that has no position in the submitted file.
+/// Returns all remarks on a submission: assumptions, grading notes, diagnostics and hints. `owner` is prepended to each
+/// remark that has no position in the submitted file.
 static std::vector<std::string> remarksOn(const Submission &submission, const Gradebook &book, StringRef owner = "") {
   std::vector<std::string> remarks;
   auto add = [&](const std::string &remark, bool isPlaced = false) {
     remarks.push_back(isPlaced ? remark : owner.str() + remark);
   };
-  for_each(conditionsOf(submission), add);
+  for_each(assumptionsAndRemarksOf(submission), add);
   if (!submission.reason.empty())
     add(submission.reason);
   for (const PlacedDiagnostic &one : submission.diagnostics) {
@@ -102,8 +104,8 @@ static std::vector<std::string> remarksOn(const Submission &submission, const Gr
   for (const GradeHint &hint : submission.hints)
     add(hint.edit.empty() ? formatv("look at line {0}", hint.line).str()
                           : formatv("line {0}: {1}", hint.line, hint.edit).str());
-  if (book.hints >= HintLevel::Place && book.stopped.empty() && submission.status == Submission::Status::Failed &&
-      submission.hints.empty())
+  if (book.hintLevel >= HintLevel::LineToEdit && book.stopReason.empty() &&
+      submission.status == Submission::Status::Failed && submission.hints.empty())
     add("no small edit was found that fixes it");
   return remarks;
 }
@@ -113,15 +115,15 @@ static void writeTable(const Gradebook &book, bool quiet, raw_ostream &os) {
   for (const Criterion &criterion : book.criteria)
     rows.back().push_back(criterion.name);
   rows.back().emplace_back(book.modes.byStudent ? "student" : "submission");
-  for (auto [number, group] : enumerate(book.groups))
+  for (auto [number, group] : enumerate(book.submissionGroups))
     for (const Submission &submission : group) {
       if (quiet && submission.status == Submission::Status::Passed)
         continue;
       rows.push_back({std::to_string(number + 1),
                       submission.status == Submission::Status::Undecided ? "?" : pointsText(submission.points)});
       for (size_t i = 0; i < book.criteria.size(); ++i)
-        rows.back().push_back(submission.marks.empty() ? submission.word() : submission.marks[i].word());
-      rows.back().push_back(oneLine(whose(submission)));
+        rows.back().push_back(submission.marks.empty() ? submission.statusText() : submission.marks[i].verdictText());
+      rows.back().push_back(sanitizedLine(studentOrFileName(submission)));
     }
   std::vector<size_t> widths(rows.front().size() - 1);
   for (const auto &row : rows)
@@ -137,7 +139,7 @@ static void writeTable(const Gradebook &book, bool quiet, raw_ostream &os) {
 void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
   writeTable(book, quiet, os);
   size_t count = 0, passed = 0;
-  for (auto [number, group] : enumerate(book.groups)) {
+  for (auto [number, group] : enumerate(book.submissionGroups)) {
     count += group.size();
     bool passes = group.front().status == Submission::Status::Passed;
     passed += passes ? group.size() : 0;
@@ -145,23 +147,24 @@ void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
       continue;
     std::vector<std::string> lines;
     for (auto [criterion, mark] : zip(book.criteria, group.front().marks))
-      if (std::string run = runText(mark); !run.empty() && !passes)
+      if (std::string run = counterexampleText(mark); !run.empty() && !passes)
         lines.push_back(criterion.name + ": " + run);
     for (const Submission &submission : group)
-      if (std::string owner = whose(submission) + ": "; passes)
-        for (const std::string &condition : conditionsOf(submission))
+      if (std::string owner = studentOrFileName(submission) + ": "; passes)
+        for (const std::string &condition : assumptionsAndRemarksOf(submission))
           lines.push_back(owner + condition);
       else
         append_range(lines, remarksOn(submission, book, owner));
     if (!lines.empty())
       os << '\n' << groupTitle(book, number) << '\n';
     for (const std::string &line : lines)
-      os << "  " << oneLine(line) << '\n';
+      os << "  " << sanitizedLine(line) << '\n';
   }
   os << '\n';
-  for (const auto &[file, skipped] : book.skipped)
-    os << "skipped " << oneLine(file) << ": " << oneLine(skipped.reason) << '\n';
-  os << countOf(count, "submission") << " in " << countOf(book.groups.size(), "group") << ": " << passed << " passed\n";
+  for (const auto &[file, skipped] : book.skippedFiles)
+    os << "skipped " << sanitizedLine(file) << ": " << sanitizedLine(skipped.reason) << '\n';
+  os << countWithNoun(count, "submission") << " in " << countWithNoun(book.submissionGroups.size(), "group") << ": "
+     << passed << " passed\n";
 }
 
 /// Quotes a CSV cell, and escapes anything that could start a formula. That includes text after a semicolon, where some
@@ -169,7 +172,7 @@ void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
 static std::string csvCell(StringRef text) {
   std::string cell = "\"";
   bool mayBegin = true;
-  for (char c : oneLine(text)) {
+  for (char c : sanitizedLine(text)) {
     if (mayBegin && StringRef("=+-@").contains(c))
       cell += '\'';
     mayBegin = c == ';' || (mayBegin && (c == ' ' || c == '"'));
@@ -183,22 +186,22 @@ void writeGradeCsv(const Gradebook &book, raw_ostream &os) {
   for (const Criterion &criterion : book.criteria)
     os << ',' << csvCell(criterion.name);
   os << ",runs,remarks\r\n";
-  for (auto [number, group] : enumerate(book.groups))
+  for (auto [number, group] : enumerate(book.submissionGroups))
     for (const Submission &submission : group) {
       if (book.modes.byStudent)
         os << csvCell(submission.student) << ',' << csvCell(submission.id) << ',';
-      os << csvCell(submission.file) << ',' << number + 1 << ',' << submission.word() << ','
+      os << csvCell(submission.file) << ',' << number + 1 << ',' << submission.statusText() << ','
          << (submission.status == Submission::Status::Undecided ? "" : pointsText(submission.points));
       std::vector<std::string> runs;
       for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
-        os << ',' << mark.word();
-        if (std::string run = runText(mark); !run.empty())
+        os << ',' << mark.verdictText();
+        if (std::string run = counterexampleText(mark); !run.empty())
           runs.push_back(criterion.name + ": " + run);
       }
       os << std::string(book.criteria.size() - submission.marks.size() + 1, ',') << csvCell(join(runs, " | ")) << ','
          << csvCell(join(remarksOn(submission, book), " | ")) << "\r\n";
     }
-  for (const auto &[file, skipped] : book.skipped)
+  for (const auto &[file, skipped] : book.skippedFiles)
     if (!book.modes.byStudent)
       os << csvCell(file) << ",,skipped,," << std::string(book.criteria.size() + 1, ',') << csvCell(skipped.reason)
          << "\r\n";
@@ -213,7 +216,7 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
   text("name", submission.student);
   text("id", submission.id);
   json.attribute("group", group);
-  text("status", submission.word());
+  text("status", submission.statusText());
   text("reason", submission.reason);
   if (submission.status != Submission::Status::Undecided)
     json.attribute("points", submission.points);
@@ -221,11 +224,11 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
     for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
       json.objectBegin();
       text("name", criterion.name);
-      text("verdict", mark.word());
-      if (!runText(mark).empty())
-        writeTexts(json, "trace", mark.trace);
+      text("verdict", mark.verdictText());
+      if (!counterexampleText(mark).empty())
+        writeStringArray(json, "trace", mark.trace);
       if (!mark.cycle.empty())
-        writeTexts(json, "cycle", mark.cycle);
+        writeStringArray(json, "cycle", mark.cycle);
       text("reason", mark.shownReason());
       json.objectEnd();
     }
@@ -236,9 +239,9 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
   });
   text("diff", submission.diff);
   if (!submission.assumptions.empty())
-    writeTexts(json, "assumed", submission.assumptions);
+    writeStringArray(json, "assumed", submission.assumptions);
   if (!submission.remarks.empty())
-    writeTexts(json, "remarks", submission.remarks);
+    writeStringArray(json, "remarks", submission.remarks);
   writeDiagnostics(submission.diagnostics, json);
 }
 
@@ -251,17 +254,18 @@ void writeGradeJson(const Gradebook &book, raw_ostream &os) {
         json.value(json::Object{{"name", toValidUtf8(criterion.name)}, {"points", criterion.points}});
     });
     json.attributeArray("submissions", [&] {
-      for (size_t number = 0; number < book.groups.size(); ++number)
-        for (const Submission &submission : book.groups[number])
+      for (size_t number = 0; number < book.submissionGroups.size(); ++number)
+        for (const Submission &submission : book.submissionGroups[number])
           json.object([&] { writeSubmission(book, submission, number + 1, json); });
     });
     json.attributeArray("skipped", [&] {
-      for (const auto &[file, skipped] : book.skipped)
-        json.value(json::Object{
-            {"file", toValidUtf8(file)}, {"reason", toValidUtf8(skipped.reason)}, {"may_be_submission", skipped.mayBeSubmission}});
+      for (const auto &[file, skipped] : book.skippedFiles)
+        json.value(json::Object{{"file", toValidUtf8(file)},
+                                {"reason", toValidUtf8(skipped.reason)},
+                                {"may_be_submission", skipped.mayBeSubmission}});
     });
-    if (!book.stopped.empty())
-      json.attribute("stopped", book.stopped);
+    if (!book.stopReason.empty())
+      json.attribute("stopped", book.stopReason);
   });
 }
 
@@ -270,7 +274,7 @@ void writeGradeJson(const Gradebook &book, raw_ostream &os) {
 //===----------------------------------------------------------------------===//
 
 /// The start of each page, by which a later run recognizes the files that it may replace.
-static constexpr StringLiteral PageMark =
+static constexpr StringLiteral GradePageSignature =
     R"(<!doctype html><html lang="en"><meta name="generator" content="tenon grade">)";
 static constexpr StringLiteral PageHead = R"(
 <meta charset="utf-8"><meta name="viewport" content="width=device-width">
@@ -285,7 +289,7 @@ code, pre { font: 15px/1.5 monospace; white-space: pre-wrap; overflow-wrap: anyw
 </style>
 )";
 
-static std::string html(StringRef text) {
+static std::string escapedHtml(StringRef text) {
   std::string escaped;
   raw_string_ostream os(escaped);
   printHTMLEscaped(toValidUtf8(text), os);
@@ -295,26 +299,26 @@ static std::string html(StringRef text) {
 static void writeSteps(ArrayRef<std::string> steps, const Submission &submission, size_t member, raw_ostream &os) {
   os << "<table>";
   for (const std::string &step : steps) {
-    os << "<tr><td><code>" << html(step) << "</code><td>";
-    for (int line : submission.lines.at(step))
+    os << "<tr><td><code>" << escapedHtml(step) << "</code><td>";
+    for (int line : submission.linesOfAction.at(step))
       os << formatv(R"(<a href="#s{0}-{1}">line {1}</a> )", member, line);
   }
   os << "</table>\n";
 }
 
-static void writeMember(const Gradebook &book, const Submission &submission, size_t member, raw_ostream &os) {
-  os << (member == 0 ? "<details open>" : "<details>") << "<summary>" << html(submission.file)
+static void writeSubmissionHtml(const Gradebook &book, const Submission &submission, size_t member, raw_ostream &os) {
+  os << (member == 0 ? "<details open>" : "<details>") << "<summary>" << escapedHtml(submission.file)
      << "</summary><section><div>\n";
   for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
-    os << formatv(R"(<h2 class="{0}">{1}: {0}</h2>)", mark.word(), html(criterion.name));
+    os << formatv(R"(<h2 class="{0}">{1}: {0}</h2>)", mark.verdictText(), escapedHtml(criterion.name));
     writeSteps(mark.trace, submission, member, os);
     if (!mark.cycle.empty())
       writeSteps(mark.cycle, submission, member, os << "<p>then for ever</p>");
-    os << "<p>" << html(mark.shownReason()) << "</p>\n";
+    os << "<p>" << escapedHtml(mark.shownReason()) << "</p>\n";
   }
   os << "</div><div>\n";
   for (const std::string &remark : remarksOn(submission, book))
-    os << "<p><b>" << html(remark) << "</b></p>\n";
+    os << "<p><b>" << escapedHtml(remark) << "</b></p>\n";
   os << "<ol>\n";
   int number = 0;
   for (StringRef line : split(StringRef(submission.text).rtrim(), "\n")) {
@@ -325,26 +329,27 @@ static void writeMember(const Gradebook &book, const Submission &submission, siz
                              int(one.begin.line) == number;
                     });
     os << formatv("<li id=\"s{0}-{1}\"><code>{2}</code>\n", member, number,
-                  isMarked ? "<mark>" + html(line) + "</mark>" : html(line));
+                  isMarked ? "<mark>" + escapedHtml(line) + "</mark>" : escapedHtml(line));
   }
-  os << "</ol><pre>" << html(submission.diff) << "</pre></div></section></details>\n";
+  os << "</ol><pre>" << escapedHtml(submission.diff) << "</pre></div></section></details>\n";
 }
 
 static bool isGradePage(const std::string &path) {
-  auto start = MemoryBuffer::getFileSlice(path, PageMark.size(), 0);
-  return start && (*start)->getBuffer() == PageMark;
+  auto start = MemoryBuffer::getFileSlice(path, GradePageSignature.size(), 0);
+  return start && (*start)->getBuffer() == GradePageSignature;
 }
 
-/// A tag near the top of a page that says a checksum follows at the end. It makes deleting the checksum line detectable as an edit.
+/// A tag near the top of a page that says a checksum follows at the end. It makes deleting the checksum line detectable
+/// as an edit.
 static constexpr StringLiteral ChecksumNotice = R"(<meta name="integrity" content="see the last line">)";
-static constexpr StringLiteral ChecksumMark = "<!-- checksum ";
+static constexpr StringLiteral ChecksumPrefix = "<!-- checksum ";
 
 static std::string withChecksum(StringRef page) {
-  return (page + ChecksumMark + utohexstr(xxh3_64bits(page)) + " -->\n").str();
+  return (page + ChecksumPrefix + utohexstr(xxh3_64bits(page)) + " -->\n").str();
 }
 
 /// Fails if the file exists and is not an unedited grade page, since replacing or removing it would lose a user's work.
-static Error checkIsDisposable(const std::string &path) {
+static Error checkSafeToOverwrite(const std::string &path) {
   if (!sys::fs::exists(path))
     return Error::success();
   if (!isGradePage(path))
@@ -353,17 +358,18 @@ static Error checkIsDisposable(const std::string &path) {
   if (!page)
     return problem("cannot read '" + path + "': " + page.getError().message());
   StringRef text = (*page)->getBuffer();
-  if (text.contains(ChecksumNotice) && text != withChecksum(text.rsplit(ChecksumMark).first))
+  if (text.contains(ChecksumNotice) && text != withChecksum(text.rsplit(ChecksumPrefix).first))
     return problem("'" + path + "' was edited after 'tenon grade' wrote it; move it away, or name another folder");
   return Error::success();
 }
 
 static Error writeGradePage(const std::string &path, const std::string &title, function_ref<void(raw_ostream &)> body) {
-  if (Error error = checkIsDisposable(path))
+  if (Error error = checkSafeToOverwrite(path))
     return error;
   std::string page;
   raw_string_ostream content(page);
-  body(content << PageMark << ChecksumNotice << PageHead << formatv("<title>{0}</title><h1>{0}</h1>\n", html(title)));
+  body(content << GradePageSignature << ChecksumNotice << PageHead
+               << formatv("<title>{0}</title><h1>{0}</h1>\n", escapedHtml(title)));
   return writeOutput(path, [&](raw_ostream &os) {
     os << withChecksum(page);
     return Error::success();
@@ -399,7 +405,7 @@ Error prepareGradePages(StringRef folder) {
   std::vector<std::string> pages = earlierPagesIn(folder);
   pages.push_back((folder + "/index.html").str());
   for (const std::string &page : pages) {
-    if (Error error = checkIsDisposable(page))
+    if (Error error = checkSafeToOverwrite(page))
       return error;
     if (Error error = checkWritable(page))
       return error;
@@ -417,18 +423,19 @@ Error writeGradePages(const Gradebook &book, StringRef folder) {
   std::string index;
   StringSet<> taken;
   // A student's page has no links to other pages and no group number, so that it can be sent to the student as it is.
-  for (auto [number, group] : enumerate(book.groups))
+  for (auto [number, group] : enumerate(book.submissionGroups))
     for (ArrayRef<Submission> rest = group; !rest.empty();) {
       bool isOne = book.modes.byStudent;
       ArrayRef<Submission> members = isOne ? rest.take_front() : rest;
       rest = rest.drop_front(members.size());
       std::string name = isOne ? pageNameOf(members[0], taken) : formatv("group-{0}.html", number + 1).str();
-      std::string title = isOne ? whose(members[0]) + ": " + outcomeOf(book, members[0]) : groupTitle(book, number);
-      index += formatv("<h2><a href=\"{0}\">{1}</a></h2><p>{2}</p>\n", name, html(title),
-                       html(join(map_range(members, std::mem_fn(&Submission::file)), ", ")));
+      std::string title = isOne ? studentOrFileName(members[0]) + ": " + statusAndPointsText(book, members[0])
+                                : groupTitle(book, number);
+      index += formatv("<h2><a href=\"{0}\">{1}</a></h2><p>{2}</p>\n", name, escapedHtml(title),
+                       escapedHtml(join(map_range(members, std::mem_fn(&Submission::file)), ", ")));
       if (Error error = writeGradePage((folder + "/" + name).str(), book.system + ", " + title, [&](raw_ostream &os) {
             for (auto [member, submission] : enumerate(members))
-              writeMember(book, submission, member, os);
+              writeSubmissionHtml(book, submission, member, os);
           }))
         return error;
     }

@@ -15,13 +15,13 @@ std::vector<GradedStep> stepsOf(StringRef system, Lowering &lowering) {
     return steps;
   for (const Participant &who : participantsOf(system, lowering))
     for (const ChannelModel &step : who.leaf.component ? ArrayRef(who.leaf.component->steps) : ArrayRef<ChannelModel>())
-      for (const Participant::Part &part : who.parts)
-        if (part.written == step.label && !model.labels->isTagged(part.label))
-          steps.push_back({model.labels->path(step.label).back().text(), part.label, step.message != nullptr});
+      for (const Participant::ParticipantAction &part : who.actions)
+        if (part.labelInDefinition == step.label && !model.labels->isTagged(part.labelInSystem))
+          steps.push_back({model.labels->path(step.label).back().text(), part.labelInSystem, step.message != nullptr});
   return steps;
 }
 
-StringSet<> namesWithValues(const LabelTable &labels) {
+StringSet<> namesWithLabelSuffixes(const LabelTable &labels) {
   StringSet<> words;
   for (LabelId label = 0; label < labels.size(); ++label)
     if (LabelPath path = labels.path(label); !path.empty())
@@ -30,19 +30,19 @@ StringSet<> namesWithValues(const LabelTable &labels) {
   return words;
 }
 
-std::unique_ptr<LoadedModel> loadWithArguments(const StringSet<> &words, SemaOptions &options,
-                                               function_ref<std::unique_ptr<LoadedModel>()> load) {
+std::unique_ptr<LoadedModel> loadWithStepArguments(const StringSet<> &words, SemaOptions &options,
+                                                   function_ref<std::unique_ptr<LoadedModel>()> load) {
   options.spelledSteps = words;
   std::unique_ptr<LoadedModel> loaded = load();
-  if (loaded->isGood() || words.empty())
+  if (loaded->isLoaded() || words.empty())
     return loaded;
   options.spelledSteps->clear();
   loaded = load();
-  if (!loaded->isGood())
+  if (!loaded->isLoaded())
     return loaded;
   for (StringRef word : words.keys()) {
     options.spelledSteps->insert(word);
-    if (std::unique_ptr<LoadedModel> next = load(); next->isGood())
+    if (std::unique_ptr<LoadedModel> next = load(); next->isLoaded())
       loaded = std::move(next);
     else
       options.spelledSteps->erase(word);

@@ -24,7 +24,8 @@ static bool readsVariables(const TemporalFormula &formula, const Model &model) {
 bool needsInternalState(const Goal &goal, const Model &model) {
   const ObserverModel *observer = model.findObserver(goal.property.text);
   const AssertionModel *assertion = model.findAssertion(goal.property.text);
-  // A liveness goal under the default fairness, or with crashes, depends on the submission's threads, which an LTS does not show.
+  // A liveness goal under the default fairness, or with crashes, depends on the submission's threads, which an LTS does
+  // not show.
   const SystemModel *data = model.findSystem(goal.subject.text);
   bool needsThreads =
       data && (goal.fairness == Goal::Fairness::Default || canCrash(*data)) &&
@@ -53,12 +54,13 @@ static std::vector<TextToken> codeTokensOf(StringRef text) {
 
 /// Returns true if the token is a lowercase name followed by `(`, which distinguishes a function from an action or a
 /// variable.
-static bool namesFunction(ArrayRef<TextToken> tokens, size_t position) {
+static bool isFunctionNameAt(ArrayRef<TextToken> tokens, size_t position) {
   return tokens[position].kind == TextToken::Kind::LowerName && position + 1 < tokens.size() &&
          tokens[position + 1].text == "(";
 }
 
-/// Returns the names of the functions that are declared as operations. An operation's name is also an action, so no function with such a name may be renamed.
+/// Returns the names of the functions that are declared as operations. An operation's name is also an action, so no
+/// function with such a name may be renamed.
 static StringSet<> namesOfOperations(ArrayRef<const ast::Definition *> definitions) {
   StringSet<> names;
   auto note = [&](const ast::Statement *statement) {
@@ -89,10 +91,11 @@ static StringSet<> namesOfTypes(ArrayRef<const ast::Definition *> definitions) {
   return names;
 }
 
-/// Returns the source positions of all names that refer to a constant, a type, a component or an invariant. Capitalization cannot identify such names, since they may be lowercase like actions and variables.
+/// Returns the source positions of all names that refer to a constant, a type, a component or an invariant.
+/// Capitalization cannot identify such names, since they may be lowercase like actions and variables.
 static DenseSet<const char *> placesOfDefinedNames(const LoadedModel &exercise) {
   using Kind = SymbolKind;
-  SymbolTable symbols = Meanings(exercise.frontend().files()).table();
+  SymbolTable symbols = Meanings(exercise.frontend().files()).symbolTable();
   DenseSet<const char *> places;
   for (const Occurrence &name : symbols.occurrences())
     if (is_contained(
@@ -105,115 +108,123 @@ static DenseSet<const char *> placesOfDefinedNames(const LoadedModel &exercise) 
 namespace {
 
 /// Copies pieces of the exercise and the definitions that they need, with a suffix appended to each definition's name.
-class Lender {
+class DefinitionCopier {
 public:
-  Lender(const LoadedModel &exercise, ArrayRef<GradedSystem> graded, const GoalAdaptation &fit, std::string suffix)
-      : all(exercise.definitions()), definedNames(placesOfDefinedNames(exercise)), fit(fit), suffix(std::move(suffix)),
-        needed(fit.variables.begin(), fit.variables.end()) {
+  DefinitionCopier(const LoadedModel &exercise, ArrayRef<GradedSystem> graded, const GoalAdaptation &fit,
+                   std::string suffix)
+      : exerciseDefinitions(exercise.definitions()), definedNamePositions(placesOfDefinedNames(exercise)),
+        adaptation(fit), suffix(std::move(suffix)),
+        neededDefinitions(fit.sharedVariablesToCopy.begin(), fit.sharedVariablesToCopy.end()) {
     DefinitionGraph mentions(exercise);
     StringSet<> parts;
     for (const GradedSystem &system : graded) {
-      systems[system.name] = &system;
+      gradedSystemByName[system.name] = &system;
       for (const auto &part : mentions.dependenciesOf(system.name))
         parts.insert(part.getKey());
     }
-    StringSet<> operations = namesOfOperations(all),
-                types = fit.usesSubmissionTypes ? namesOfTypes(all) : StringSet<>();
-    for (const ast::Definition *definition : all)
-      if (StringRef name = definition->name.name; !systems.contains(name) && !operations.contains(name) &&
+    StringSet<> operations = namesOfOperations(exerciseDefinitions),
+                types = fit.usesSubmissionTypes ? namesOfTypes(exerciseDefinitions) : StringSet<>();
+    for (const ast::Definition *definition : exerciseDefinitions)
+      if (StringRef name = definition->name.name; !gradedSystemByName.contains(name) && !operations.contains(name) &&
                                                   !types.contains(name) &&
                                                   !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
-        lent[name].push_back(definition);
+        copyableDefinitionsByName[name].push_back(definition);
   }
 
-  enum class Piece { Written, Composition, PartOfGoal };
+  enum class TextKind { PlainSource, Composition, GeneratedGoal };
 
-  /// Returns `text` with the names of copied definitions and graded systems replaced, and records the definitions that it refers to. `text` must point into the exercise's source, unless `piece` is GeneratedGoal.
-  std::string renamed(StringRef text, Piece piece = Piece::Written) {
+  /// Returns `text` with the names of copied definitions and graded systems replaced, and records the definitions that
+  /// it refers to. `text` must point into the exercise's source, unless `piece` is GeneratedGoal.
+  std::string renameReferences(StringRef text, TextKind piece = TextKind::PlainSource) {
     std::vector<SourceEdit> edits;
     std::vector<TextToken> tokens = codeTokensOf(text);
     for (auto [position, token] : enumerate(tokens))
-      if (auto found = lent.find(token.text);
-          found != lent.end() && (token.kind == TextToken::Kind::UpperName || namesFunction(tokens, position) ||
-                                  definedNames.contains(token.text.data()) || piece == Piece::PartOfGoal)) {
+      if (auto found = copyableDefinitionsByName.find(token.text);
+          found != copyableDefinitionsByName.end() &&
+          (token.kind == TextToken::Kind::UpperName || isFunctionNameAt(tokens, position) ||
+           definedNamePositions.contains(token.text.data()) || piece == TextKind::GeneratedGoal)) {
         edits.push_back({size_t(token.text.end() - text.begin()), 0, suffix});
-        needed.insert(found->second.begin(), found->second.end());
-      } else if (const GradedSystem *system = systems.lookup(token.text)) {
-        // For a variable access `System.x`, use the student's own definition, since the generated composition that relabels it has no variables.
+        neededDefinitions.insert(found->second.begin(), found->second.end());
+      } else if (const GradedSystem *system = gradedSystemByName.lookup(token.text)) {
+        // For a variable access `System.x`, use the student's own definition, since the generated composition that
+        // relabels it has no variables.
         StringRef rest = text.substr(token.text.end() - text.begin());
         bool hasVariable = rest.size() > 1 && rest.front() == '.';
-        std::string name = hasVariable ? system->submittedName : system->own;
-        if (piece == Piece::Composition && fit.blocked.contains(system->name))
+        std::string name = hasVariable ? system->submittedName : system->gradedDefinition;
+        if (piece == TextKind::Composition && adaptation.blockedActionsOfSystem.contains(system->name))
           name = system->name + "_blocking";
         edits.push_back({size_t(token.text.begin() - text.begin()), token.text.size(), name});
       }
     return "\n" + applyEdits(text, edits);
   }
 
-  /// Returns the renamed source of all definitions that earlier calls of renameReferences() need, directly or indirectly.
-  std::string definitions(const SemaOptions &options) {
+  /// Returns the renamed source of all definitions that earlier calls of renameReferences() need, directly or
+  /// indirectly.
+  std::string sourceOfNeededDefinitions(const SemaOptions &options) {
     // NOLINTNEXTLINE(modernize-loop-convert): the loop appends to the list.
-    for (size_t next = 0; next < needed.size(); ++next)
-      renamed(spellingOf(needed[next]->range));
+    for (size_t next = 0; next < neededDefinitions.size(); ++next)
+      renameReferences(spellingOf(neededDefinitions[next]->range));
     std::string text;
-    for (const ast::Definition *definition : all) {
-      if (!needed.contains(definition))
+    for (const ast::Definition *definition : exerciseDefinitions) {
+      if (!neededDefinitions.contains(definition))
         continue;
       std::string name = definition->name.name.str();
       const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
       auto value = constant ? options.overrides.find(name) : options.overrides.end();
       bool isOverridden = value != options.overrides.end();
-      if (constant && constant->type) // Print a typed constant separately, since its declaration may define other constants too.
-        text += formatv("\nconst{0} {1}{2} = {3};", renamed(spellingOf(constant->type->range)), name, suffix,
-                        isOverridden ? value->second : renamed(spellingOf(constant->value->range)));
+      if (constant &&
+          constant->type) // Print a typed constant separately, since its declaration may define other constants too.
+        text += formatv("\nconst{0} {1}{2} = {3};", renameReferences(spellingOf(constant->type->range)), name, suffix,
+                        isOverridden ? value->second : renameReferences(spellingOf(constant->value->range)));
       else if (isOverridden)
         text += formatv(constant->isDirective ? "\n#define {0}{1} {2}" : "\nconst {0}{1} = {2}", name, suffix,
                         value->second);
       else if (!definition->continues)
-        text += renamed(spellingOf(definition->range),
-                        isa<ast::CompositeDefinition>(definition) ? Piece::Composition : Piece::Written);
+        text +=
+            renameReferences(spellingOf(definition->range),
+                             isa<ast::CompositeDefinition>(definition) ? TextKind::Composition : TextKind::PlainSource);
     }
     return text;
   }
 
 private:
-  std::vector<const ast::Definition *> all;
-  DenseSet<const char *> definedNames;
-  const GoalAdaptation &fit;
+  std::vector<const ast::Definition *> exerciseDefinitions;
+  DenseSet<const char *> definedNamePositions;
+  const GoalAdaptation &adaptation;
   std::string suffix;
-  StringMap<const GradedSystem *> systems;
-  StringMap<SmallVector<const ast::Definition *, 1>> lent;
-  SetVector<const ast::Definition *> needed;
+  StringMap<const GradedSystem *> gradedSystemByName;
+  StringMap<SmallVector<const ast::Definition *, 1>> copyableDefinitionsByName;
+  SetVector<const ast::Definition *> neededDefinitions;
 };
 
 } // namespace
 
 std::string goalTextToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
                           const SemaOptions &options, const GoalAdaptation &fit) {
-  Lender lender(exercise, graded, fit, "_");
+  DefinitionCopier lender(exercise, graded, fit, "_");
   std::string last;
   for (const ast::Definition *restriction : ungradedRestrictions(exercise, graded))
     if (is_contained(restrictionsOf(goal.subject.text, exercise.theModel()), restriction) ||
         is_contained(restrictionsOf(goal.property.text, exercise.theModel()), restriction))
-      last += lender.renamed(spellingOf(restriction->range));
-  last += goal.isPart ? lender.renamed(sourceOfGoal(goal), Lender::Piece::PartOfGoal)
-                      : lender.renamed(spellingOf(goal.range));
-  std::string text = lender.definitions(options);
+      last += lender.renameReferences(spellingOf(restriction->range));
+  last += goal.isPart ? lender.renameReferences(sourceOfGoal(goal), DefinitionCopier::TextKind::GeneratedGoal)
+                      : lender.renameReferences(spellingOf(goal.range));
+  std::string text = lender.sourceOfNeededDefinitions(options);
   for (const GradedSystem &system : graded)
-    if (fit.blocked.contains(system.name))
+    if (fit.blockedActionsOfSystem.contains(system.name))
       text += formatv("\n{0}_lacks = END + {{{1}}.\n||{0}_blocking = ({2} || {0}_lacks).", system.name,
-                      fit.blocked.lookup(system.name), system.own);
+                      fit.blockedActionsOfSystem.lookup(system.name), system.gradedDefinition);
   return text + last + "\n";
 }
 
-std::string boundToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
-                       ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalAdaptation &fit) {
-  Lender lender(exercise, graded, fit, "_bound" + std::to_string(number));
-  std::string last = lender.renamed(spellingOf(bound.range));
-  return lender.definitions(options) + last + "\n";
+std::string boundTextToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
+                           ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalAdaptation &fit) {
+  DefinitionCopier lender(exercise, graded, fit, "_bound" + std::to_string(number));
+  std::string last = lender.renameReferences(spellingOf(bound.range));
+  return lender.sourceOfNeededDefinitions(options) + last + "\n";
 }
 
-StringSet<> builtinsHiddenBy(const LoadedModel &submission, StringRef added, const LoadedModel &exercise) {
+StringSet<> builtinsShadowedBy(const LoadedModel &submission, StringRef added, const LoadedModel &exercise) {
   std::vector<const ast::Definition *> definitions = submission.definitions();
   StringSet<> own = namesOfOperations(definitions), hidden;
   for (const ast::Definition *definition : definitions)
@@ -223,7 +234,7 @@ StringSet<> builtinsHiddenBy(const LoadedModel &submission, StringRef added, con
   StringSet<> operations = namesOfOperations(exercise.definitions());
   std::vector<TextToken> tokens = codeTokensOf(added);
   for (auto [position, token] : enumerate(tokens))
-    if (namesFunction(tokens, position) && own.contains(token.text) && !operations.contains(token.text) &&
+    if (isFunctionNameAt(tokens, position) && own.contains(token.text) && !operations.contains(token.text) &&
         (position == 0 || (tokens[position - 1].text != "." && tokens[position - 1].text != "step")))
       hidden.insert(token.text);
   return hidden;
@@ -235,7 +246,7 @@ std::string withFunctionsRenamed(StringRef text, const StringSet<> &names) {
   std::vector<SourceEdit> edits;
   std::vector<TextToken> tokens = codeTokensOf(text);
   for (auto [position, token] : enumerate(tokens))
-    if (names.contains(token.text) && namesFunction(tokens, position))
+    if (names.contains(token.text) && isFunctionNameAt(tokens, position))
       edits.push_back({size_t(token.text.end() - text.begin()), 0, "_own"});
   return applyEdits(text, edits);
 }

@@ -8,7 +8,9 @@
 
 namespace tenon {
 
-/// Grades one file, and searches for fixing edits if `level` is at least HintLevel::LineToEdit. The result has no more detail than both `level` and the exercise's options allow. Only lowering and composition poll the budget. Adds labels to the exercise's label table.
+/// Grades one file, and searches for fixing edits if `level` is at least HintLevel::LineToEdit. The result has no more
+/// detail than both `level` and the exercise's options allow. Only lowering and composition poll the budget. Adds
+/// labels to the exercise's label table.
 Submission gradeFile(Exercise &exercise, const SubmittedFile &file, HintLevel level, const Budget &budget);
 
 } // namespace tenon

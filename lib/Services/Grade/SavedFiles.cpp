@@ -15,9 +15,10 @@ namespace tenon {
 
 Expected<std::string> readSavedText(StringRef path) {
   if (sys::fs::file_status status;
-      !sys::fs::status(path, status) && (!is_regular_file(status) || status.getSize() > MaxSavedBytes))
-    return problem("cannot read '" + path + "': it is not a file of at most " + Twine(MaxSavedBytes >> 20) + " MiB");
-  noteInput(path);
+      !sys::fs::status(path, status) && (!is_regular_file(status) || status.getSize() > MaxSubmittedFileBytes))
+    return problem("cannot read '" + path + "': it is not a file of at most " + Twine(MaxSubmittedFileBytes >> 20) +
+                   " MiB");
+  recordInputFile(path);
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFile(path);
   if (!buffer)
     return problem("cannot read '" + path + "': " + buffer.getError().message());
@@ -45,30 +46,32 @@ bool isJunk(StringRef name) {
                       name.lower());
 }
 
-bool isSourceName(StringRef path) {
+bool hasFspExtension(StringRef path) {
   return path.ends_with_insensitive(".fsp") || path.ends_with_insensitive(".lts");
 }
 
-bool isModelName(StringRef path) {
+bool hasPossibleModelExtension(StringRef path) {
   return is_contained({".fsp", ".lts", ".txt", ""}, sys::path::extension(path).lower());
 }
 
-/// Records a hidden file or folder as skipped if it contains a model. Without `--by-student`, such a model cannot be distinguished from a backup. Files named `._*` hold macOS attributes, and are ignored.
-static void passOverHidden(const std::string &path, bool isInClass, ArrayRef<std::string> ofExercise, Gradebook &book) {
-  bool hasModel = sys::fs::is_directory(path) ? any_of(modelsBelow(path, ofExercise), isSourceName)
-                                              : isSourceName(path) && !sys::path::filename(path).starts_with("._");
+/// Records a hidden file or folder as skipped if it contains a model. Without `--by-student`, such a model cannot be
+/// distinguished from a backup. Files named `._*` hold macOS attributes, and are ignored.
+static void skipHiddenEntry(const std::string &path, bool isInClass, ArrayRef<std::string> ofExercise,
+                            Gradebook &book) {
+  bool hasModel = sys::fs::is_directory(path) ? any_of(modelsBelow(path, ofExercise), hasFspExtension)
+                                              : hasFspExtension(path) && !sys::path::filename(path).starts_with("._");
   if (hasModel)
-    book.skip(path, "it is hidden", /*mayBeSubmission=*/isInClass);
+    book.recordSkippedFile(path, "it is hidden", /*mayBeSubmission=*/isInClass);
 }
 
-static void passOverLink(const std::string &path, ArrayRef<std::string> ofExercise, Gradebook &book) {
-  book.skip(path, "it is a link", book.modes.byStudent && !is_contained(ofExercise, realPathOf(path)));
+static void skipSymbolicLink(const std::string &path, ArrayRef<std::string> ofExercise, Gradebook &book) {
+  book.recordSkippedFile(path, "it is a link", book.modes.byStudent && !is_contained(ofExercise, realPathOf(path)));
 }
 
 /// Adds the files below `folder` to `found`. Each direct subfolder of the top folder becomes the
 /// SubmittedFile::includeRoot of its files.
-static void addFolder(const std::string &folder, const std::string &includeRoot, ArrayRef<std::string> ofExercise,
-                      Gradebook &book, std::vector<SubmittedFile> &found) {
+static void collectFilesInFolder(const std::string &folder, const std::string &includeRoot,
+                                 ArrayRef<std::string> ofExercise, Gradebook &book, std::vector<SubmittedFile> &found) {
   if (book.modes.byStudent)
     found.push_back({StringRef(folder).rtrim('/').str()});
   std::error_code error;
@@ -77,35 +80,37 @@ static void addFolder(const std::string &folder, const std::string &includeRoot,
     StringRef name = sys::path::filename(path);
     if (isJunk(name)) {
       if (book.modes.byStudent)
-        book.skip(path, JunkReason);
+        book.recordSkippedFile(path, JunkReason);
     } else if (sys::fs::is_symlink_file(path))
-      passOverLink(path, ofExercise, book);
+      skipSymbolicLink(path, ofExercise, book);
     else if (name.starts_with(".") && !book.modes.byStudent)
-      passOverHidden(path, /*isInClass=*/includeRoot.empty(), ofExercise, book);
+      skipHiddenEntry(path, /*isInClass=*/includeRoot.empty(), ofExercise, book);
     else if (sys::fs::is_directory(path))
-      addFolder(path, includeRoot.empty() ? realPathOf(path) : includeRoot, ofExercise, book, found);
+      collectFilesInFolder(path, includeRoot.empty() ? realPathOf(path) : includeRoot, ofExercise, book, found);
     else if (is_contained(ofExercise, realPathOf(path)))
-      book.skip(path, "it belongs to the exercise");
-    else if (!isModelName(path) && !book.modes.byStudent)
-      book.skip(path, "it does not end in .fsp, .lts or .txt");
+      book.recordSkippedFile(path, "it belongs to the exercise");
+    else if (!hasPossibleModelExtension(path) && !book.modes.byStudent)
+      book.recordSkippedFile(path, "it does not end in .fsp, .lts or .txt");
     else
       found.push_back({path, includeRoot.empty() ? realPathOf(folder) : includeRoot, includeRoot.empty()});
   }
   if (error)
-    book.skip(folder, error.message(), /*mayBeSubmission=*/true);
+    book.recordSkippedFile(folder, error.message(), /*mayBeSubmission=*/true);
 }
 
 std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::string> ofExercise) {
   Gradebook unused;
   std::vector<SubmittedFile> found;
-  addFolder(folder, "", ofExercise, unused, found);
+  collectFilesInFolder(folder, "", ofExercise, unused, found);
   std::vector<std::string> paths;
   transform(found, std::back_inserter(paths), std::mem_fn(&SubmittedFile::path));
   return paths;
 }
 
-/// Returns true if `path` goes through a symbolic link that a student may have made. Even command-line paths are untrusted, since a shell expands `class/*` to whatever students handed in. A link to a folder is trusted if it lies in one of the exercise file's ancestor folders, or if its target contains neither the exercise nor the submissions.
-static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
+/// Returns true if `path` goes through a symbolic link that a student may have made. Even command-line paths are
+/// untrusted, since a shell expands `class/*` to whatever students handed in. A link to a folder is trusted if it lies
+/// in one of the exercise file's ancestor folders, or if its target contains neither the exercise nor the submissions.
+static bool crossesUntrustedSymlink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
   std::string solution = realPathOf(exercise);
   for (StringRef link = path; !link.empty(); link = sys::path::parent_path(link)) {
     if (!sys::fs::is_symlink_file(link) || isWithin(exercise, link))
@@ -131,27 +136,27 @@ Expected<std::vector<SubmittedFile>> findSubmissions(ArrayRef<std::string> paths
                                                      Gradebook &book) {
   std::vector<SubmittedFile> found;
   for (const std::string &path : paths) {
-    if (passesStudentsLink(path, book.exercise, paths)) {
-      passOverLink(path, ofExercise, book);
+    if (crossesUntrustedSymlink(path, book.exercise, paths)) {
+      skipSymbolicLink(path, ofExercise, book);
       continue;
     }
     if (book.modes.byStudent && isJunk(sys::path::filename(path))) { // A shell expands `class/*` to `__MACOSX`, too.
-      book.skip(path, JunkReason);
+      book.recordSkippedFile(path, JunkReason);
       continue;
     }
     if (std::error_code error = sys::fs::access(path, sys::fs::AccessMode::Exist))
       return problem("cannot read '" + path + "': " + error.message());
     if (sys::fs::is_directory(path))
-      addFolder(path, "", ofExercise, book, found);
+      collectFilesInFolder(path, "", ofExercise, book, found);
     else
       found.push_back({path, sys::path::parent_path(realPathOf(path)).str(), /*lacksOwnFolder=*/true});
   }
   std::ranges::stable_sort(found, {}, &SubmittedFile::path);
   StringSet<> seen;
   erase_if(found, [&](const SubmittedFile &file) { return !seen.insert(realPathOf(file.path)).second; });
-  if (found.empty() && !paths.empty() && book.skipped.contains(paths.front()))
+  if (found.empty() && !paths.empty() && book.skippedFiles.contains(paths.front()))
     return problem("there are no submissions: '" + paths.front() +
-                   "' is skipped: " + book.skipped[paths.front()].reason);
+                   "' is skipped: " + book.skippedFiles[paths.front()].reason);
   if (found.empty())
     return problem("there are no submissions: no file ends in .fsp, .lts or .txt");
   return found;

@@ -8,20 +8,20 @@
 
 namespace tenon {
 
-constexpr uint64_t MaxSavedBytes = 4 << 20;
+constexpr uint64_t MaxSubmittedFileBytes = 4 << 20;
 
 /// A file that is held in memory.
 struct SavedFile {
-  std::string path; ///< The file's path. An archive counts as a folder, as in `class.zip/ada.lts`.
-  int64_t time = 0; ///< The modification time, in seconds since 1970.
+  std::string path;             ///< The file's path. An archive counts as a folder, as in `class.zip/ada.lts`.
+  int64_t modificationTime = 0; ///< The modification time, in seconds since 1970.
   bool isFolder = false;
   /// The file's content, or else the reason why it could not be read.
-  std::string text = {}, problem = {};
+  std::string text = {}, readError = {};
   bool isJunk = false;
-  bool isModel = false; ///< True if the file's extension or content suggests a model, even one with errors.
-  bool definesSystem = false; ///< True if the file appears to define the graded system.
-  std::string name = {};      ///< The author's original name for the file.
-  uint64_t upload = 0;        ///< The upload number that Canvas has assigned.
+  bool isModel = false;            ///< True if the file's extension or content suggests a model, even one with errors.
+  bool definesSystem = false;      ///< True if the file appears to define the graded system.
+  std::string originalName = {};   ///< The author's original name for the file.
+  uint64_t canvasUploadNumber = 0; ///< The upload number that Canvas has assigned.
 
   /// Returns true if the text seems to include the file with this name.
   bool includes(llvm::StringRef other) const { return llvm::StringRef(text).contains((other + "\"").str()); }
@@ -30,10 +30,11 @@ struct SavedFile {
 struct SubmittedFile {
   std::string path;
   std::string includeRoot = {}; ///< The canonical path of the folder from which this submission may include files.
-  bool lacksOwnFolder = false; ///< True if `includeRoot` is not known to belong to a single student.
-  /// All files of the student, including this one, newest first. If this is not empty, grading reads these instead of the disk.
-  std::vector<SavedFile> own = {};
-  std::string student = {}, id = {};
+  bool lacksOwnFolder = false;  ///< True if `includeRoot` is not known to belong to a single student.
+  /// All files of the student, including this one, newest first. If this is not empty, grading reads these instead of
+  /// the disk.
+  std::vector<SavedFile> filesOfStudent = {};
+  std::string student = {}, studentId = {};
   std::vector<std::string> remarks = {};
 };
 
@@ -41,8 +42,8 @@ struct SubmittedFile {
 bool isJunk(llvm::StringRef name);
 inline constexpr llvm::StringLiteral JunkReason = "a tool has left it behind";
 /// Returns true if the path ends in .fsp or .lts. Files with other extensions may be models too.
-bool isSourceName(llvm::StringRef path);
-bool isModelName(llvm::StringRef path);
+bool hasFspExtension(llvm::StringRef path);
+bool hasPossibleModelExtension(llvm::StringRef path);
 bool isArchiveName(llvm::StringRef path);
 
 /// Reads a regular file in UTF-8, UTF-16 or Latin-1 with any line endings, and returns it as UTF-8 with line feeds.
@@ -59,11 +60,15 @@ llvm::Expected<std::vector<SubmittedFile>> findSubmissions(llvm::ArrayRef<std::s
 /// Returns the paths of the files below a folder that findSubmissions() would take for models.
 std::vector<std::string> modelsBelow(const std::string &folder, llvm::ArrayRef<std::string> ofExercise);
 
-/// Groups the listed files by student, from a Moodle or Canvas export or from one folder or file per student (docs/teaching.md). Returns each student's model. A student without a model gets a dummy file whose `readError` says so. Fails if there are no students.
-llvm::Expected<std::vector<SubmittedFile>> findStudents(llvm::ArrayRef<SubmittedFile> listed,
-                                                        llvm::ArrayRef<std::string> paths, Gradebook &book);
+/// Groups the listed files by student, from a Moodle or Canvas export or from one folder or file per student
+/// (docs/teaching.md). Returns each student's model. A student without a model gets a dummy file whose `readError` says
+/// so. Fails if there are no students.
+llvm::Expected<std::vector<SubmittedFile>> findSubmissionsByStudent(llvm::ArrayRef<SubmittedFile> listed,
+                                                                    llvm::ArrayRef<std::string> paths, Gradebook &book);
 
-/// Lists an archive and its nested archives in memory, as if they were folders. Only models and automata are unpacked. An error in a file or nested archive is stored in its `readError`. Fails if the archive itself is damaged or exceeds the size limits, which are higher for an archive given on the command line (`isNamed`).
+/// Lists an archive and its nested archives in memory, as if they were folders. Only models and automata are unpacked.
+/// An error in a file or nested archive is stored in its `readError`. Fails if the archive itself is damaged or exceeds
+/// the size limits, which are higher for an archive given on the command line (`isNamed`).
 llvm::Error readArchive(const std::string &path, bool isNamed, std::vector<SavedFile> &files);
 
 } // namespace tenon

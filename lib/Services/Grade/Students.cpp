@@ -21,10 +21,10 @@ static SavedFile savedFileAt(const std::string &path, bool isNamed, std::vector<
   sys::fs::file_status status;
   SavedFile file{path, sys::fs::status(path, status) ? 0 : sys::toTimeT(status.getLastModificationTime())};
   if (isArchiveName(path) && is_regular_file(status))
-    file.problem = toString(readArchive(path, isNamed, files));
-  else if (!is_directory(status) && (isModelName(path) || path.ends_with(".aut")))
-    file.problem = toString(readSavedText(path).moveInto(file.text));
-  file.isFolder = is_directory(status) || (isArchiveName(path) && file.problem.empty());
+    file.readError = toString(readArchive(path, isNamed, files));
+  else if (!is_directory(status) && (hasPossibleModelExtension(path) || path.ends_with(".aut")))
+    file.readError = toString(readSavedText(path).moveInto(file.text));
+  file.isFolder = is_directory(status) || (isArchiveName(path) && file.readError.empty());
   return file;
 }
 
@@ -48,25 +48,27 @@ static bool looksLikeModel(StringRef text) {
          (text.contains("component ") && text.contains('{') && text.contains(';'));
 }
 
-static void recognizeModel(SavedFile &file, StringRef system) {
+static void setModelFlags(SavedFile &file, StringRef system) {
   StringRef text = file.text;
   file.definesSystem = seemsToDefine(text, system);
-  file.isModel = !file.isFolder && (file.definesSystem || isSourceName(file.path) ||
+  file.isModel = !file.isFolder && (file.definesSystem || hasFspExtension(file.path) ||
                                     (!file.path.ends_with(".aut") && looksLikeModel(text)));
 }
 
-/// Skips junk files such as `.DS_Store`, but keeps an entry for each one's folder, so that a student who handed in only junk is still listed. A file `._x` is macOS junk only if it is unreadable or `x` exists, since a student's name can also start with `._`.
-static void passOverLitter(std::vector<SavedFile> &files, Gradebook &book) {
+/// Skips junk files such as `.DS_Store`, but keeps an entry for each one's folder, so that a student who handed in only
+/// junk is still listed. A file `._x` is macOS junk only if it is unreadable or `x` exists, since a student's name can
+/// also start with `._`.
+static void skipJunkFiles(std::vector<SavedFile> &files, Gradebook &book) {
   std::set<std::string> paths;
   for (const SavedFile &file : files)
     paths.insert(file.path);
   for (SavedFile &file : files) {
     StringRef name = sys::path::filename(file.path), folder = StringRef(file.path).drop_back(name.size());
-    bool hasAttributes =
-        !file.isFolder && name.consume_front("._") && (!file.problem.empty() || paths.contains((folder + name).str()));
+    bool hasAttributes = !file.isFolder && name.consume_front("._") &&
+                         (!file.readError.empty() || paths.contains((folder + name).str()));
     if (!file.isJunk && !hasAttributes)
       continue;
-    book.skip(file.path, JunkReason);
+    book.recordSkippedFile(file.path, JunkReason);
     file = {.path = folder.rtrim('/').str(), .isFolder = true};
   }
   erase_if(files, [](const SavedFile &file) { return file.path.empty(); });
@@ -80,110 +82,117 @@ static void collectFiles(ArrayRef<StudentFiles> shares, SubmittedFile &work, Gra
       const FileOwner &owner = share.owner;
       if (file.isFolder)
         continue;
-      file.name = share.place == file.path && !owner.originalName.empty() ? owner.originalName
-                                                                          : sys::path::filename(file.path).str();
-      file.upload = owner.upload;
-      bool isHidden = StringRef(file.path).drop_front(share.place.size()).contains("/.");
-      (isHidden ? hidden : work.own).push_back(std::move(file));
+      file.originalName = share.rootPath == file.path && !owner.originalName.empty()
+                              ? owner.originalName
+                              : sys::path::filename(file.path).str();
+      file.canvasUploadNumber = owner.canvasUploadNumber;
+      bool isHidden = StringRef(file.path).drop_front(share.rootPath.size()).contains("/.");
+      (isHidden ? hidden : work.filesOfStudent).push_back(std::move(file));
     }
   auto isModel = std::mem_fn(&SavedFile::isModel);
-  if (none_of(work.own, isModel) && any_of(hidden, isModel))
-    append_range(work.own, hidden);
+  if (none_of(work.filesOfStudent, isModel) && any_of(hidden, isModel))
+    append_range(work.filesOfStudent, hidden);
   else
     for (const SavedFile &file : hidden)
-      book.skip(file.path, "it is hidden",
-                file.isModel && any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors)));
+      book.recordSkippedFile(file.path, "it is hidden",
+                             file.isModel && any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors)));
 }
 
-/// Returns the student's newest model that defines the graded system, or else the newest model that no other file includes. Returns null if there is no model.
+/// Returns the student's newest model that defines the graded system, or else the newest model that no other file
+/// includes. Returns null if there is no model.
 static const SavedFile *chooseModel(SubmittedFile &work) {
-  std::ranges::sort(work.own, std::greater(), [](const SavedFile &one) {
-    return std::tuple(one.upload, one.time, sys::path::stem(one.name), StringRef(one.path));
+  std::ranges::sort(work.filesOfStudent, std::greater(), [](const SavedFile &one) {
+    return std::tuple(one.canvasUploadNumber, one.modificationTime, sys::path::stem(one.originalName),
+                      StringRef(one.path));
   });
   const SavedFile *chosen = nullptr;
   std::optional<std::tuple<bool, bool, bool>> best;
   // `part-1.lts` is a re-upload only if `part.lts` exists too. Otherwise the number may be the student's own.
   StringSet<> names, unnumbered;
-  for (const SavedFile &file : work.own)
-    if (file.upload && file.path.ends_with(file.name))
-      unnumbered.insert(file.name);
+  for (const SavedFile &file : work.filesOfStudent)
+    if (file.canvasUploadNumber && file.path.ends_with(file.originalName))
+      unnumbered.insert(file.originalName);
   size_t models = 0;
-  for (const SavedFile &file : work.own) {
-    bool isReplaced = !names.insert(file.name).second && file.upload && unnumbered.contains(file.name);
-    if (!file.problem.empty())
-      work.remarks.push_back(file.name + " was not read: " + file.problem);
+  for (const SavedFile &file : work.filesOfStudent) {
+    bool isReplaced =
+        !names.insert(file.originalName).second && file.canvasUploadNumber && unnumbered.contains(file.originalName);
+    if (!file.readError.empty())
+      work.remarks.push_back(file.originalName + " was not read: " + file.readError);
     if (!file.isModel || isReplaced)
       continue;
-    bool isWhole = none_of(work.own, [&](const SavedFile &one) { return one.includes(file.name); });
+    bool isWhole = none_of(work.filesOfStudent, [&](const SavedFile &one) { return one.includes(file.originalName); });
     models += size_t(isWhole);
-    if (std::tuple rank(file.definesSystem, file.definesSystem || isWhole, isSourceName(file.path)); rank > best) {
+    if (std::tuple rank(file.definesSystem, file.definesSystem || isWhole, hasFspExtension(file.path)); rank > best) {
       best = rank;
       chosen = &file;
     }
   }
   if (models > 1)
-    work.remarks.push_back("it is one of " + countOf(models, "model") + " that this student has handed in");
+    work.remarks.push_back("it is one of " + countWithNoun(models, "model") + " that this student has handed in");
   return chosen;
 }
 
 /// Chooses the file that is graded for a student, and records all others as skipped.
-static SubmittedFile workOf(ArrayRef<StudentFiles> shares, Gradebook &book) {
+static SubmittedFile chooseFileToGrade(ArrayRef<StudentFiles> shares, Gradebook &book) {
   const StudentFiles &last = shares.back();
-  SubmittedFile work{.path = last.place, .student = last.owner.name, .id = last.owner.id};
+  SubmittedFile work{.path = last.rootPath, .student = last.owner.name, .studentId = last.owner.id};
   collectFiles(shares, work, book);
   const SavedFile *chosen = chooseModel(work);
   bool mayBeSeveral = any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors));
-  for (const SavedFile &file : work.own) {
+  for (const SavedFile &file : work.filesOfStudent) {
     if (&file == chosen)
       continue;
-    if (!file.problem.empty())
-      book.skip(file.path, file.problem, mayBeSubmission(file));
+    if (!file.readError.empty())
+      book.recordSkippedFile(file.path, file.readError, mayBeSubmission(file));
     else if (!file.isModel)
-      book.skip(file.path, "it is no model");
-    else if (mayBeSeveral && !chosen->includes(file.name))
-      book.skip(file.path, "'" + last.place + "' is taken for one student, but may hold the work of several",
-                /*mayBeSubmission=*/true);
+      book.recordSkippedFile(file.path, "it is no model");
+    else if (mayBeSeveral && !chosen->includes(file.originalName))
+      book.recordSkippedFile(file.path,
+                             "'" + last.rootPath + "' is taken for one student, but may hold the work of several",
+                             /*mayBeSubmission=*/true);
     else
-      book.skip(file.path, "another file of this student is graded");
+      book.recordSkippedFile(file.path, "another file of this student is graded");
   }
   if (chosen) {
     work.path = chosen->path;
   } else {
-    std::string names = join(map_range(work.own, std::mem_fn(&SavedFile::name)), ", ");
-    work.own = {{.path = work.path, .problem = "no model was handed in" + (names.empty() ? "" : ", only " + names)}};
+    std::string names = join(map_range(work.filesOfStudent, std::mem_fn(&SavedFile::originalName)), ", ");
+    work.filesOfStudent = {
+        {.path = work.path, .readError = "no model was handed in" + (names.empty() ? "" : ", only " + names)}};
   }
   return work;
 }
 
-/// Clears `mayBeSubmission` for the skipped symbolic links inside a student's folder, since they cannot be another student's work. Links that end in .fsp or .lts keep the flag.
-static void excuseLinks(ArrayRef<StudentFiles> shares, Gradebook &book) {
-  for (auto &[path, skipped] : book.skipped)
-    if (skipped.mayBeSubmission && !isSourceName(path) && sys::fs::is_symlink_file(path))
+/// Clears `mayBeSubmission` for the skipped symbolic links inside a student's folder, since they cannot be another
+/// student's work. Links that end in .fsp or .lts keep the flag.
+static void unflagLinksInStudentFolders(ArrayRef<StudentFiles> shares, Gradebook &book) {
+  for (auto &[path, skipped] : book.skippedFiles)
+    if (skipped.mayBeSubmission && !hasFspExtension(path) && sys::fs::is_symlink_file(path))
       skipped.mayBeSubmission =
-          none_of(shares, [&link = path](const StudentFiles &share) { return isWithin(link, share.place); });
+          none_of(shares, [&link = path](const StudentFiles &share) { return isWithin(link, share.rootPath); });
 }
 
-Expected<std::vector<SubmittedFile>> findStudents(ArrayRef<SubmittedFile> listed, ArrayRef<std::string> paths,
-                                                  Gradebook &book) {
+Expected<std::vector<SubmittedFile>> findSubmissionsByStudent(ArrayRef<SubmittedFile> listed,
+                                                              ArrayRef<std::string> paths, Gradebook &book) {
   std::vector<SavedFile> files;
   for (const SubmittedFile &file : listed)
     files.push_back(savedFileAt(file.path, is_contained(paths, file.path), files));
-  if (listed.size() == 1 && !files.back().problem.empty())
-    return problem("cannot read '" + files.back().path + "': " + files.back().problem);
-  passOverLitter(files, book);
+  if (listed.size() == 1 && !files.back().readError.empty())
+    return problem("cannot read '" + files.back().path + "': " + files.back().readError);
+  skipJunkFiles(files, book);
   for (SavedFile &file : files)
-    recognizeModel(file, book.system);
+    setModelFlags(file, book.system);
   std::vector<StudentFiles> shares = assignFilesToStudents(files, book);
-  excuseLinks(shares, book);
+  unflagLinksInStudentFolders(shares, book);
   std::map<std::pair<std::string, FileOwner::Source>, std::vector<StudentFiles>> students;
   for (const StudentFiles &share : shares)
     if (share.owner.isFeedback)
-      book.skip(share.place, "it is a teacher's feedback");
+      book.recordSkippedFile(share.rootPath, "it is a teacher's feedback");
     else
-      students[{share.owner.key, share.owner.source}].push_back(share);
+      students[{share.owner.studentKey, share.owner.source}].push_back(share);
   std::vector<SubmittedFile> found;
   for (const std::vector<StudentFiles> &own : make_second_range(students))
-    found.push_back(workOf(own, book));
+    found.push_back(chooseFileToGrade(own, book));
   if (found.empty())
     return problem("there are no submissions: no file or folder belongs to a student");
   std::ranges::stable_sort(found, {}, &SubmittedFile::student);

@@ -6,24 +6,25 @@
 #include "tenon/Core/Lts/Relations.h"
 #include "tenon/Core/Search/Compositional.h"
 #include "tenon/Lower/Processes/Participants.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, const Budget &budget,
-                  ArrayRef<Lts> properties, uint64_t maxStates) {
+Mark findErrorOrDeadlockTrace(const EngineTable &engines, Network network, bool isDeadlock, const Budget &budget,
+                              ArrayRef<Lts> properties, uint64_t maxStates) {
   size_t own = network.components.size();
   DenseMap<LabelId, SmallVector<LabelId, 1>> rules;
   for (LabelId rule : network.rules().labels())
-    rules[network.visible(rule)].push_back(rule);
+    rules[network.visibleLabelOf(rule)].push_back(rule);
   auto overRules = [&](LabelId label, SmallVectorImpl<LabelId> &images) { images = rules[label]; };
   for (const Lts &property : properties)
     network.components.push_back({"", std::make_shared<const Lts>(mapLabels(property, overRules))});
   if (!isDeadlock && none_of(network.components, [](const Component &part) { return part.lts->hasError(); }))
     return {Mark::Verdict::Holds};
   Task task{.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = &network, .maxStates = maxStates};
-  auto search = std::get<SafetySearch>(decide(task, engines, budget).found);
+  auto search = std::get<SafetySearch>(decide(task, engines, budget).result);
   const std::optional<SafetySearch::Finding> &finding = isDeadlock ? search.deadlock : search.error;
   if (!finding)
     return {search.limit == Budget::Limit::None ? Mark::Verdict::Holds : Mark::Verdict::Unknown};
@@ -37,7 +38,7 @@ Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, 
 }
 
 /// Returns a property LTS that is violated by any of the chosen labels.
-static Lts forbidding(const Alphabet &labels, function_ref<bool(LabelId)> isChosen) {
+static Lts propertyForbidding(const Alphabet &labels, function_ref<bool(LabelId)> isChosen) {
   LtsBuilder builder(labels.table());
   builder.addState();
   for (LabelId label : labels.labels())
@@ -57,8 +58,8 @@ bool canPerformAnyOf(const EngineTable &engines, StringRef system, Lowering &low
     Lowered<Network> network = lowering.networkNamed(system);
     if (!network)
       return false;
-    Mark run =
-        runToFailure(engines, *network, false, lowering.theBudget(), forbidding(network->visibleAlphabet(), matches));
+    Mark run = findErrorOrDeadlockTrace(engines, *network, false, lowering.theBudget(),
+                                        propertyForbidding(network->visibleAlphabet(), matches));
     if (run.reason.empty() && run.verdict != Mark::Verdict::Unknown)
       return !run.holds();
   }
@@ -76,22 +77,23 @@ static Lowered<LtsRef> productOf(const Network &network, uint64_t maxStates, Low
   if (whole)
     return std::make_shared<const Lts>(std::move(*whole));
   if (!isBounded || bounded.exceeded() != Budget::Limit::None)
-    return std::unexpected(LoweringFailure::of(whole.takeError(), lowering.theBudget()));
+    return std::unexpected(LoweringFailure::fromError(whole.takeError(), lowering.theBudget()));
   consumeError(whole.takeError());
   return notLowered();
 }
 
 /// Minimizes a network compositionally over the `gradedLabels` actions. Returns null if project() gives up or would
 /// lose information. With `tellsEnd`, END and idle states must stay distinct.
-static LtsRef projectionOf(const Network &network, const Alphabet &gradedLabels, bool tellsEnd, const Budget &budget) {
+static LtsRef minimizeCompositionally(const Network &network, const Alphabet &gradedLabels, bool tellsEnd,
+                                      const Budget &budget) {
   RestRule rule = network.restRule();
-  if (network.priority || (rule.isPossible() && !rule.covers().empty()) ||
+  if (network.priority || (rule.isSatisfiable() && !rule.clauses().empty()) ||
       (tellsEnd && rule.canEnd() && rule.hasIdle()))
     return nullptr;
-  ProjectedNetwork small = project(network, gradedLabels.labels(), ManyStates / 2, budget);
+  ProjectedNetwork small = project(network, gradedLabels.labels(), tuning::MaxOptionalGradingStates / 2, budget);
   if (small.limit != Budget::Limit::None)
     return nullptr;
-  auto byName = [&](LabelId own, SmallVectorImpl<LabelId> &images) { images.push_back(network.visible(own)); };
+  auto byName = [&](LabelId own, SmallVectorImpl<LabelId> &images) { images.push_back(network.visibleLabelOf(own)); };
   return std::make_shared<const Lts>(
       reachable(mapLabels(*small.network.components[0].lts, byName, gradedLabels.labels())));
 }
@@ -103,19 +105,20 @@ Lowered<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRe
   if (!network)
     return std::unexpected(network.error());
   bool hasParts = network->components.size() > 1;
-  Lowered<LtsRef> whole = hasParts ? productOf(*network, FewStates, lowering) : notLowered();
+  Lowered<LtsRef> whole = hasParts ? productOf(*network, tuning::MaxStatesToComposeInGrading, lowering) : notLowered();
   if (!whole && whole.error().isLimit())
     return std::unexpected(whole.error());
   if (hasParts && !whole && modifiers.minimal)
-    if (LtsRef small = projectionOf(*network, network->visibleAlphabet(), true, budget); small && !small->hasError())
+    if (LtsRef small = minimizeCompositionally(*network, network->visibleAlphabet(), true, budget);
+        small && !small->hasError())
       whole = small;
   if (whole && modifiers.minimal)
     whole = std::make_shared<const Lts>(cantFail(minimized(**whole, Equivalence::Weak, Budget())));
   if (!whole && (!hasParts || modifiers.minimal) && !(whole = lowering.ltsNamed(name)))
     return std::unexpected(whole.error());
-  SystemVersion version{whole ? networkOfOne(*whole) : *network, {}, {}, {}};
-  version.error = runToFailure(engines, version.network, /*isDeadlock=*/false, budget);
-  if (version.error.verdict != Mark::Verdict::Unknown)
+  SystemVersion version{whole ? singleComponentNetwork(*whole) : *network, {}, {}, {}};
+  version.errorCheckResult = findErrorOrDeadlockTrace(engines, version.network, /*isDeadlock=*/false, budget);
+  if (version.errorCheckResult.verdict != Mark::Verdict::Unknown)
     return version;
   return std::unexpected(LoweringFailure::fromExhaustedBudget(budget));
 }
@@ -124,91 +127,100 @@ static LtsRef withoutArguments(const LtsRef &lts, const DenseSet<LabelId> &steps
   if (!lts || steps.empty())
     return lts;
   return std::make_shared<const Lts>(mapLabels(*lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
-    images.push_back(withoutValue(label, steps, *lts->alphabet().table()));
+    images.push_back(channelOfMessageLabel(label, steps, *lts->alphabet().table()));
   }));
 }
 
-bool SystemVersion::hasValuesOf(LabelId name) const {
+bool SystemVersion::hasLabelsWithArguments(LabelId name) const {
   return any_of(gradedLabels.labels(),
                 [&](LabelId label) { return label != name && gradedLabels.table()->covers(name, label); });
 }
 
 void SystemVersion::ignoreArguments(LabelId step) {
-  if (hasValuesOf(step) && stepsWithoutArguments.insert(step).second)
-    visible = withoutArguments(visible, stepsWithoutArguments);
+  if (hasLabelsWithArguments(step) && stepsWithoutArguments.insert(step).second)
+    gradedLts = withoutArguments(gradedLts, stepsWithoutArguments);
 }
 
 void SystemVersion::dropIgnoredArguments() {
   if (stepsWithoutArguments.empty() || network.components.size() != 1)
     return;
-  network = networkOfOne(withoutArguments(network.components[0].lts, stepsWithoutArguments));
+  network = singleComponentNetwork(withoutArguments(network.components[0].lts, stepsWithoutArguments));
   std::vector<LabelId> labels = gradedLabels.labels();
   for (LabelId &label : labels)
-    label = withoutValue(label, stepsWithoutArguments, *network.table);
+    label = channelOfMessageLabel(label, stepsWithoutArguments, *network.table);
   gradedLabels = {network.table, labels};
 }
 
 bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {
-  if (visible)
+  if (gradedLts)
     return true;
-  if (LtsRef whole =
-          network.components.size() == 1 ? network.components[0].lts : productOf(network, maxStates, lowering).value_or(nullptr))
-    visible = std::make_shared<const Lts>(hidden(*whole, {LabelMatcher(network.table, gradedLabels.labels()), true}));
-  visible = withoutArguments(visible, stepsWithoutArguments);
-  return visible != nullptr;
+  if (LtsRef whole = network.components.size() == 1 ? network.components[0].lts
+                                                    : productOf(network, maxStates, lowering).value_or(nullptr))
+    gradedLts = std::make_shared<const Lts>(hidden(*whole, {LabelMatcher(network.table, gradedLabels.labels()), true}));
+  gradedLts = withoutArguments(gradedLts, stepsWithoutArguments);
+  return gradedLts != nullptr;
 }
 
-/// Returns true if a component is deterministic, has only graded actions, and synchronizes on every occurrence of those actions in the network. Each trace of the system then projects to a trace of the component.
-static bool isOpen(const Component &part, const Network &network, const Alphabet &gradedLabels) {
+/// Returns true if a component is deterministic, has only graded actions, and synchronizes on every occurrence of those
+/// actions in the network. Each trace of the system then projects to a trace of the component.
+static bool isVisibleAndDeterministic(const Component &part, const Network &network, const Alphabet &gradedLabels) {
   return part.lts->isDeterministic() && all_of(part.lts->alphabet().labels(), [&](LabelId rule) {
-           return gradedLabels.contains(rule) && network.visible(rule) == rule &&
-                  !is_contained(make_second_range(network.seenAs), rule);
+           return gradedLabels.contains(rule) && network.visibleLabelOf(rule) == rule &&
+                  !is_contained(make_second_range(network.labelOfRenamedRule), rule);
          });
 }
 
-/// Returns true if the system has no priority, and only deterministic components without hidden actions. A sequence is then a trace exactly if every component allows its projection.
-static bool isOpen(const SystemVersion &version) {
+/// Returns true if the system has no priority, and only deterministic components without hidden actions. A sequence is
+/// then a trace exactly if every component allows its projection.
+static bool isVisibleAndDeterministic(const SystemVersion &version) {
   return !version.network.priority && all_of(version.network.components, [&](const Component &part) {
-    return isOpen(part, version.network, version.gradedLabels);
+    return isVisibleAndDeterministic(part, version.network, version.gradedLabels);
   });
 }
 
 void SystemVersion::minimize(bool isWeak, const Budget &budget) {
-  if (!visible && !isOpen(*this))
-    visible = withoutArguments(projectionOf(network, gradedLabels, isWeak, budget), stepsWithoutArguments);
+  if (!gradedLts && !isVisibleAndDeterministic(*this))
+    gradedLts = withoutArguments(minimizeCompositionally(network, gradedLabels, isWeak, budget), stepsWithoutArguments);
 }
 
-static bool isSamePart(const Component &left, const Component &right) {
+static bool areEquivalentComponents(const Component &left, const Component &right) {
   auto members = [](const RestProfile &p) {
-    return std::tie(p.hasEnd, p.hasIdle, p.needsIdleState, p.labels, p.awaited, p.inner, p.offersOutside);
+    return std::tie(p.hasEnd, p.hasIdle, p.needsIdleState, p.labels, p.awaitedLabels, p.serverInternalLabels,
+                    p.offersExternalAction);
   };
   return left.lts->alphabet() == right.lts->alphabet() &&
-         (left.rest && right.rest ? members(*left.rest) == members(*right.rest) : left.rest == right.rest) &&
+         (left.restProfile && right.restProfile ? members(*left.restProfile) == members(*right.restProfile)
+                                                : left.restProfile == right.restProfile) &&
          cantFail(compareLts(*left.lts, *right.lts, Equivalence::Strong, Budget())).equivalent;
 }
 
 bool haveSameComponents(const Network &left, const Network &right) {
   auto isSame = [&](LabelId rule) {
-    return left.visible(rule) == right.visible(rule) && left.isLow(rule) == right.isLow(rule);
+    return left.visibleLabelOf(rule) == right.visibleLabelOf(rule) &&
+           left.hasLowPriority(rule) == right.hasLowPriority(rule);
   };
-  return std::ranges::is_permutation(left.components, right.components, isSamePart) && isSame(LabelTable::Tau) &&
-         all_of(left.rules().labels(), isSame);
+  return std::ranges::is_permutation(left.components, right.components, areEquivalentComponents) &&
+         isSame(LabelTable::Tau) && all_of(left.rules().labels(), isSame);
 }
 
-/// Searches for a trace of `one` that `other` certainly lacks. `other` must not be able to reach ERROR. If `other` has not been composed, its deterministic components without hidden actions are checked as safety properties, except those that `one` also has.
-static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, const SystemVersion &other,
-                      StringRef reason, const Budget &budget) {
+/// Searches for a trace of `one` that `other` certainly lacks. `other` must not be able to reach ERROR. If `other` has
+/// not been composed, its deterministic components without hidden actions are checked as safety properties, except
+/// those that `one` also has.
+static Mark findTraceMissingFromOther(const EngineTable &engines, const SystemVersion &one, const SystemVersion &other,
+                                      StringRef reason, const Budget &budget) {
   std::vector<Lts> properties{
-      forbidding(one.gradedLabels, [&](LabelId label) { return !other.gradedLabels.contains(label); })};
-  if (other.visible)
-    properties.push_back(completedProperty(cantFail(determinized(*other.visible, Budget()))));
+      propertyForbidding(one.gradedLabels, [&](LabelId label) { return !other.gradedLabels.contains(label); })};
+  if (other.gradedLts)
+    properties.push_back(completedProperty(cantFail(determinized(*other.gradedLts, Budget()))));
   else
     for (const Component &part : other.network.components)
-      if (isOpen(part, other.network, other.gradedLabels) && none_of(one.network.components, [&](const Component &own) {
-            return isSamePart(own, part) && isOpen(own, one.network, one.gradedLabels);
+      if (isVisibleAndDeterministic(part, other.network, other.gradedLabels) &&
+          none_of(one.network.components, [&](const Component &own) {
+            return areEquivalentComponents(own, part) && isVisibleAndDeterministic(own, one.network, one.gradedLabels);
           }))
         properties.push_back(completedProperty(*part.lts));
-  Mark run = runToFailure(engines, one.network, /*isDeadlock=*/false, budget, properties, ManyStates);
+  Mark run = findErrorOrDeadlockTrace(engines, one.network, /*isDeadlock=*/false, budget, properties,
+                                      tuning::MaxOptionalGradingStates);
   if (run.reason.empty())
     run.reason = reason;
   return run;
@@ -216,12 +228,15 @@ static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, cons
 
 Mark compareUncomposed(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference,
                        bool isWeak, const Budget &budget) {
-  if (!reference.error.holds() || !own.stepsWithoutArguments.empty() || !reference.stepsWithoutArguments.empty())
+  if (!reference.errorCheckResult.holds() || !own.stepsWithoutArguments.empty() ||
+      !reference.stepsWithoutArguments.empty())
     return {Mark::Verdict::Unknown};
-  Mark more = runBeyond(engines, own, reference, ExtraStepReason, budget);
-  Mark less = own.error.holds() ? runBeyond(engines, reference, own, MissingStepReason, budget) : more;
+  Mark more = findTraceMissingFromOther(engines, own, reference, ExtraStepReason, budget);
+  Mark less = own.errorCheckResult.holds()
+                  ? findTraceMissingFromOther(engines, reference, own, MissingStepReason, budget)
+                  : more;
   auto stuck = [&](const SystemVersion &one) {
-    return runToFailure(engines, one.network, true, budget, {}, ManyStates);
+    return findErrorOrDeadlockTrace(engines, one.network, true, budget, {}, tuning::MaxOptionalGradingStates);
   };
   auto isViolated = [](const Mark &mark) { return mark.verdict == Mark::Verdict::Violated; };
   erase_if(more.trace, [&](StringRef action) { return !own.gradedLabels.find(action); });
@@ -234,10 +249,11 @@ Mark compareUncomposed(const EngineTable &engines, const SystemVersion &own, con
   if (isViolated(deadlock) && wanted.holds())
     return deadlock;
   // Deterministic systems with the same traces are bisimilar, except that they may differ in their END and idle states.
-  bool mayRest = own.network.restRule().isPossible() || reference.network.restRule().isPossible();
+  bool mayRest = own.network.restRule().isSatisfiable() || reference.network.restRule().isSatisfiable();
   bool isSame = more.holds() && less.holds() && (deadlock.holds() || isViolated(wanted));
-  return {isSame && isOpen(own) && isOpen(reference) && !(isWeak && mayRest) ? Mark::Verdict::Holds
-                                                                             : Mark::Verdict::Unknown};
+  return {isSame && isVisibleAndDeterministic(own) && isVisibleAndDeterministic(reference) && !(isWeak && mayRest)
+              ? Mark::Verdict::Holds
+              : Mark::Verdict::Unknown};
 }
 
 } // namespace tenon

@@ -19,7 +19,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Converts an entry's name to UTF-8. An archive does not declare its code page, so a name that is not UTF-8 is decoded as code page 437, the ZIP default, which keeps distinct names distinct. A backslash after a non-ASCII byte may be half of an East Asian character. It becomes a full-width backslash, since treating it as a separator could merge two students.
+/// Converts an entry's name to UTF-8. An archive does not declare its code page, so a name that is not UTF-8 is decoded
+/// as code page 437, the ZIP default, which keeps distinct names distinct. A backslash after a non-ASCII byte may be
+/// half of an East Asian character. It becomes a full-width backslash, since treating it as a separator could merge two
+/// students.
 static Expected<std::string> decodedZipName(std::string name) {
   if (json::isUTF8(name))
     return name;
@@ -60,7 +63,8 @@ Expected<std::optional<ZipEntry>> ZipReader::next() {
   uselocale(outer);
   if (status == ARCHIVE_EOF)
     return std::nullopt;
-  // A truncated archive may end with the central directory of a nested archive, which libarchive would mistake for the outer one. Detect that case by entry signatures that precede the first listed entry.
+  // A truncated archive may end with the central directory of a nested archive, which libarchive would mistake for the
+  // outer one. Detect that case by entry signatures that precede the first listed entry.
   constexpr StringRef EntrySignature = "PK\3\4";
   bool lacksEntries = archive_file_count(reader.get()) == 1 && bytes.starts_with(EntrySignature) &&
                       bytes.take_front(archive_filter_bytes(reader.get(), 0)).count(EntrySignature) > 1;
@@ -72,7 +76,7 @@ Expected<std::optional<ZipEntry>> ZipReader::next() {
   ZipEntry entry{.name = std::move(*decoded),
                  .isLink = archive_entry_filetype(header) == AE_IFLNK,
                  .hasPassword = archive_entry_is_encrypted(header) != 0,
-                 .time = archive_entry_mtime(header)};
+                 .modificationTime = archive_entry_mtime(header)};
   entry.isFolder = entry.name.ends_with('/') || entry.name.ends_with('\\');
   return entry;
 }

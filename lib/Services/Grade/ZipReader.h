@@ -17,7 +17,7 @@ namespace tenon {
 struct ZipEntry {
   std::string name; ///< The entry's path in UTF-8, with `/` or `\` as the separator.
   bool isFolder = false, isLink = false, hasPassword = false;
-  int64_t time = 0; ///< The modification time, in seconds since 1970.
+  int64_t modificationTime = 0; ///< The modification time, in seconds since 1970.
 };
 
 /// Reads an archive from memory with libarchive. It enables none of that library's filters, which can run programs.
@@ -28,7 +28,8 @@ public:
 
   /// Returns the next entry, or nullopt after the last one. Fails if the archive is damaged.
   llvm::Expected<std::optional<ZipEntry>> next();
-  /// Unpacks the entry that next() returned. Fails if it is damaged or its real size, which may differ from the declared one, exceeds `most` bytes. The bytes read or unpacked are subtracted from `allowance`, even on failure.
+  /// Unpacks the entry that next() returned. Fails if it is damaged or its real size, which may differ from the
+  /// declared one, exceeds `most` bytes. The bytes read or unpacked are subtracted from `allowance`, even on failure.
   llvm::Expected<std::string> unpack(uint64_t most, int64_t &allowance);
 
 private:

@@ -5,6 +5,8 @@
 #include "JsonValues.h"
 #include "LinePattern.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -12,18 +14,17 @@ using namespace llvm;
 namespace tenon::logs {
 
 static constexpr StringRef Delimiters = ",;\t|";
-static constexpr size_t LookAhead = 256 << 10;
 
 /// Splits the row at `position` without consuming it. Reads further lines only while a quote is open, and only up to
 /// `limit`, so that a pipe can be validated row by row.
 static CsvRow peekRow(LogInput &input, size_t position, char delimiter, size_t limit = SIZE_MAX) {
   size_t end = input.endOfLine(position);
   CsvRow row = splitRow(input.text().slice(position, end), delimiter);
-  while (row.syntaxError == CsvRow::SyntaxError::OpenQuote && end < limit && input.has(end)) {
+  while (row.syntaxError == CsvRow::SyntaxError::UnclosedQuote && end < limit && input.readThrough(end)) {
     size_t begin = end;
     end = input.endOfLine(begin);
     // Quotes within a cell come in pairs, so only a line with an odd number of quotes can close the cell.
-    if (input.text().slice(begin, end).count('"') % 2 != 0 || !input.has(end))
+    if (input.text().slice(begin, end).count('"') % 2 != 0 || !input.readThrough(end))
       row = splitRow(input.text().slice(position, end), delimiter);
   }
   return row;
@@ -53,7 +54,7 @@ bool beginsLikeObject(StringRef line) {
   return line.consume_front("{") && (line.ltrim().empty() || line.ltrim().find_first_of("\":;}") == 0);
 }
 
-std::vector<std::string> likelyCells(StringRef line) {
+std::vector<std::string> splitAtBestDelimiter(StringRef line) {
   std::vector<std::string> most;
   for (char delimiter : Delimiters)
     if (CsvRow row = splitRow(line, delimiter); row.cells.size() > most.size())
@@ -61,29 +62,29 @@ std::vector<std::string> likelyCells(StringRef line) {
   return most;
 }
 
-static bool isHeader(const CsvRow &row, const CsvColumns &columns) {
+static bool isHeader(const CsvRow &row, const CsvColumnOptions &columns) {
   auto hasColumn = [&](StringRef name) {
     return any_of(row.cells,
                   [&](StringRef cell) { return !cell.empty() && normalizedName(cell) == normalizedName(name); });
   };
   return row.syntaxError == CsvRow::SyntaxError::None &&
-         any_of(columns.actions, [&](ArrayRef<std::string> needed) { return all_of(needed, hasColumn); });
+         any_of(columns.actionColumnSets, [&](ArrayRef<std::string> needed) { return all_of(needed, hasColumn); });
 }
 
-CsvReader::CsvReader(LogInput &text, const CsvColumns &asked, char between, size_t rowsAbove, const CsvRow &top)
-    : input(text), wantedColumns(asked), delimiter(between), titleRowsLeft(rowsAbove), header(top.cells) {
+CsvReader::CsvReader(LogInput &text, const CsvColumnOptions &asked, char between, size_t rowsAbove, const CsvRow &top)
+    : input(text), columnOptions(asked), delimiter(between), titleRowsLeft(rowsAbove), header(top.cells) {
   StringSet<> names;
-  for (ArrayRef<std::string> needed : wantedColumns.actions)
+  for (ArrayRef<std::string> needed : columnOptions.actionColumnSets)
     for (StringRef name : needed)
       names.insert(normalizedName(name));
   for (auto [number, cell] : enumerate(header))
     if (names.contains(normalizedName(cell)))
-      actionCells.push_back(number);
+      actionColumnIndices.push_back(number);
 }
 
 bool CsvReader::hasAction(const CsvRow &row) const {
-  return any_of(actionCells,
-                [&](size_t cell) { return cell < row.cells.size() && wantedColumns.isAction(row.cells[cell]); });
+  return any_of(actionColumnIndices,
+                [&](size_t cell) { return cell < row.cells.size() && columnOptions.isAction(row.cells[cell]); });
 }
 
 /// Returns true if the row has the header's cells in any order, as happens in concatenated files.
@@ -97,11 +98,12 @@ bool CsvReader::repeatsHeader(const CsvRow &row) const {
 /// be an error in a log of objects. It continues past rows that such a log would skip, such as EDN comments, until
 /// tuning::CsvEventsToConfirmFormat of them have named an action.
 bool CsvReader::hasObjectsBelow(bool skipsNonRecords) const {
-  constexpr size_t EnoughEvents = 10;
-  for (size_t events = 0, position = firstRow; events < EnoughEvents && position < LookAhead && input.has(position);) {
+  for (size_t events = 0, position = firstRowOffset; events < tuning::CsvEventsToConfirmFormat &&
+                                                     position < tuning::CsvDetectionBytes &&
+                                                     input.readThrough(position);) {
     if (beginsLikeObject(peekLine(input, position)))
       return true;
-    CsvRow row = peekRow(input, position, delimiter, LookAhead);
+    CsvRow row = peekRow(input, position, delimiter, tuning::CsvDetectionBytes);
     if (!row.isEmpty() && !skipsNonRecords && input.text()[position] != ';')
       return false;
     events += hasAction(row);
@@ -112,21 +114,20 @@ bool CsvReader::hasObjectsBelow(bool skipsNonRecords) const {
 
 /// Tries all delimiters on one row before reading the next, so that a wrong delimiter does not block on rows after the
 /// header.
-std::optional<CsvReader> CsvReader::recognize(LogInput &input, const CsvColumns &columns, bool skipsNonRecords) {
-  constexpr size_t LongestTitle = 20;
+std::optional<CsvReader> CsvReader::detect(LogInput &input, const CsvColumnOptions &columns, bool skipsNonRecords) {
   std::optional<char> declared = declaredDelimiter(peekLine(input, 0));
   std::string delimiters = declared ? std::string(1, *declared) : Delimiters.str();
   std::vector<size_t> positions(delimiters.size());
-  for (size_t rowsAbove = 0; rowsAbove <= LongestTitle; ++rowsAbove) {
+  for (size_t rowsAbove = 0; rowsAbove <= tuning::MaxRowsAboveCsvHeader; ++rowsAbove) {
     std::optional<CsvReader> best;
     for (auto [delimiter, position] : zip(delimiters, positions)) {
       if (beginsLikeObject(peekLine(input, position)))
         return std::nullopt;
-      CsvRow row = peekRow(input, position, delimiter, LookAhead);
+      CsvRow row = peekRow(input, position, delimiter, tuning::CsvDetectionBytes);
       position += row.length;
       if (isHeader(row, columns) && (!best || row.cells.size() > best->header.size())) {
         best.emplace(CsvReader(input, columns, delimiter, rowsAbove, row));
-        best->firstRow = position;
+        best->firstRowOffset = position;
       }
     }
     if (best)
@@ -135,33 +136,33 @@ std::optional<CsvReader> CsvReader::recognize(LogInput &input, const CsvColumns 
   return std::nullopt;
 }
 
-void CsvReader::readTitle(const CsvRow &row, Record &record) const {
+void CsvReader::readRowAboveHeader(const CsvRow &row, Record &record) const {
   record.isFatal = row.cells.size() == header.size() && hasAction(row);
-  record.isTitle = !record.isFatal;
+  record.isAboveCsvHeader = !record.isFatal;
   if (record.isFatal)
-    reportAtCell(record, row, 0, "this row has an event, but stands above the header; move the header to the top");
+    setErrorAtCell(record, row, 0, "this row has an event, but stands above the header; move the header to the top");
 }
 
-static bool mayHaveInnerFields(StringRef name) {
+static bool mayHaveNestedFields(StringRef name) {
   return is_contained({"state", "values", "result", "clock"}, name);
 }
 
 /// Returns the name of the field for a header cell such as `Action`, `Job ID` or `State.Count`. An exact match takes
 /// precedence over one that ignores case and separators.
-static std::string fieldOfColumn(const std::string &cell, const StringSet<> &header, const CsvColumns &columns) {
-  if (cell.empty() || columns.read.contains(cell))
+static std::string fieldOfColumn(const std::string &cell, const StringSet<> &header, const CsvColumnOptions &columns) {
+  if (cell.empty() || columns.columnsToRead.contains(cell))
     return cell;
   std::string loose = normalizedName(cell);
   bool isHistory = none_of(header.keys(), [](StringRef name) { return normalizedName(name) == "action"; });
-  for (const std::string &name : concat<const std::string>(columns.read, columns.historyFields))
-    if (normalizedName(name) == loose && !header.contains(name) && (isHistory || columns.read.contains(name)))
+  for (const std::string &name : concat<const std::string>(columns.columnsToRead, columns.jepsenColumns))
+    if (normalizedName(name) == loose && !header.contains(name) && (isHistory || columns.columnsToRead.contains(name)))
       return name;
   auto [first, inner] = StringRef(cell).split('.');
   std::string outer = first.lower();
-  if (inner.empty() || !mayHaveInnerFields(outer) || !columns.read.contains(outer))
+  if (inner.empty() || !mayHaveNestedFields(outer) || !columns.columnsToRead.contains(outer))
     return cell;
-  auto alike = columns.variables.find(inner.lower());
-  bool isVariable = outer == "state" && alike != columns.variables.end() && alike->second.size() == 1;
+  auto alike = columns.variablesByLowerName.find(inner.lower());
+  bool isVariable = outer == "state" && alike != columns.variablesByLowerName.end() && alike->second.size() == 1;
   return outer + "." + (isVariable ? *alike->second.begin() : inner.str());
 }
 
@@ -172,46 +173,48 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
   for (StringRef cell : header)
     cells.insert(cell);
   for (auto [number, cell] : enumerate(header)) {
-    std::string name = fieldOfColumn(cell, cells, wantedColumns);
+    std::string name = fieldOfColumn(cell, cells, columnOptions);
     StringRef outer = StringRef(name).split('.').first;
     bool isTaken = !names.insert(name).second && name != "values";
-    if (isTaken && (wantedColumns.read.contains(name) ||
-                    (mayHaveInnerFields(outer) && wantedColumns.read.contains(outer.str())))) {
+    if (isTaken && (columnOptions.columnsToRead.contains(name) ||
+                    (mayHaveNestedFields(outer) && columnOptions.columnsToRead.contains(outer.str())))) {
       record.isFatal = true;
-      return reportAtCell(record, row, number,
-                          "two columns are named '" + name + "'; rename the one that is not meant");
+      return setErrorAtCell(record, row, number,
+                            "two columns are named '" + name + "'; rename the one that is not meant");
     }
     if (name.empty() || isTaken)
       name = "column " + std::to_string(number + 1);
     columns.push_back({.name = name,
-                       .isList = wantedColumns.lists.contains(name),
-                       .isSessionKey = wantedColumns.keys.contains(name)});
+                       .isList = columnOptions.listColumns.contains(name),
+                       .isSessionKey = columnOptions.sessionKeyColumns.contains(name)});
   }
-  for (const std::string &name : wantedColumns.read) {
+  for (const std::string &name : columnOptions.columnsToRead) {
     auto alike =
         find_if(columns, [&](const Column &column) { return normalizedName(column.name) == normalizedName(name); });
-    // The action column often has a title such as `State` or `Result`. Do not also read it as the field `state` or `result`.
-    if (alike == columns.end() || is_contained(wantedColumns.actions, std::vector{alike->name}))
+    // The action column often has a title such as `State` or `Result`. Do not also read it as the field `state` or
+    // `result`.
+    if (alike == columns.end() || is_contained(columnOptions.actionColumnSets, std::vector{alike->name}))
       continue;
     if (names.insert(name).second)
       alike->aliases.push_back(name);
   }
-  findInnerFields(row, record, names);
+  findNestedFieldColumns(row, record, names);
 }
 
-void CsvReader::findInnerFields(const CsvRow &row, Record &record, const StringSet<> &names) {
+void CsvReader::findNestedFieldColumns(const CsvRow &row, Record &record, const StringSet<> &names) {
   for (auto [number, column] : enumerate(columns)) {
     auto [outer, inner] = StringRef(column.name).split('.');
-    if (inner.empty() || !mayHaveInnerFields(outer))
+    if (inner.empty() || !mayHaveNestedFields(outer))
       continue;
     if (!names.contains(outer)) {
-      column.outer = outer;
-      column.inner = inner;
-    } else if (wantedColumns.read.contains(outer.str()) && !wantedColumns.read.contains(column.name)) {
+      column.parentField = outer;
+      column.nestedField = inner;
+    } else if (columnOptions.columnsToRead.contains(outer.str()) &&
+               !columnOptions.columnsToRead.contains(column.name)) {
       record.isFatal = true;
-      return reportAtCell(record, row, number,
-                          "the column '" + column.name + "' is a part of the column '" + outer.str() +
-                              "'; rename the one that is not meant");
+      return setErrorAtCell(record, row, number,
+                            "the column '" + column.name + "' is a part of the column '" + outer.str() +
+                                "'; rename the one that is not meant");
     }
   }
 }
@@ -235,14 +238,15 @@ static json::Value valueOfCell(StringRef cell, CellParser &parts) {
   return parts.valueOf(cell.contains('.') && decimalsOfInteger(cell) ? cell.split('.').first : cell, "[{");
 }
 
-void CsvReader::compareDecimals(const CsvRow &row, Record &record) {
+void CsvReader::checkSessionKeyDecimals(const CsvRow &row, Record &record) {
   for (auto [column, cell] : zip(columns, row.cells))
     if (std::optional<size_t> decimals = column.isSessionKey ? decimalsOfInteger(cell) : std::nullopt)
-      record.hasOtherDecimals |= std::exchange(column.decimals, decimals).value_or(*decimals) != *decimals;
+      record.hasInconsistentKeyDecimals |=
+          std::exchange(column.lastDecimalCount, decimals).value_or(*decimals) != *decimals;
 }
 
 /// Inserts null for each empty cell among the columns `values.0`, `values.1`, ... that precedes a filled one.
-static void fillGaps(json::Object &values, size_t width) {
+static void fillMissingIndicesWithNull(json::Object &values, size_t width) {
   size_t last = 0;
   for (const auto &member : values)
     if (size_t index = 0; to_integer(member.first, index, 10) && index < width)
@@ -254,9 +258,9 @@ static void fillGaps(json::Object &values, size_t width) {
 void CsvReader::readCells(const CsvRow &row, Record &record) const {
   for (size_t extra = columns.size(); extra < row.cells.size(); ++extra)
     if (!row.cells[extra].empty())
-      return reportAtCell(record, row, extra,
-                          "this cell has no column, since the header has " + std::to_string(columns.size()) +
-                              "; a cell with the delimiter in it needs quotes");
+      return setErrorAtCell(record, row, extra,
+                            "this cell has no column, since the header has " + std::to_string(columns.size()) +
+                                "; a cell with the delimiter in it needs quotes");
   record.hasTooFewCells = any_of(ArrayRef(header).drop_front(std::min(row.cells.size(), header.size())),
                                  [](StringRef cell) { return !cell.empty(); });
   json::Object fields;
@@ -276,23 +280,23 @@ void CsvReader::readCells(const CsvRow &row, Record &record) const {
           column.isList && StringRef(cell).contains(',') ? parts.valuesOfList(cell) : valueOfCell(cell, parts);
       for (const std::string &alias : column.aliases)
         fields[alias] = value;
-      if (column.outer.empty())
+      if (column.parentField.empty())
         fields[column.name] = std::move(value);
       else
-        (*fields.try_emplace(column.outer, json::Object()).first->second.getAsObject())[column.inner] =
+        (*fields.try_emplace(column.parentField, json::Object()).first->second.getAsObject())[column.nestedField] =
             std::move(value);
     }
   }
   if (filled != 0)
     fields["values"] = json::Array(make_range(values.begin(), values.begin() + filled));
   else if (json::Object *numbered = fields.getObject("values"); numbered && countColumns("values.0") != 0)
-    fillGaps(*numbered, columns.size());
+    fillMissingIndicesWithNull(*numbered, columns.size());
   record.value = std::move(fields);
   record.repeatedKeys = std::move(parts.repeatedKeys);
 }
 
-void CsvReader::reportAtCell(Record &record, const CsvRow &row, size_t cell, std::string syntaxError) const {
-  StringRef before = input.text().take_front(row.offsets[cell]);
+void CsvReader::setErrorAtCell(Record &record, const CsvRow &row, size_t cell, std::string syntaxError) const {
+  StringRef before = input.text().take_front(row.cellOffsets[cell]);
   record.line += before.count('\n');
   record.column = before.contains('\n') ? before.size() - before.rfind('\n') : record.column + before.size();
   record.syntaxError = std::move(syntaxError);
@@ -306,20 +310,20 @@ std::optional<Record> CsvReader::next() {
   bool hasRecord = !row.isEmpty() && !text.equals_insensitive(std::string("sep=") + delimiter);
   if (titleRowsLeft != 0) {
     --titleRowsLeft;
-    readTitle(row, record);
+    readRowAboveHeader(row, record);
   } else if (columns.empty() || repeatsHeader(row)) {
     readHeader(row, record);
     hasRecord = record.isFatal;
   } else if (row.syntaxError != CsvRow::SyntaxError::None) {
-    reportAtCell(record, row, row.cells.size() - 1,
-                 row.syntaxError == CsvRow::SyntaxError::OpenQuote
-                     ? "the quote of this cell is not closed"
-                     : "text follows the closing quote of this cell; a quote within a cell is written twice");
+    setErrorAtCell(record, row, row.cells.size() - 1,
+                   row.syntaxError == CsvRow::SyntaxError::UnclosedQuote
+                       ? "the quote of this cell is not closed"
+                       : "text follows the closing quote of this cell; a quote within a cell is written twice");
   } else if (hasRecord) {
-    compareDecimals(row, record);
+    checkSessionKeyDecimals(row, record);
     readCells(row, record);
   }
-  input.drop(row.length);
+  input.consume(row.length);
   return hasRecord ? std::optional(std::move(record)) : std::nullopt;
 }
 

@@ -37,18 +37,18 @@ CsvRow splitRow(StringRef text, char delimiter) {
   StringRef rest = text;
   do {
     rest = rest.drop_while(isBlank);
-    row.offsets.push_back(text.size() - rest.size());
+    row.cellOffsets.push_back(text.size() - rest.size());
     bool isQuoted = rest.starts_with("\"");
     std::optional<std::string> quoted = isQuoted ? takeQuotedCell(rest) : std::nullopt;
     StringRef plain = rest.take_until(endsCell);
     rest = rest.substr(plain.size());
     if (isQuoted && !quoted)
-      row.syntaxError = CsvRow::SyntaxError::OpenQuote;
+      row.syntaxError = CsvRow::SyntaxError::UnclosedQuote;
     else if (isQuoted && !all_of(plain, isBlank))
       row.syntaxError = CsvRow::SyntaxError::TextAfterQuote;
     row.cells.push_back(quoted ? std::move(*quoted) : plain.trim().str());
   } while (row.syntaxError == CsvRow::SyntaxError::None && rest.consume_front(StringRef(&delimiter, 1)));
-  size_t end = row.syntaxError == CsvRow::SyntaxError::None ? text.size() - rest.size() : row.offsets.back();
+  size_t end = row.syntaxError == CsvRow::SyntaxError::None ? text.size() - rest.size() : row.cellOffsets.back();
   row.length = end + lengthOfLine(text.substr(end));
   return row;
 }

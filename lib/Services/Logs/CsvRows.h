@@ -11,11 +11,11 @@
 namespace tenon::logs {
 
 struct CsvRow {
-  enum class SyntaxError { None, OpenQuote, TextAfterQuote };
+  enum class SyntaxError { None, UnclosedQuote, TextAfterQuote };
 
-  std::vector<std::string> cells; ///< The text of each cell. Leading and trailing blanks are kept only inside quotes.
-  std::vector<size_t> offsets;    ///< Where each cell begins in the text.
-  size_t length = 0;              ///< The row's length, including the line end.
+  std::vector<std::string> cells;  ///< The text of each cell. Leading and trailing blanks are kept only inside quotes.
+  std::vector<size_t> cellOffsets; ///< Where each cell begins in the text.
+  size_t length = 0;               ///< The row's length, including the line end.
   SyntaxError syntaxError =
       SyntaxError::None; ///< A syntax error in the last cell. The row then ends with that cell's first line.
 

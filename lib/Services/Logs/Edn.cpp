@@ -17,55 +17,56 @@ namespace {
 /// A recursive descent parser for EDN. After the first error, each function returns at once with a dummy value.
 class EdnParser {
 public:
-  explicit EdnParser(StringRef text) : rest(text) {}
+  explicit EdnParser(StringRef text) : remainingText(text) {}
 
-  json::Value value(unsigned depth);
+  json::Value parseValue(unsigned depth);
   void skipBlanks(unsigned depth);
 
-  StringRef rest;
-  const char *mistake = nullptr;
+  StringRef remainingText;
+  const char *errorMessage = nullptr;
 
 private:
   json::Value fail(const char *reason) {
-    mistake = mistake ? mistake : reason;
+    errorMessage = errorMessage ? errorMessage : reason;
     return nullptr;
   }
   StringRef takeWord();
-  json::Array items(StringRef closer, unsigned depth);
-  json::Value map(unsigned depth);
-  json::Value string();
-  json::Value atom();
+  json::Array parseItemsUntil(StringRef closer, unsigned depth);
+  json::Value parseMap(unsigned depth);
+  json::Value parseString();
+  json::Value parseAtom();
 };
 
 } // namespace
 
 void EdnParser::skipBlanks(unsigned depth) {
-  while (!mistake) {
-    rest = rest.ltrim(" \t\r\n,");
-    if (rest.starts_with(";"))
-      rest = rest.substr(rest.find('\n'));
-    else if (rest.consume_front("#_"))
-      value(depth + 1);
+  while (!errorMessage) {
+    remainingText = remainingText.ltrim(" \t\r\n,");
+    if (remainingText.starts_with(";"))
+      remainingText = remainingText.substr(remainingText.find('\n'));
+    else if (remainingText.consume_front("#_"))
+      parseValue(depth + 1);
     else
       return;
   }
 }
 
 StringRef EdnParser::takeWord() {
-  StringRef word = rest.substr(0, rest.find_first_of(" \t\r\n,;\"()[]{}", rest.starts_with("\\") ? 2 : 0));
-  rest = rest.substr(word.size());
+  StringRef word = remainingText.substr(
+      0, remainingText.find_first_of(" \t\r\n,;\"()[]{}", remainingText.starts_with("\\") ? 2 : 0));
+  remainingText = remainingText.substr(word.size());
   return word;
 }
 
-json::Array EdnParser::items(StringRef closer, unsigned depth) {
+json::Array EdnParser::parseItemsUntil(StringRef closer, unsigned depth) {
   json::Array all;
-  for (skipBlanks(depth); !mistake && !rest.consume_front(closer); skipBlanks(depth))
-    all.push_back(value(depth + 1));
+  for (skipBlanks(depth); !errorMessage && !remainingText.consume_front(closer); skipBlanks(depth))
+    all.push_back(parseValue(depth + 1));
   return all;
 }
 
-json::Value EdnParser::map(unsigned depth) {
-  json::Array all = items("}", depth);
+json::Value EdnParser::parseMap(unsigned depth) {
+  json::Array all = parseItemsUntil("}", depth);
   if (all.size() % 2 != 0)
     return fail("a key of this map has no value");
   json::Object object;
@@ -75,30 +76,30 @@ json::Value EdnParser::map(unsigned depth) {
 }
 
 /// Parses a string. The escapes are those of JSON, but line breaks and tabs may also appear unescaped.
-json::Value EdnParser::string() {
+json::Value EdnParser::parseString() {
   std::string quoted = "\"";
   size_t end = 1;
-  for (bool isEscaped = false; end < rest.size() && (isEscaped || rest[end] != '"'); ++end) {
-    isEscaped = !isEscaped && rest[end] == '\\';
-    if (static_cast<unsigned char>(rest[end]) < ' ')
-      quoted += "\\u00" + toHex(rest.substr(end, 1));
+  for (bool isEscaped = false; end < remainingText.size() && (isEscaped || remainingText[end] != '"'); ++end) {
+    isEscaped = !isEscaped && remainingText[end] == '\\';
+    if (static_cast<unsigned char>(remainingText[end]) < ' ')
+      quoted += "\\u00" + toHex(remainingText.substr(end, 1));
     else
-      quoted += rest[end];
+      quoted += remainingText[end];
   }
-  if (end == rest.size())
+  if (end == remainingText.size())
     return fail("this string has no end");
   size_t column = 0;
-  std::optional<json::Value> text = expectedToOptional(parseLine(quoted + '"', column));
+  std::optional<json::Value> text = expectedToOptional(parseJsonValue(quoted + '"', column));
   if (!text)
     return fail("this string has an unknown escape");
-  rest = rest.substr(end + 1);
+  remainingText = remainingText.substr(end + 1);
   return std::move(*text);
 }
 
-json::Value EdnParser::atom() {
+json::Value EdnParser::parseAtom() {
   StringRef word = takeWord();
   if (word.empty())
-    return fail(rest.empty() ? "a value or a closing bracket is missing" : "this bracket closes nothing");
+    return fail(remainingText.empty() ? "a value or a closing bracket is missing" : "this bracket closes nothing");
   if (word == "nil")
     return nullptr;
   if (word == "true" || word == "false")
@@ -109,35 +110,36 @@ json::Value EdnParser::atom() {
   return word.drop_front(word.front() == ':' || word.front() == '\\' ? 1 : 0).str();
 }
 
-json::Value EdnParser::value(unsigned depth) {
+json::Value EdnParser::parseValue(unsigned depth) {
   if (depth > MaxNesting)
     return fail("it is nested too deeply");
   skipBlanks(depth);
-  if (mistake)
+  if (errorMessage)
     return nullptr;
-  if (rest.consume_front("{"))
-    return map(depth);
-  if (rest.consume_front("["))
-    return items("]", depth);
-  if (rest.consume_front("("))
-    return items(")", depth);
-  if (rest.consume_front("#{"))
-    return items("}", depth);
-  if (rest.starts_with("#") && !rest.starts_with("##")) {
+  if (remainingText.consume_front("{"))
+    return parseMap(depth);
+  if (remainingText.consume_front("["))
+    return parseItemsUntil("]", depth);
+  if (remainingText.consume_front("("))
+    return parseItemsUntil(")", depth);
+  if (remainingText.consume_front("#{"))
+    return parseItemsUntil("}", depth);
+  if (remainingText.starts_with("#") && !remainingText.starts_with("##")) {
     takeWord();
-    return value(depth + 1);
+    return parseValue(depth + 1);
   }
-  return rest.starts_with("\"") ? string() : atom();
+  return remainingText.starts_with("\"") ? parseString() : parseAtom();
 }
 
 Expected<json::Value> parseEdn(StringRef text, size_t &column) {
   EdnParser parser(text);
-  json::Value value = parser.value(0);
+  json::Value value = parser.parseValue(0);
   parser.skipBlanks(0);
-  if (!parser.mistake && parser.rest.empty())
+  if (!parser.errorMessage && parser.remainingText.empty())
     return value;
-  column = text.size() - parser.rest.size() + 1;
-  return problem(Twine("this line is not EDN: ") + (parser.mistake ? parser.mistake : "text follows the value"));
+  column = text.size() - parser.remainingText.size() + 1;
+  return problem(Twine("this line is not EDN: ") +
+                 (parser.errorMessage ? parser.errorMessage : "text follows the value"));
 }
 
 } // namespace tenon::logs

@@ -2,6 +2,8 @@
 
 #include "EventOrder.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include <numeric>
 
 using namespace llvm;
@@ -9,7 +11,7 @@ using namespace llvm;
 namespace tenon::logs {
 
 /// Returns the indices of the keys, sorted by key.
-static std::vector<size_t> sortedBy(ArrayRef<long double> keys) {
+static std::vector<size_t> indicesSortedByKey(ArrayRef<long double> keys) {
   std::vector<size_t> positions(keys.size());
   std::iota(positions.begin(), positions.end(), 0);
   llvm::sort(positions, [&](size_t a, size_t b) { return std::pair(keys[a], a) < std::pair(keys[b], b); });
@@ -17,14 +19,13 @@ static std::vector<size_t> sortedBy(ArrayRef<long double> keys) {
 }
 
 EventOrder::EventOrder(LogReader &log, LogTime skew) : chains(1) {
-  constexpr uint64_t Preview = 1024; // The number of events read ahead to learn which variables the log mentions.
   std::vector<Event> events;
   while (std::optional<Event> event = log.next()) {
-    if (log.sources.size() == 1 && !event->clock) {
+    if (log.sources.size() == 1 && !event->vectorClock) {
       reader = &log;
       append(0, std::move(*event));
       if (!log.hasPipe())
-        at(0, Preview);
+        at(0, tuning::LogEventsReadInAdvance);
       return;
     }
     events.push_back(std::move(*event));
@@ -34,9 +35,9 @@ EventOrder::EventOrder(LogReader &log, LogTime skew) : chains(1) {
 }
 
 void EventOrder::buildChains(std::vector<Event> events, const Timeline &timeline, LogTime skew) {
-  if (!events.empty() && events.front().clock)
+  if (!events.empty() && events.front().vectorClock)
     return orderByClocks(std::move(events));
-  if (events.empty() || events.front().source == events.back().source) {
+  if (events.empty() || events.front().sourceIndex == events.back().sourceIndex) {
     chains.resize(1);
     for (Event &event : events)
       append(0, std::move(event));
@@ -44,10 +45,10 @@ void EventOrder::buildChains(std::vector<Event> events, const Timeline &timeline
   }
   std::vector<std::vector<Event>> files;
   for (Event &event : std::exchange(events, {})) {
-    if (files.empty() || files.back().back().source != event.source)
+    if (files.empty() || files.back().back().sourceIndex != event.sourceIndex)
       files.emplace_back();
     if (event.time)
-      event.time->time = timeline.placeOf(event.time->time);
+      event.time->time = timeline.toCommonScale(event.time->time);
     files.back().push_back(std::move(event));
   }
   chains.resize(files.size());
@@ -60,7 +61,7 @@ void EventOrder::buildChains(std::vector<Event> events, const Timeline &timeline
       progress.push_back(static_cast<long double>(i) / file.size());
       homes.push_back(chain);
     }
-  for (size_t position : sortedBy(progress))
+  for (size_t position : indicesSortedByKey(progress))
     append(homes[position], std::move(files[homes[position]][chains[homes[position]].size()]));
 }
 
@@ -90,16 +91,16 @@ void EventOrder::orderByTimes(std::vector<std::vector<Event>> files, LogTime ske
 }
 
 void EventOrder::append(size_t chain, Event event) {
-  for (auto [slot, value] : event.state) {
+  for (auto [slot, value] : event.loggedState) {
     observedSlots.resize(std::max(observedSlots.size(), slot + 1));
-    observedCount += !observedSlots[slot];
+    observedSlotCount += !observedSlots[slot];
     observedSlots.set(slot);
   }
-  event.rank = count++;
+  event.rank = eventCount++;
   chains[chain].push_back(std::move(event));
 }
 
-bool EventOrder::readOne(bool mayWait) {
+bool EventOrder::readNextEvent(bool mayWait) {
   std::optional<Event> event = reader->next(mayWait);
   if (event)
     append(0, std::move(*event));
@@ -109,8 +110,8 @@ bool EventOrder::readOne(bool mayWait) {
 }
 
 const Event *EventOrder::peek(uint64_t position) {
-  while (reader && position >= count)
-    if (!readOne(/*mayWait=*/false))
+  while (reader && position >= eventCount)
+    if (!readNextEvent(/*mayWait=*/false))
       return nullptr;
   return at(0, position);
 }
@@ -121,7 +122,8 @@ void EventOrder::discardBefore(uint64_t rank) {
 }
 
 static bool happensBefore(const Event &a, const Event &b) {
-  return a.clock != b.clock && std::equal(a.clock->begin(), a.clock->end(), b.clock->begin(), std::less_equal<>());
+  return a.vectorClock != b.vectorClock &&
+         std::equal(a.vectorClock->begin(), a.vectorClock->end(), b.vectorClock->begin(), std::less_equal<>());
 }
 
 /// Partitions the events into chains that their vector clocks order totally. Any such partition is correct, but the
@@ -130,13 +132,13 @@ void EventOrder::orderByClocks(std::vector<Event> events) {
   size_t nodes = 0;
   std::vector<long double> sums;
   for (const Event &event : events) {
-    nodes = std::max(nodes, event.clock->size());
-    sums.push_back(std::accumulate(event.clock->begin(), event.clock->end(), 0.0L));
+    nodes = std::max(nodes, event.vectorClock->size());
+    sums.push_back(std::accumulate(event.vectorClock->begin(), event.vectorClock->end(), 0.0L));
   }
   chains.clear();
-  for (size_t position : sortedBy(sums)) {
+  for (size_t position : indicesSortedByKey(sums)) {
     Event &event = events[position];
-    event.clock->resize(nodes);
+    event.vectorClock->resize(nodes);
     size_t home = chains.size();
     for (auto [number, chain] : enumerate(chains)) {
       auto later = partition_point(chain, [&](const Event &other) { return happensBefore(other, event); });

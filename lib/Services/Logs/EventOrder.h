@@ -22,26 +22,26 @@ public:
 
   /// Returns the event at this position of a chain, or null.
   const Event *at(size_t chain, uint64_t position) {
-    while (reader && position >= count)
-      readOne(/*mayWait=*/true);
+    while (reader && position >= eventCount)
+      readNextEvent(/*mayWait=*/true);
     return position - discardedCount < chains[chain].size() ? &chains[chain][position - discardedCount] : nullptr;
   }
   /// Like at() for the first chain, but returns null instead of waiting for a pipe.
   const Event *peek(uint64_t position);
   /// Returns true if more events may come from a pipe.
-  bool isLive() const { return reader && reader->hasPipe(); }
+  bool isReadingPipe() const { return reader && reader->hasPipe(); }
   /// Treats the events read so far as the whole log.
   void stopReading() { reader = nullptr; }
   /// Discards the events whose Event::rank is less than `rank`. They must not be requested again.
   void discardBefore(uint64_t rank);
 
   std::vector<std::deque<Event>> chains;
-  uint64_t count = 0;            ///< The number of events read so far.
+  uint64_t eventCount = 0;       ///< The number of events read so far.
   llvm::BitVector observedSlots; ///< The positions in the state vector for which some event has logged a value.
-  unsigned observedCount = 0;
+  unsigned observedSlotCount = 0;
 
 private:
-  bool readOne(bool mayWait);
+  bool readNextEvent(bool mayWait);
   void append(size_t chain, Event event);
   void buildChains(std::vector<Event> events, const Timeline &timeline, LogTime skew);
   void orderByTimes(std::vector<std::vector<Event>> files, LogTime skew);

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-static bool isInNumber(char c) {
+static bool isNumberCharacter(char c) {
   return isDigit(c) || c == '.' || c == '-' || c == '+' || c == 'e' || c == 'E';
 }
 
@@ -46,14 +46,14 @@ static bool beginsWithSurrogate(StringRef text, unsigned first) {
   return text.consume_front("\\u") && to_integer(text.take_front(4), unit, 16) && unit >= first && unit < first + 1024;
 }
 
-std::string withExactValues(StringRef json) {
+std::string escapeLossyValues(StringRef json) {
   constexpr size_t EscapeLength = 6;
   constexpr unsigned FirstHighSurrogate = 0xd800, FirstLowSurrogate = 0xdc00;
   std::string exact;
   for (bool isInString = false; !json.empty();) {
     StringRef token = json.take_front(json.starts_with("\\") ? 2 : 1);
     if (!isInString && token != "\"") {
-      if (StringRef word = json.take_while([](char c) { return isAlpha(c) || isInNumber(c); }); !word.empty())
+      if (StringRef word = json.take_while([](char c) { return isAlpha(c) || isNumberCharacter(c); }); !word.empty())
         token = word;
       bool needsQuotes = is_contained({"NaN", "Infinity", "-Infinity"}, token) || losesDigits(token);
       exact += needsQuotes ? ("\"" + token + "\"").str() : token.str();
@@ -77,9 +77,9 @@ bool mayLoseInformation(StringRef json) {
   // Only a number longer than DBL_DIG characters can lose digits, and probing at this stride hits every such number.
   for (size_t place = DBL_DIG; place < json.size(); place += DBL_DIG + 1) {
     size_t begin = place;
-    for (; place < json.size() && isInNumber(json[place]); ++place)
+    for (; place < json.size() && isNumberCharacter(json[place]); ++place)
       continue;
-    while (begin != place && begin != 0 && isInNumber(json[begin - 1]))
+    while (begin != place && begin != 0 && isNumberCharacter(json[begin - 1]))
       --begin;
     if (place - begin > DBL_DIG && losesDigits(json.slice(begin, place)))
       return true;

@@ -12,11 +12,11 @@ namespace tenon::logs {
 
 /// Keeps the alphabetically first names, so that the sample does not depend on hash order.
 void NameSample::add(StringRef name) {
-  constexpr size_t Few = 16;
+  constexpr size_t MaxSampledNames = 16;
   if (names.contains(std::string_view(name)))
     return;
-  names.insert(truncated(name));
-  if (names.size() > Few) {
+  names.insert(truncatedForMessage(name));
+  if (names.size() > MaxSampledNames) {
     names.erase(std::prev(names.end()));
     hasMore = true;
   }
@@ -29,33 +29,33 @@ std::string NameSample::text() const {
 static constexpr StringRef FieldNames[] = {"who", "action", "values", "result", "state", "clock", "time"};
 static constexpr StringRef VariablePrefix = "state.";
 
-Fields::Path Fields::pathAlong(StringRef text, NameParts steps) {
+Fields::Path Fields::makePath(StringRef text, NameParts steps) {
   Path path{text.str(), std::move(steps)};
-  path.stars = count(path.steps, EachElement);
-  path.stepAfterStars = path.steps.rend() - find(reverse(path.steps), EachElement);
+  path.wildcardCount = count(path.steps, WildcardStep);
+  path.stepAfterWildcards = path.steps.rend() - find(reverse(path.steps), WildcardStep);
   path.firstUnnamedIndex.assign(path.steps.size(), SIZE_MAX);
   return path;
 }
 
-Fields::Field Fields::fieldOf(StringRef name, StringRef paths) const {
+Fields::Field Fields::makeField(StringRef name, StringRef paths) const {
   Field field;
   for (StringRef path : split(paths, ','))
-    if (path = path.trim(); !partsOf(path).empty())
-      field.paths.emplace_back(pathAlong(path, partsOf(path))).isNumbered = isNumbered(name) || isNumbered(path);
+    if (path = path.trim(); !splitName(path).empty())
+      field.paths.emplace_back(makePath(path, splitName(path))).isNumbered = isNumbered(name) || isNumbered(path);
   return field;
 }
 
 std::vector<Fields::Path *> Fields::allPaths() {
   std::vector<Path *> paths;
-  for (Field &field : concat<Field>(parts, make_second_range(namedFields)))
+  for (Field &field : concat<Field>(fieldOfPart, make_second_range(namedFields)))
     append_range(paths, make_pointer_range(field.paths));
   return paths;
 }
 
-Error Fields::findElements() {
+Error Fields::computeElementPath() {
   const Path *deepest = nullptr;
   for (const Path *path : allPaths()) {
-    ArrayRef<std::string> own = ArrayRef(path->steps).take_front(path->stepAfterStars);
+    ArrayRef<std::string> own = ArrayRef(path->steps).take_front(path->stepAfterWildcards);
     if (own.take_front(elementPath.size()) != ArrayRef(elementPath).take_front(own.size()))
       return problem("'" + deepest->text + "' and '" + path->text +
                      "' have * in different arrays, but an event is an element of only one");
@@ -65,8 +65,8 @@ Error Fields::findElements() {
     }
   }
   for (size_t step = 0; step < elementPath.size(); ++step)
-    if (ArrayRef<std::string> steps = ArrayRef(elementPath).take_front(step); elementPath[step] == EachElement)
-      arrayPaths.push_back(pathAlong(join(steps, "."), steps));
+    if (ArrayRef<std::string> steps = ArrayRef(elementPath).take_front(step); elementPath[step] == WildcardStep)
+      arrayPaths.push_back(makePath(join(steps, "."), steps));
   return Error::success();
 }
 
@@ -92,20 +92,20 @@ void Fields::findUnnamedIndices() {
 
 Error Fields::configure(const FollowOptions &options, const std::set<std::string> &parameters) {
   numberedFields = options.numberedFields;
-  for (Name name : {Who, Action, Values, Result, State, Clock}) {
-    defaultFields[name] = fieldOf(FieldNames[name], FieldNames[name]);
+  for (EventPart name : {Who, Action, Values, Result, State, Clock}) {
+    defaultFields[name] = makeField(FieldNames[name], FieldNames[name]);
     defaultFields[name].paths.front().isDefault = true;
   }
   // Many logs have a field `time` in an arbitrary format, so it is read only on request. A group `<time>` in a pattern
   // counts as a request.
-  if (any_of(options.patterns, [](StringRef pattern) { return pattern.contains("<time>"); }) && options.merge)
-    defaultFields[Time] = fieldOf("time", "time");
-  defaultFields[Session] = fieldOf("", options.sessionFields);
-  parts = historyFields = defaultFields;
-  historyFields[Who] = fieldOf("who", "process");
-  historyFields[Action] = fieldOf("action", "type,f");
-  historyFields[Values] = fieldOf("values", "value");
-  for (const std::vector<std::string> *list : {&options.fieldsOfModel, &options.fields})
+  if (any_of(options.patterns, [](StringRef pattern) { return pattern.contains("<time>"); }) && options.mergesLogs)
+    defaultFields[Time] = makeField("time", "time");
+  defaultFields[Session] = makeField("", options.sessionFields);
+  fieldOfPart = jepsenFields = defaultFields;
+  jepsenFields[Who] = makeField("who", "process");
+  jepsenFields[Action] = makeField("action", "type,f");
+  jepsenFields[Values] = makeField("values", "value");
+  for (const std::vector<std::string> *list : {&options.fieldMappingsFromModel, &options.fieldMappings})
     for (StringRef text : *list) {
       auto [name, paths] = text.split('=');
       size_t part = find(FieldNames, name) - FieldNames;
@@ -113,88 +113,89 @@ Error Fields::configure(const FollowOptions &options, const std::set<std::string
       if (!text.contains('=') || !(isPart || parameters.contains(name.str()) || name.starts_with(VariablePrefix)))
         return problem("--field takes NAME=PATH, where NAME is one of " + join(ArrayRef(FieldNames), ", ") +
                        ", a parameter, or state.VARIABLE");
-      Field &field = isPart ? parts[part] : namedFields[name.str()];
-      field = fieldOf(name, paths);
-      field.isGiven = true;
-      field.isFromModel = list == &options.fieldsOfModel;
+      Field &field = isPart ? fieldOfPart[part] : namedFields[name.str()];
+      field = makeField(name, paths);
+      field.isSetByOption = true;
+      field.isFromModelComment = list == &options.fieldMappingsFromModel;
       if (field.paths.size() > 1 && part > Values)
         return problem("--field takes several fields only for who, action and values");
-      if (!is_contained(givenFields, &field))
-        givenFields.push_back(&field);
+      if (!is_contained(fieldsFromOptions, &field))
+        fieldsFromOptions.push_back(&field);
     }
-  if (Error error = findElements())
+  if (Error error = computeElementPath())
     return error;
   findUnnamedIndices();
   return Error::success();
 }
 
 void Fields::beginLog() {
-  partlyRead.clear();
-  for (Field *field : givenFields) {
+  partlyReadArrayList.clear();
+  for (Field *field : fieldsFromOptions) {
     field->wasMissing = false;
     for (Path &path : field->paths)
-      path.isInLog = false;
+      path.occursInCurrentLog = false;
   }
 }
 
-void Fields::begin(const json::Value &next, const Element &element) {
+void Fields::selectElement(const json::Value &next, const Element &element) {
   record = &next;
-  elements = element.values;
+  wildcardValues = element.wildcardValues;
   isEmptyArray = element.isEmptyArray;
-  slot = nullptr;
+  jepsenSlot = nullptr;
   const json::Object *object = next.getAsObject();
-  hasHistoryForm = object && !isGiven(Action) && !object->get("action") && object->get("process") && object->get("f") &&
-                   is_contained({"invoke", "ok", "fail", "info"}, object->getString("type").value_or(""));
+  hasJepsenForm = object && !hasFieldOption(Action) && !object->get("action") && object->get("process") &&
+                  object->get("f") &&
+                  is_contained({"invoke", "ok", "fail", "info"}, object->getString("type").value_or(""));
   // Look up the `--field` paths in every record, even an ignored one. Otherwise a field that occurs only in ignored
   // events would be reported as misspelled.
-  for (Field *field : givenFields)
+  for (Field *field : fieldsFromOptions)
     for (Path &path : field->paths)
-      if (!path.isInLog)
+      if (!path.occursInCurrentLog)
         read(path);
   consumedValues.clear();
   traversedValues.clear();
   enclosingArrays.clear();
   actionsSkipped.clear();
-  if (hasHistoryForm)
+  if (hasJepsenForm)
     consumedValues.insert(object->get("process"));
-  for (const Path &array : ArrayRef(arrayPaths).take_front(elements.size() + isEmptyArray))
-    enclosingArrays.push_back(
-        lookUpFrom(array.stars == 0 ? next : *elements[array.stars - 1], array, array.stepAfterStars));
+  for (const Path &array : ArrayRef(arrayPaths).take_front(wildcardValues.size() + isEmptyArray))
+    enclosingArrays.push_back(lookUpFrom(array.wildcardCount == 0 ? next : *wildcardValues[array.wildcardCount - 1],
+                                         array, array.stepAfterWildcards));
 }
 
-bool Fields::lacksEvent() {
-  const Field &action = parts[Action];
+bool Fields::isActionInEmptyArray() {
+  const Field &action = fieldOfPart[Action];
   return isEmptyArray && !action.paths.empty() &&
-         all_of(action.paths, [&](const Path &path) { return path.stars > elements.size(); }) &&
-         !(action.isFromModel && lookUp(defaultFields[Action].paths.front()));
+         all_of(action.paths, [&](const Path &path) { return path.wildcardCount > wildcardValues.size(); }) &&
+         !(action.isFromModelComment && lookUp(defaultFields[Action].paths.front()));
 }
 
 void Fields::markContextFieldsRead() {
-  for (Name name : {Who, Clock, Time, Session})
-    all(name);
+  for (EventPart name : {Who, Clock, Time, Session})
+    readAll(name);
 }
 
-void Fields::leaveUnread(const json::Value *value) {
+void Fields::markUnread(const json::Value *value) {
   consumedValues.erase(value);
   markContextFieldsRead();
 }
 
-void Fields::notePartlyRead(const Path &path, size_t step, const json::Value &whole) {
-  bool hasAction = !isDisabled(Action) && &path == &parts[Action].paths.front() && step != 0;
+void Fields::recordPartlyReadArray(const Path &path, size_t step, const json::Value &whole) {
+  bool hasAction = !isDisabled(Action) && &path == &fieldOfPart[Action].paths.front() && step != 0;
   for (const json::Value &element : hasAction ? elementsOf(whole) : ArrayRef<json::Value>()) {
-    const json::Value *action = &element == partOf(whole, path.steps[step]) ? nullptr : &element;
+    const json::Value *action = &element == childAt(whole, path.steps[step]) ? nullptr : &element;
     for (StringRef name : drop_begin(path.steps, step + 1))
-      action = action ? partOf(*action, name) : nullptr;
+      action = action ? childAt(*action, name) : nullptr;
     if (action)
       actionsSkipped.push_back(action);
   }
   std::string array = join(ArrayRef(path.steps).take_front(step), ".");
-  if (any_of(partlyRead, [&](const PartlyReadArray &known) { return known.path == array; }))
+  if (any_of(partlyReadArrayList, [&](const PartlyReadArray &known) { return known.path == array; }))
     return;
   NameParts starred = path.steps;
-  starred[step] = EachElement;
-  partlyRead.push_back({array, array + (step == 0 ? "" : ".") + std::to_string(path.firstUnnamedIndex[step]),
-                        hasAction ? join(starred, ".") : ""});
+  starred[step] = WildcardStep;
+  partlyReadArrayList.push_back({array, array + (step == 0 ? "" : ".") + std::to_string(path.firstUnnamedIndex[step]),
+                                 hasAction ? join(starred, ".") : ""});
 }
 
 const json::Value *Fields::lookUpFrom(const json::Value &start, const Path &path, size_t firstStep) {
@@ -204,25 +205,27 @@ const json::Value *Fields::lookUpFrom(const json::Value &start, const Path &path
       traversedValues.push_back(value);
     const json::Array *array = value->getAsArray();
     if (array && array->size() > path.firstUnnamedIndex[step] && isDigit(path.steps[step].front()))
-      notePartlyRead(path, step, *value);
-    value = partOf(*value, path.steps[step]);
+      recordPartlyReadArray(path, step, *value);
+    value = childAt(*value, path.steps[step]);
   }
   return value;
 }
 
 const json::Value *Fields::lookUp(const Path &path) {
-  if (!slot.getAsNull() && path.text == "slot")
-    return &slot;
+  if (!jepsenSlot.getAsNull() && path.text == "slot")
+    return &jepsenSlot;
   // Some loggers flatten a nested path into one key with dots, such as `"event.name"`.
   if (const json::Object *object = path.text != path.steps.front() ? record->getAsObject() : nullptr)
     if (const json::Value *flat = object->get(path.text))
       return flat;
-  if (path.stars != 0)
-    return path.stars <= elements.size() ? lookUpFrom(*elements[path.stars - 1], path, path.stepAfterStars) : nullptr;
+  if (path.wildcardCount != 0)
+    return path.wildcardCount <= wildcardValues.size()
+               ? lookUpFrom(*wildcardValues[path.wildcardCount - 1], path, path.stepAfterWildcards)
+               : nullptr;
   const json::Value *inRecord = lookUpFrom(*record, path, 0);
   if (inRecord && !path.isDefault)
     return inRecord;
-  for (const json::Value *element : reverse(elements))
+  for (const json::Value *element : reverse(wildcardValues))
     if (const json::Value *inElement = lookUpFrom(*element, path, 0))
       return inElement;
   return inRecord;
@@ -231,64 +234,65 @@ const json::Value *Fields::lookUp(const Path &path) {
 LoggedValue Fields::read(Path &path) {
   const json::Value *value = lookUp(path);
   if (value) {
-    path.isInLog = path.isInSomeLog = true;
+    path.occursInCurrentLog = path.occursInAnyLog = true;
     consumedValues.insert(value);
   }
   return {value, path.isNumbered};
 }
 
-SmallVector<LoggedValue, 4> Fields::all(Name name) {
-  Field &field = hasHistoryForm && !isGiven(name) ? historyFields[name] : parts[name];
+SmallVector<LoggedValue, 4> Fields::readAll(EventPart name) {
+  Field &field = hasJepsenForm && !hasFieldOption(name) ? jepsenFields[name] : fieldOfPart[name];
   SmallVector<LoggedValue, 4> found;
   for (Path &path : field.paths)
     found.push_back(read(path));
   // If the record has none of the fields that the model's comments name, fall back to the default field.
-  if (field.isFromModel && !found.empty() && none_of(found, std::mem_fn(&LoggedValue::value)))
+  if (field.isFromModelComment && !found.empty() && none_of(found, std::mem_fn(&LoggedValue::value)))
     for (Path &path : defaultFields[name].paths)
       if (LoggedValue instead = read(path); instead.value) {
         for (Path &replaced : field.paths)
-          replaced.isInLog = true;
+          replaced.occursInCurrentLog = true;
         return {instead};
       }
   return found;
 }
 
-LoggedValue Fields::one(Name name) {
-  if (!hasHistoryForm && !parts[name].isFromModel)
-    return isDisabled(name) ? LoggedValue() : read(parts[name].paths.front());
-  SmallVector<LoggedValue, 4> found = all(name);
+LoggedValue Fields::readFirst(EventPart name) {
+  if (!hasJepsenForm && !fieldOfPart[name].isFromModelComment)
+    return isDisabled(name) ? LoggedValue() : read(fieldOfPart[name].paths.front());
+  SmallVector<LoggedValue, 4> found = readAll(name);
   return found.empty() ? LoggedValue() : found.front();
 }
 
-std::optional<std::string> Fields::text(Name name) {
+std::optional<std::string> Fields::readAsText(EventPart name) {
   std::optional<std::string> joined;
-  for (LoggedValue member : all(name))
-    for (const json::Value &word : member.isKnown() ? elementsOf(*member.value) : ArrayRef<json::Value>())
+  for (LoggedValue member : readAll(name))
+    for (const json::Value &word : member.isNonNull() ? elementsOf(*member.value) : ArrayRef<json::Value>())
       joined = joined ? *joined + "." + plainText(word) : plainText(word);
   return joined;
 }
 
-LoggedValue Fields::parameter(StringRef name) {
+LoggedValue Fields::readParameter(StringRef name) {
   if (auto field = namedFields.find(std::string_view(name)); field != namedFields.end()) {
     field->second.wasMissing = true;
     return field->second.paths.empty() ? LoggedValue() : read(field->second.paths.front());
   }
-  const json::Value *value = partOf(*record, name);
-  for (const json::Value *element : elements)
-    if (const json::Value *nearer = partOf(*element, name))
+  const json::Value *value = childAt(*record, name);
+  for (const json::Value *element : wildcardValues)
+    if (const json::Value *nearer = childAt(*element, name))
       value = nearer;
-  auto isRead = [&](Name part) {
-    return any_of(parts[part].paths,
-                  [&](const Path &own) { return own.text == name || (own.stars != 0 && lookUp(own) == value); });
+  auto isRead = [&](EventPart part) {
+    return any_of(fieldOfPart[part].paths, [&](const Path &own) {
+      return own.text == name || (own.wildcardCount != 0 && lookUp(own) == value);
+    });
   };
-  if (!value || isRead(Action) || (isRead(Result) && !isGiven(Result)) || isRead(State) || isRead(Clock) ||
-      (isRead(Who) && !isGiven(Who)))
+  if (!value || isRead(Action) || (isRead(Result) && !hasFieldOption(Result)) || isRead(State) || isRead(Clock) ||
+      (isRead(Who) && !hasFieldOption(Who)))
     return {};
   consumedValues.insert(value);
   return {value, isNumbered(name) || isNumbered(FieldNames[Values])};
 }
 
-std::vector<std::pair<StringRef, LoggedValue>> Fields::variables() {
+std::vector<std::pair<StringRef, LoggedValue>> Fields::readStateVariables() {
   std::vector<std::pair<StringRef, LoggedValue>> found;
   for (auto &[key, field] : namedFields)
     if (StringRef name = key; name.consume_front(VariablePrefix) && !field.paths.empty()) {
@@ -316,7 +320,8 @@ void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, 
     return;
   }
   // Skip the loop if all fields were read. Iterating is slow, since an object's hash table has at least 64 buckets.
-  if (traversedValues.empty() && elements.empty() && consumedValues.size() == object->size() && slot.getAsNull())
+  if (traversedValues.empty() && wildcardValues.empty() && consumedValues.size() == object->size() &&
+      jepsenSlot.getAsNull())
     return;
   for (const auto &[name, value] : *object) {
     if (consumedValues.contains(&value) || is_contained(enclosingArrays, &value))
@@ -330,82 +335,83 @@ void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, 
 
 void Fields::visitUnread(const EventKind *kind, function_ref<void(const UnreadField &)> visit) {
   auto isDue = [&](const json::Value *outer) {
-    return !kind || elements.empty() || outer == elements.back() || visitedForKind.insert({outer, kind}).second;
+    return !kind || wildcardValues.empty() || outer == wildcardValues.back() ||
+           visitedValueKindPairs.insert({outer, kind}).second;
   };
   if (isDue(record))
     visitUnreadIn(*record, "", /*isInIndexedElement=*/false, visit);
-  for (auto [array, element] : zip(arrayPaths, elements))
+  for (auto [array, element] : zip(arrayPaths, wildcardValues))
     if (element != record && !consumedValues.contains(element) && isDue(element))
       visitUnreadIn(*element, array.text + (array.text.empty() ? "*." : ".*."), /*isInIndexedElement=*/false, visit);
 }
 
 static bool hasKey(const json::Value &value, StringRef key) {
   if (const json::Object *object = value.getAsObject())
-    return any_of(*object,
-                  [&](const auto &field) { return StringRef(field.first) == key || hasKey(field.second, key); });
+    return any_of(
+        *object, [&](const auto &field) { return StringRef(field.firstVariable) == key || hasKey(field.second, key); });
   return value.getAsArray() && any_of(*value.getAsArray(), [&](const json::Value &one) { return hasKey(one, key); });
 }
 
 bool Fields::mayHaveRead(StringRef key) {
-  auto isTakenField = [&](const json::Value *outer) { return consumedValues.contains(partOf(*outer, key)); };
-  return isTakenField(record) || any_of(elements, isTakenField) ||
+  auto isTakenField = [&](const json::Value *outer) { return consumedValues.contains(childAt(*outer, key)); };
+  return isTakenField(record) || any_of(wildcardValues, isTakenField) ||
          any_of(allPaths(), [&](const Path *path) { return is_contained(path->steps, key); }) ||
          any_of(consumedValues, [&](const json::Value *value) { return hasKey(*value, key); });
 }
 
 std::vector<std::string> Fields::actionKeys() const {
   std::vector<std::string> keys;
-  for (const Path &path : parts[Action].paths) {
-    auto name = find_if(reverse(path.steps), [](StringRef step) { return step != EachElement && !isDigit(step[0]); });
+  for (const Path &path : fieldOfPart[Action].paths) {
+    auto name = find_if(reverse(path.steps), [](StringRef step) { return step != WildcardStep && !isDigit(step[0]); });
     keys.push_back(name == path.steps.rend() ? "[" : *name);
   }
-  if (!isGiven(Action))
+  if (!hasFieldOption(Action))
     keys.emplace_back("f");
   return keys;
 }
 
-CsvColumns Fields::columns() {
-  CsvColumns wanted;
+CsvColumnOptions Fields::csvColumnOptions() {
+  CsvColumnOptions wanted;
   for (const Path *path : allPaths())
-    wanted.read.insert({path->text, path->steps.front()});
+    wanted.columnsToRead.insert({path->text, path->steps.front()});
   // A cell may hold JSON, so the column may be named after the whole path or after its first step.
-  for (const Path &path : parts[Action].paths)
-    wanted.actions.insert(wanted.actions.end(), {{path.text}, {path.steps.front()}});
-  if (parts[Action].isFromModel)
-    wanted.actions.push_back({"action"});
-  if (!isGiven(Action)) {
-    wanted.actions.push_back({"process", "type", "f"});
-    wanted.historyFields = {"process", "type", "f", "value"};
+  for (const Path &path : fieldOfPart[Action].paths)
+    wanted.actionColumnSets.insert(wanted.actionColumnSets.end(), {{path.text}, {path.steps.front()}});
+  if (fieldOfPart[Action].isFromModelComment)
+    wanted.actionColumnSets.push_back({"action"});
+  if (!hasFieldOption(Action)) {
+    wanted.actionColumnSets.push_back({"process", "type", "f"});
+    wanted.jepsenColumns = {"process", "type", "f", "value"};
   }
-  for (const Path &path : parts[Session].paths)
-    wanted.keys.insert(path.text);
-  if (ArrayRef<Path> paths = parts[Values].paths; paths.size() == 1 && !paths.front().isNumbered)
-    wanted.lists.insert(paths.front().text);
+  for (const Path &path : fieldOfPart[Session].paths)
+    wanted.sessionKeyColumns.insert(path.text);
+  if (ArrayRef<Path> paths = fieldOfPart[Values].paths; paths.size() == 1 && !paths.front().isNumbered)
+    wanted.listColumns.insert(paths.front().text);
   return wanted;
 }
 
-bool Fields::readsArrays() const {
-  return !isDisabled(Action) && all_of(parts[Action].paths.front().steps.front(), isDigit);
+bool Fields::recordsAreArrays() const {
+  return !isDisabled(Action) && all_of(fieldOfPart[Action].paths.front().steps.front(), isDigit);
 }
 
-std::string Fields::pathsOf(Name name) const {
-  return join(map_range(parts[name].paths, std::mem_fn(&Path::text)), ",");
+std::string Fields::pathListText(EventPart name) const {
+  return join(map_range(fieldOfPart[name].paths, std::mem_fn(&Path::text)), ",");
 }
 
 std::vector<std::string> Fields::pathsMissingInLog() const {
   std::vector<std::string> missed;
-  for (const Field *field : givenFields)
+  for (const Field *field : fieldsFromOptions)
     for (const Path &path : field->paths)
-      if (field->wasMissing && !path.isInLog)
+      if (field->wasMissing && !path.occursInCurrentLog)
         missed.push_back(path.text);
   return missed;
 }
 
 std::vector<std::string> Fields::pathsMissingInAllLogs() const {
   std::vector<std::string> missed;
-  for (const Field *field : givenFields)
+  for (const Field *field : fieldsFromOptions)
     for (const Path &path : field->paths)
-      if (!field->isFromModel && !path.isInSomeLog)
+      if (!field->isFromModelComment && !path.occursInAnyLog)
         missed.push_back(path.text);
   return missed;
 }

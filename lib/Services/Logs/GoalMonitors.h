@@ -13,16 +13,17 @@ namespace tenon::logs {
 class GoalMonitors {
 public:
   GoalMonitors(Stepper &machine, llvm::ArrayRef<Watcher> all)
-      : stepper(machine), watchers(all), firstSlot(machine.rules.slots.size()) {}
+      : stepper(machine), watchers(all), firstMonitorSlot(machine.rules.slots.size()) {}
 
-  bool hasBegun(const Row &row) const { return watchers.empty() || row[firstSlot] != Unspecified; }
+  bool areStartedIn(const Row &row) const { return watchers.empty() || row[firstMonitorSlot] != Unspecified; }
   /// Initializes the monitors' slots in this state. No slot that a monitor reads may be `Unspecified`.
-  void begin(Row &row);
-  void follow(const Row &before, const Move &move);
+  void startIn(Row &row);
+  void advance(const Row &before, const Move &move);
   /// Returns the monitor that the path to this state has violated, or null.
   const Watcher *violatedWatcher(const Row &row) const {
-    return !watchers.empty() && row[firstSlot] < 0 && row[firstSlot] != Unspecified ? &watchers[~row[firstSlot]]
-                                                                                    : nullptr;
+    return !watchers.empty() && row[firstMonitorSlot] < 0 && row[firstMonitorSlot] != Unspecified
+               ? &watchers[~row[firstMonitorSlot]]
+               : nullptr;
   }
 
 private:
@@ -31,12 +32,12 @@ private:
 
   Stepper &stepper;
   llvm::ArrayRef<Watcher> watchers;
-  unsigned firstSlot;
+  unsigned firstMonitorSlot;
   std::vector<Place> locationSets;
-  std::map<Place, int64_t> numbers;
+  std::map<Place, int64_t> idOfLocationSet;
   std::vector<ProgramVariable> newAndOldVariables;
-  std::unique_ptr<RowEvaluator>
-      stepEvaluator; ///< Evaluates terms over `newAndOldVariables`. Created when an invariant first uses `old`.
+  std::unique_ptr<RowEvaluator> stepInvariantEvaluator; ///< Evaluates terms over `newAndOldVariables`. Created when an
+                                                        ///< invariant first uses `old`.
 };
 
 } // namespace tenon::logs

@@ -5,6 +5,7 @@
 #include "UnloggedClosure.h"
 
 #include "tenon/Core/Lts/Relations.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -17,51 +18,51 @@ namespace {
 struct GraphStep {
   StateId from, to;
   const StepRule *rule; ///< Null for a step from the artificial root, state 0, to an initial state.
-  Numbers message;
+  ScalarValues message;
 };
 
 } // namespace
 
 /// Returns all transitions of the system's state graph. Returns none if there are too many, or if some values were not
 /// enumerated.
-static std::vector<GraphStep> allStepsOf(Subject &subject) {
-  constexpr size_t MaxSteps = 50'000;
+static std::vector<GraphStep> allStepsOf(ValidationContext &context) {
   std::vector<GraphStep> steps;
   std::deque<Row> rows(1);
   StringMap<StateId> numbers;
   StateKey key;
   auto numberOf = [&](const Row &row) {
-    if (subject.goalMonitors.violatedWatcher(row))
+    if (context.goalMonitors.violatedWatcher(row))
       return ErrorState;
-    subject.keys.make(row, key);
+    context.keyBuilder.buildKey(row, key);
     auto [entry, isNew] = numbers.try_emplace(key.bytes, rows.size());
     if (isNew)
       rows.push_back(row);
     return entry->second;
   };
-  subject.stepper.omissionReason = nullptr;
-  for (Row &row : subject.stepper.initialRows()) {
-    if (Stepper::firstUnspecified(subject.rules.watchedSlots, row))
+  context.stepper.skippedStepReason = nullptr;
+  for (Row &row : context.stepper.initialRows()) {
+    if (Stepper::firstUnspecified(context.rules.monitoredSlots, row))
       return {};
-    subject.goalMonitors.begin(row);
+    context.goalMonitors.startIn(row);
     steps.push_back({0, numberOf(row), nullptr, {}});
   }
   for (StateId from = 1; from < rows.size(); ++from)
-    for (const StepRule *rule : rulesAt(subject.rules, rows[from])) {
-      if (steps.size() > MaxSteps || Stepper::firstUnspecified(rule->access.reads, rows[from]))
+    for (const StepRule *rule : candidateRulesIn(context.rules, rows[from])) {
+      if (steps.size() > tuning::MaxTransitionsForLogSymmetry ||
+          Stepper::firstUnspecified(rule->access.reads, rows[from]))
         return {};
-      subject.stepper.take(*rule, rows[from], {}, [&](const Move &move) {
-        if (!move.step.fails)
-          subject.goalMonitors.follow(rows[from], move);
-        steps.push_back({from, move.step.fails ? ErrorState : numberOf(move.next), rule, move.message});
+      context.stepper.forEachMove(*rule, rows[from], {}, [&](const Move &move) {
+        if (!move.step.leadsToError)
+          context.goalMonitors.advance(rows[from], move);
+        steps.push_back({from, move.step.leadsToError ? ErrorState : numberOf(move.successor), rule, move.message});
       });
     }
-  return subject.stepper.omissionReason ? std::vector<GraphStep>() : steps;
+  return context.stepper.skippedStepReason ? std::vector<GraphStep>() : steps;
 }
 
-bool isSymmetricIn(Subject &subject, const NumberRange &family) {
-  std::vector<GraphStep> steps = allStepsOf(subject);
-  NameParts prefix = partsOf(family.family);
+bool isSymmetricIn(ValidationContext &context, const NumberRange &family) {
+  std::vector<GraphStep> steps = allStepsOf(context);
+  NameParts prefix = splitName(family.familyName);
   auto labels = std::make_shared<LabelTable>();
   // Builds the LTS with permuted indices. Each label has everything that a log can reveal: the action, its message, and
   // which of the indexed components take part.
@@ -81,8 +82,8 @@ bool isSymmetricIn(Subject &subject, const NumberRange &family) {
         renumber(label = step.rule->action->parts);
         append_range(label, map_range(step.message, itostr));
         std::set<NameParts> members;
-        for (uint32_t partner : step.rule->partners)
-          if (NameParts name = partsOf(subject.programs.components[partner].name); renumber(name))
+        for (uint32_t partner : step.rule->participants)
+          if (NameParts name = splitName(context.programs.components[partner].name); renumber(name))
             members.insert(std::move(name));
         for (const NameParts &member : members)
           append_range(label, member);

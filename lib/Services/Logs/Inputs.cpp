@@ -4,6 +4,8 @@
 
 #include "UnloggedClosure.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 #include <random>
@@ -12,14 +14,12 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-static constexpr uint64_t MaxMessages = 256;
-
 /// Returns the numbers that tests sample from: the model's constants, the bounds of each input, and a random value for
 /// each input.
-static std::vector<Rational> numbersToSend(const Subject &subject, uint64_t seed) {
-  std::vector<Rational> numbers = subject.numbers;
+static std::vector<Rational> numbersToSend(const ValidationContext &context, uint64_t seed) {
+  std::vector<Rational> numbers = context.numericConstants;
   std::mt19937_64 random(seed);
-  for (const StepRule &rule : subject.rules.all)
+  for (const StepRule &rule : context.rules.stepRules)
     for (const StepInput &input : rule.isInput ? ArrayRef(rule.transition->action.inputs) : ArrayRef<StepInput>()) {
       DynamicAPInt any(static_cast<int64_t>(random() % UINT16_MAX));
       if (input.low && *input.low < *input.high)
@@ -31,38 +31,38 @@ static std::vector<Rational> numbersToSend(const Subject &subject, uint64_t seed
   return numbers;
 }
 
-Inputs::Inputs(Subject &system, uint64_t seed)
-    : stepper(system.rules, numbersToSend(system, seed), MaxMessages), subject(system) {
+Inputs::Inputs(ValidationContext &system, uint64_t seed)
+    : stepper(system.rules, numbersToSend(system, seed), tuning::MaxExhaustiveTestMessages), context(system) {
   DenseSet<const char *> written;
-  for (const ComponentModel &component : subject.lowering.theModel().components)
+  for (const ComponentModel &component : context.lowering.theModel().components)
     if (component.crash)
       written.insert(component.crash->range.Start.getPointer());
-  for (auto [number, program] : enumerate(subject.programs.components))
+  for (auto [number, program] : enumerate(context.programs.components))
     for (const ProgramTransition &transition : program.transitions)
       if (written.contains(transition.range.Start.getPointer())) {
         crashLabels.insert(transition.action.label);
         if (!transition.isRestart)
-          afterCrash[number] = transition.to;
+          crashedLocationOf[number] = transition.to;
       }
 }
 
-bool Inputs::isSent(const StepRule &rule) const {
-  const Program &program = subject.programs.components[rule.leader()];
-  return rule.isInput && !rule.isUnlogged && (!program.isLibrary || subject.programs.components.size() == 1) &&
+bool Inputs::isTestInput(const StepRule &rule) const {
+  const Program &program = context.programs.components[rule.leader()];
+  return rule.isInput && !rule.isUnlogged && (!program.isLibrary || context.programs.components.size() == 1) &&
          !(program.isBuffer && rule.transition->action.isOperation());
 }
 
-Input Inputs::numberOf(const NamedAction &action, ArrayRef<int64_t> message) {
-  auto [entry, isNew] =
-      numbers.try_emplace({&action, Numbers(message.take_front(action.type->argumentScalars))}, all.size());
+TestInputId Inputs::internInput(const NamedAction &action, ArrayRef<int64_t> message) {
+  auto [entry, isNew] = inputOfCall.try_emplace(
+      {&action, ScalarValues(message.take_front(action.messageType->argumentScalarCount))}, callOfInput.size());
   if (isNew)
-    all.push_back(entry->first);
+    callOfInput.push_back(entry->first);
   return entry->second;
 }
 
 /// Returns how many trailing parts of a label name the action. This is 1, except for a buffer's channel such as
 /// `c[1].out`.
-static size_t lengthOfName(ArrayRef<std::string> parts, const Model &model) {
+static size_t actionNamePartCount(ArrayRef<std::string> parts, const Model &model) {
   for (size_t length = parts.size(); length > 1; --length) {
     LabelId label = 0;
     std::optional<uint32_t> channel =
@@ -74,22 +74,22 @@ static size_t lengthOfName(ArrayRef<std::string> parts, const Model &model) {
 }
 
 /// Returns the JSON request for an input. Indices after the action's name become its first values.
-json::Object Inputs::requestOf(Input input) const {
+json::Object Inputs::requestOf(TestInputId input) const {
   ArrayRef<std::string> parts = actionOf(input).parts;
   json::Array values;
   for (int64_t index = 0; parts.size() > 1 && to_integer(parts.back(), index, 10); parts = parts.drop_back())
     values.insert(values.begin(), json::Value(index));
   ArrayRef<int64_t> rest = argumentsOf(input);
-  for (const DataType &parameter : actionOf(input).type->parameters)
-    values.push_back(takeJson(parameter, rest));
-  size_t length = lengthOfName(parts, subject.lowering.theModel());
-  json::Object line{{"action", writtenName(parts.take_back(length))}, {"values", std::move(values)}};
+  for (const DataType &parameter : actionOf(input).messageType->parameters)
+    values.push_back(consumeValueAsJson(parameter, rest));
+  size_t length = actionNamePartCount(parts, context.lowering.theModel());
+  json::Object line{{"action", formatLabel(parts.take_back(length))}, {"values", std::move(values)}};
   if (parts.size() > length)
-    line["who"] = writtenName(parts.drop_back(length));
+    line["who"] = formatLabel(parts.drop_back(length));
   return line;
 }
 
-void Inputs::EnabledSteps::add(const EnabledSteps &other) {
+void Inputs::EnabledSteps::merge(const EnabledSteps &other) {
   append_range(inputs, other.inputs);
   hasOutput |= other.hasOutput;
   actsWithoutInput |= other.actsWithoutInput;
@@ -99,39 +99,39 @@ void Inputs::EnabledSteps::add(const EnabledSteps &other) {
 
 Inputs::EnabledSteps Inputs::enabledStepsIn(const Row &row, std::string &output) {
   EnabledSteps own;
-  own.hasCrashed = any_of(afterCrash, [&](const auto &crashed) { return row[crashed.first] == crashed.second; });
-  for (const StepRule *rule : rulesAt(subject.rules, row))
-    if ((rule->isUnlogged || !rule->isInput || isSent(*rule)) && !crashLabels.contains(rule->transition->action.label))
-      stepper.take(*rule, row, {}, [&](const Move &move) {
+  own.hasCrashed = any_of(crashedLocationOf, [&](const auto &crashed) { return row[crashed.first] == crashed.second; });
+  for (const StepRule *rule : candidateRulesIn(context.rules, row))
+    if ((rule->isUnlogged || !rule->isInput || isTestInput(*rule)) &&
+        !crashLabels.contains(rule->transition->action.label))
+      stepper.forEachMove(*rule, row, {}, [&](const Move &move) {
         if (rule->isUnlogged) {
-          (rule->action || move.step.fails ? own.actsWithoutInput : own.hasSilentStep) = true;
+          (rule->action || move.step.leadsToError ? own.actsWithoutInput : own.hasSilentStep) = true;
         } else if (!rule->isInput) {
           own.actsWithoutInput = true;
-          if (!move.step.fails && !std::exchange(own.hasOutput, true))
+          if (!move.step.leadsToError && !std::exchange(own.hasOutput, true))
             output = describeCall(*rule->action, move.message);
-        } else if (!move.step.fails) {
-          own.inputs.push_back(numberOf(*rule->action, move.message));
+        } else if (!move.step.leadsToError) {
+          own.inputs.push_back(internInput(*rule->action, move.message));
         }
       });
   return own;
 }
 
 /// Computes the inputs that the model accepts wherever its silent steps can end: in each state without a silent step,
-/// and on each silent cycle that it cannot leave. If the model waits for input in none of those places, returns the inputs
-/// that some state accepts. Crashed states without inputs are ignored, since an unobserved crash is always possible and
-/// would forbid every input.
+/// and on each silent cycle that it cannot leave. If the model waits for input in none of those places, returns the
+/// inputs that some state accepts. Crashed states without inputs are ignored, since an unobserved crash is always
+/// possible and would forbid every input.
 Inputs::AllowedInputs Inputs::findAllowedInputs(ArrayRef<NodeRef> states) {
-  constexpr size_t MaxStates = 4096;
-  std::optional<std::vector<Input>> common;
-  auto restrictTo = [&](std::vector<Input> taken) {
+  std::optional<std::vector<TestInputId>> common;
+  auto restrictTo = [&](std::vector<TestInputId> taken) {
     llvm::sort(taken);
     taken.erase(llvm::unique(taken), taken.end());
     if (common)
-      llvm::erase_if(*common, [&](Input input) { return !binary_search(taken, input); });
+      llvm::erase_if(*common, [&](TestInputId input) { return !binary_search(taken, input); });
     else
       common = std::move(taken);
   };
-  std::set<Input> any;
+  std::set<TestInputId> any;
   std::string due;
   bool mayBeSilent = false;
   std::vector<EnabledSteps> abilities;
@@ -144,29 +144,28 @@ Inputs::AllowedInputs Inputs::findAllowedInputs(ArrayRef<NodeRef> states) {
     else
       any.insert(own.inputs.begin(), own.inputs.end());
   };
-  SilentSteps silent;
-  bool isComplete = visitUnloggedClosure(subject, states, MaxStates, visit, &silent);
+  SilentStepGraph silent;
+  bool isComplete = visitUnloggedClosure(context, states, tuning::MaxStatesForAllowedInputs, visit, &silent);
   for (const std::vector<uint32_t> &cycle : terminalCycles(silent)) {
     EnabledSteps own;
     for (uint32_t state : cycle)
-      own.add(abilities[state]);
+      own.merge(abilities[state]);
     if (own.hasCrashed)
       continue;
     mayBeSilent |= !own.hasOutput;
     if (!own.inputs.empty() || !own.actsWithoutInput)
       restrictTo(std::move(own.inputs));
   }
-  return {common.value_or(std::vector<Input>(any.begin(), any.end())), mayBeSilent || !isComplete ? "" : due};
+  return {common.value_or(std::vector<TestInputId>(any.begin(), any.end())), mayBeSilent || !isComplete ? "" : due};
 }
 
 const Inputs::AllowedInputs &Inputs::allowedInputsIn(ArrayRef<NodeRef> states) {
-  constexpr size_t MaxKnown = 1 << 15;
-  if (cache.size() > MaxKnown)
-    cache.clear();
+  if (allowedInputsCache.size() > tuning::MaxCachedAllowedInputs)
+    allowedInputsCache.clear();
   std::string key;
   for (const NodeRef &node : states)
     key += node->key.bytes.str();
-  auto [entry, isNew] = cache.try_emplace(key);
+  auto [entry, isNew] = allowedInputsCache.try_emplace(key);
   if (isNew)
     entry->second = findAllowedInputs(states);
   return entry->second;

@@ -15,8 +15,8 @@ namespace tenon::logs {
 /// take part in no more logged events, come last.
 struct StateKey {
   llvm::SmallString<32> bytes;
-  uint32_t activeBytes = 0; ///< The offset in `bytes` where the retired components begin.
-  uint64_t endedMask = 0;   ///< A bit for each retired component that has ended, by its index modulo 64.
+  uint32_t retiredPartOffset = 0;  ///< The offset in `bytes` where the retired components begin.
+  uint64_t endedComponentMask = 0; ///< A bit for each retired component that has ended, by its index modulo 64.
 };
 
 class StateKeyBuilder {
@@ -25,16 +25,16 @@ public:
   /// component has ended. No component is then treated as retired (see StateKey), so a state with an ended component is
   /// never subsumed by one in which that component is blocked or still takes unlogged steps.
   StateKeyBuilder(const Rules &table, const llvm::BitVector &keptSlots, bool endsCount);
-  void make(const Row &row, StateKey &key);
+  void buildKey(const Row &row, StateKey &key);
 
 private:
   struct LocationInfo {
-    std::vector<unsigned> slots;
+    std::vector<unsigned> keySlots;
     bool isRetired = false, hasEnded = false;
   };
-  std::vector<std::vector<LocationInfo>> components;
-  unsigned others;
-  std::vector<char> activeBytes, tail;
+  std::vector<std::vector<LocationInfo>> locationsOfComponent;
+  unsigned firstExtraSlot;
+  std::vector<char> activePartBuffer, retiredPartBuffer;
 };
 
 /// A value of Event::rank (the position in the log's order) that means "no event".
@@ -49,19 +49,22 @@ struct Node : llvm::RefCountedBase<Node> {
   ~Node();
   void unpack(Row &row) const;
   /// Sets `violationNode` for a state that violates a monitored goal.
-  void noteViolation();
+  void recordViolation();
 
   NodeRef parent;
-  NodeRef
-      violationNode; ///< The node at which this run first violated a monitored goal, with its own copy of its recent ancestors.
-  const FlatStep *step = nullptr; ///< The step from the parent. Null if the search only fixed an unspecified value or compared a logged state.
-  Numbers message;
+  NodeRef violationNode; ///< The node at which this run first violated a monitored goal, with its own copy of its
+                         ///< recent ancestors.
+  const FlatStep *step = nullptr; ///< The step from the parent. Null if the search only fixed an unspecified value or
+                                  ///< compared a logged state.
+  ScalarValues message;
   uint64_t line = 0; ///< The line of the event that the step explains, if any.
-  uint32_t column = 0, source = 0, width;
-  uint64_t failingRank = NoRank; ///< The position (Event::rank) of an event that no run from this state can match, or NoRank if none is known.
-  uint32_t queueDelay = 0; ///< The node's priority in the queue of its Layer. Nodes with smaller values are expanded first.
-  bool hasLookahead = false; ///< True if `unexplainableRank` already reflects the Lookahead of every component.
-  bool isBeforeLog = false;
+  uint32_t column = 0, sourceIndex = 0, slotCount;
+  uint64_t unexplainableRank = NoRank; ///< The position (Event::rank) of an event that no run from this state can
+                                       ///< match, or NoRank if none is known.
+  uint32_t queueDelay =
+      0; ///< The node's priority in the queue of its Layer. Nodes with smaller values are expanded first.
+  bool isLookaheadApplied = false; ///< True if `unexplainableRank` already reflects the Lookahead of every component.
+  bool precedesLogStart = false;
   bool skippedFirstEvent =
       false; ///< True if the node was expanded only for an event other than its first unexplained one.
   StateKey key;
@@ -71,11 +74,11 @@ struct Node : llvm::RefCountedBase<Node> {
 /// The search states at one log position, with a queue of those that have not been expanded.
 ///
 /// A state A is *subsumed* by a state B if they differ only in components that have ended in A and have only unlogged
-/// steps left in B. Every run from A is then also possible from B. For example, a state in which a write is still pending
-/// subsumes one in which it has happened and was overwritten unobserved.
+/// steps left in B. Every run from A is then also possible from B. For example, a state in which a write is still
+/// pending subsumes one in which it has happened and was overwritten unobserved.
 class Layer {
 public:
-  bool subsumes(const StateKey &key) const {
+  bool containsOrSubsumes(const StateKey &key) const {
     return keys.contains(llvm::CachedHashStringRef(key.bytes)) || hasSubsumingState(key);
   }
   /// Returns true if another state subsumes `key`. Examines only a bounded number of states.
@@ -84,17 +87,19 @@ public:
   void add(NodeRef node);
   /// Registers a state with these component locations, and returns how many earlier states of the layer had the same.
   uint32_t countSameLocations(llvm::ArrayRef<int64_t> locations);
-  bool isDone() const { return queue.empty(); }
+  bool isQueueEmpty() const { return queue.empty(); }
   uint32_t leastDelay() const { return queue.front().first; }
-  Node &takeNext();
+  Node &popNextNode();
 
   llvm::SmallVector<NodeRef, 4> nodes;
 
 private:
-  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 4> queue; ///< A min-heap of pairs of a Node::queueDelay and that node's index in `nodes`.
-  llvm::DenseMap<uint64_t, uint32_t> sameLocationCount;      ///< State counts, by a hash of the locations.
+  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 4>
+      queue; ///< A min-heap of pairs of a Node::queueDelay and that node's index in `nodes`.
+  llvm::DenseMap<uint64_t, uint32_t> sameLocationCount; ///< State counts, by a hash of the locations.
   llvm::SmallDenseSet<llvm::CachedHashStringRef, 8> keys;
-  llvm::DenseMap<llvm::CachedHashStringRef, llvm::SmallVector<std::pair<uint64_t, const StateKey *>, 1>> byActivePart;
+  llvm::DenseMap<llvm::CachedHashStringRef, llvm::SmallVector<std::pair<uint64_t, const StateKey *>, 1>>
+      keysByActivePart;
 };
 
 } // namespace tenon::logs

@@ -34,25 +34,25 @@ static size_t lengthOfAtom(StringRef text) {
 
 /// Returns the expression with its group names removed and its unnamed groups made non-capturing, and records the
 /// names. This is needed because versions of RE2 differ in whether they accept `(?<name>` and duplicate names.
-std::string LinePattern::withoutNames(StringRef text) {
+std::string LinePattern::extractGroupNames(StringRef text) {
   std::string plain;
   std::vector<size_t> namesBefore; // The number of named groups that precede each open group.
   for (StringRef whole = text; !text.empty();) {
     StringRef atom = text.take_front(lengthOfAtom(text));
     text = text.substr(atom.size());
     plain += atom;
-    lines += atom == "\\n" || atom == "\n";
+    maxLineCount += atom == "\\n" || atom == "\n";
     if (atom == ")" && !namesBefore.empty()) {
-      if (namesBefore.back() < names.size() && text.take_front().find_first_of("*+{") == 0)
-        repeatedGroup = names[namesBefore.back()];
-      if (namesBefore.back() < names.size())
-        prefixPatterns[names[namesBefore.back()]] =
+      if (namesBefore.back() < groupNames.size() && text.take_front().find_first_of("*+{") == 0)
+        repeatedGroup = groupNames[namesBefore.back()];
+      if (namesBefore.back() < groupNames.size())
+        prefixPatterns[groupNames[namesBefore.back()]] =
             whole.drop_back(text.size()).str() + std::string(namesBefore.size() - 1, ')');
       namesBefore.pop_back();
     }
     if (atom != "(")
       continue;
-    namesBefore.push_back(names.size());
+    namesBefore.push_back(groupNames.size());
     for (StringRef opener : {"?=", "?!", "?<=", "?<!"})
       if (text.starts_with(opener))
         lookaroundOpener = "(" + opener.str();
@@ -61,7 +61,7 @@ std::string LinePattern::withoutNames(StringRef text) {
       plain += "?:";
     } else if ((rest.consume_front("?<") || rest.consume_front("?P<")) && rest.contains('>') &&
                !StringRef("=!>").contains(rest.front())) {
-      names.push_back(rest.split('>').first.str());
+      groupNames.push_back(rest.split('>').first.str());
       text = rest.split('>').second;
     }
   }
@@ -70,7 +70,7 @@ std::string LinePattern::withoutNames(StringRef text) {
 
 Expected<LinePattern> LinePattern::create(StringRef text) {
   LinePattern pattern;
-  pattern.expression = std::make_shared<const RE2>(pattern.withoutNames(toValidUtf8(text)), RE2::Quiet);
+  pattern.expression = std::make_shared<const RE2>(pattern.extractGroupNames(toValidUtf8(text)), RE2::Quiet);
   if (!pattern.lookaroundOpener.empty())
     return problem("--pattern cannot look ahead or behind, as " + pattern.lookaroundOpener + "...) does");
   if (RE2::ErrorCode code = pattern.expression->error_code();
@@ -79,14 +79,14 @@ Expected<LinePattern> LinePattern::create(StringRef text) {
                    "; a group is written (...), (?:...), (?<name>...) or with flags, as in (?i)");
   if (!pattern.expression->ok())
     return problem("--pattern is no regular expression: " + pattern.expression->error());
-  if (pattern.names.empty())
+  if (pattern.groupNames.empty())
     return problem("--pattern needs named groups, such as (?<action>\\w+)");
   return pattern;
 }
 
 std::optional<json::Value> CellParser::parse(StringRef text, bool isEdn) {
   size_t column = 0;
-  std::optional<json::Value> value = expectedToOptional((isEdn ? parseEdn : parseLine)(text, column));
+  std::optional<json::Value> value = expectedToOptional((isEdn ? parseEdn : parseJsonValue)(text, column));
   if (value && text.contains('{'))
     findRepeatedKeys(*value, text, isEdn, text.count(':'), repeatedKeys);
   return value;
@@ -119,28 +119,28 @@ bool hasWord(StringRef text) {
 }
 
 std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
-  SmallVector<re2::StringPiece, 8> groups(names.size() + 1);
+  SmallVector<re2::StringPiece, 8> groups(groupNames.size() + 1);
   if (!expression->Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, groups.data(),
                          static_cast<int>(groups.size())) ||
       text.take_front(groups.front().data() - text.data()).contains('\n'))
     return std::nullopt;
   json::Object record;
   CellParser parts;
-  for (auto [name, group] : zip(names, drop_begin(groups))) {
+  for (auto [name, group] : zip(groupNames, drop_begin(groups))) {
     StringRef found(group.data(), group.size());
     bool isQuoted = !found.empty() && found.begin() != text.begin() && found.end() != text.end() &&
                     StringRef("\"'").contains(*found.end()) && *(found.begin() - 1) == *found.end();
     found = isQuoted ? found : found.trim();
     if (found.empty() || !json::isUTF8(found))
       continue;
-    if (count(names, name) > 1)
+    if (count(groupNames, name) > 1)
       record.try_emplace(name, json::Array()).first->second.getAsArray()->push_back(parts.valueOf(found));
     else
       record[name] = name == "values" && found.contains(',') ? parts.valuesOfList(found) : parts.valueOf(found);
   }
   // Groups with the same name may be alternatives. If only one of them matched, unwrap its value from the array.
   for (auto &[name, value] : record)
-    if (json::Array *all = value.getAsArray(); all && all->size() == 1 && count(names, name.str()) > 1)
+    if (json::Array *all = value.getAsArray(); all && all->size() == 1 && count(groupNames, name.str()) > 1)
       if (json::Value only = all->front(); !only.getAsArray() || name != "values")
         value = std::move(only);
   StringRef whole(groups.front().data(), groups.front().size()), covered = whole.rtrim();
@@ -150,16 +150,16 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
   StringRef before = text.take_front(covered.begin() - text.begin());
   StringRef after = text.substr(covered.end() - text.begin()).split('\n').first;
   if (hasWord(before) || (before.ends_with("-") && !covered.empty() && isDigit(covered.front())))
-    result.unread.push_back(before.trim().str());
+    result.unmatchedTexts.push_back(before.trim().str());
   for (StringRef line : split(covered, '\n')) {
     auto isInLine = [&](re2::StringPiece group) {
       return !group.empty() && group.data() < line.end() && line.begin() < group.data() + group.size();
     };
     if (hasWord(line) && none_of(drop_begin(groups), isInLine))
-      result.unread.push_back(line.trim().str());
+      result.unmatchedTexts.push_back(line.trim().str());
   }
   if (hasWord(after))
-    result.unread.push_back(after.trim().str());
+    result.unmatchedTexts.push_back(after.trim().str());
   return result;
 }
 

@@ -22,26 +22,29 @@ public:
 
   struct Match {
     llvm::json::Value record;
-    unsigned lines;        ///< The number of lines in which the match covers text.
-    unsigned reachedLines; ///< The number of lines that the match extends into, even if only with blanks.
+    unsigned coveredLineCount;    ///< The number of lines in which the match covers text.
+    unsigned lineCountWithBlanks; ///< The number of lines that the match extends into, even if only with blanks.
     /// The text that the pattern did not capture: words before and after the match, and matched lines without a group.
-    llvm::SmallVector<std::string, 0> unread = {};
-    std::vector<std::string> repeatedKeys = {}; ///< The keys that occur more than once in an object that a group has captured.
+    llvm::SmallVector<std::string, 0> unmatchedTexts = {};
+    std::vector<std::string> repeatedKeys =
+        {}; ///< The keys that occur more than once in an object that a group has captured.
   };
-  /// Matches the pattern against `text`. The match must begin in the first line. Groups with the same name give an array.
+  /// Matches the pattern against `text`. The match must begin in the first line. Groups with the same name give an
+  /// array.
   std::optional<Match> match(llvm::StringRef text) const;
 
-  unsigned lines = 1; ///< The most lines that a record can have: one more for each newline escape in the expression.
+  unsigned maxLineCount =
+      1; ///< The most lines that a record can have: one more for each newline escape in the expression.
   std::string repeatedGroup; ///< The name of a group that `*`, `+` or a count repeats. Only its last match is kept.
   /// The prefix of the expression up to each named group, by the group's name.
   std::map<std::string, std::string> prefixPatterns;
 
 private:
-  std::string withoutNames(llvm::StringRef text);
+  std::string extractGroupNames(llvm::StringRef text);
 
   std::shared_ptr<const re2::RE2> expression;
-  std::vector<std::string> names; ///< One name for each capturing group.
-  std::string lookaroundOpener;   ///< The opening of a lookahead or lookbehind group, which RE2 does not support.
+  std::vector<std::string> groupNames; ///< One name for each capturing group.
+  std::string lookaroundOpener;        ///< The opening of a lookahead or lookbehind group, which RE2 does not support.
 };
 
 /// Returns true if the text has more than blanks and punctuation.

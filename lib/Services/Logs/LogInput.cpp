@@ -3,14 +3,13 @@
 #include "LogInput.h"
 
 #include "tenon/Support/Host/Files.h"
+#include "tenon/Support/Tuning.h"
 
 #include <zlib.h>
 
 using namespace llvm;
 
 namespace tenon::logs {
-
-static constexpr size_t InputBlock = size_t(1) << 16;
 
 /// The state of gzip decompression. libarchive cannot replace zlib here: it checks neither the checksum nor the bytes
 /// after the last member, and it blocks until a pipe has delivered 64 KiB.
@@ -24,15 +23,15 @@ struct LogInput::Gzip {
 
   z_stream stream{};
   bool isBetweenMembers = true; ///< A file may have several gzip members, as after `cat a.gz b.gz`.
-  bool mayHaveMore = false;
+  bool mayHavePendingOutput = false;
   bool isPadded = false; ///< True if zeros followed a member, as tapes and `dd` add them. Only zeros may follow then.
 };
 
 /// The magic bytes of gzip. Its earliest versions wrote a different second byte.
-static constexpr StringRef GzipMark = "\x1f\x8b", OldGzipMark = "\x1f\x9e";
+static constexpr StringRef GzipMagic = "\x1f\x8b", OldGzipMagic = "\x1f\x9e";
 
 static bool beginsLikeGzip(StringRef bytes) {
-  return bytes.starts_with(GzipMark) || bytes.starts_with(OldGzipMark);
+  return bytes.starts_with(GzipMagic) || bytes.starts_with(OldGzipMagic);
 }
 
 LogInput::LogInput(const LogSource &log, const Budget *limits)
@@ -60,12 +59,11 @@ bool LogInput::isWithinBudget() {
 }
 
 bool LogInput::readRaw() {
-  constexpr int MillisecondsBetweenPolls = 50;
   if (isAtEnd || failure)
     return false;
   size_t kept = rawBytes.size(), count = 0;
   if (source.text) {
-    rawBytes += source.text->substr(bytesRead, InputBlock);
+    rawBytes += source.text->substr(bytesRead, tuning::LogReadBlockBytes);
     count = rawBytes.size() - kept;
   } else {
     if (source.name == "-")
@@ -73,12 +71,12 @@ bool LogInput::readRaw() {
     else if (file == sys::fs::kInvalidFile)
       if (Error error = sys::fs::openNativeFileForRead(source.name).moveInto(file))
         fail(toString(std::move(error)));
-    while (isPipe && !failure && !waitForInput(file, MillisecondsBetweenPolls))
+    while (isPipe && !failure && !waitForInput(file, tuning::LogPipePollMilliseconds))
       isWithinBudget();
     if (failure)
       return false;
-    rawBytes.resize(kept + InputBlock);
-    if (Error error = sys::fs::readNativeFile(file, {&rawBytes[kept], InputBlock}).moveInto(count))
+    rawBytes.resize(kept + tuning::LogReadBlockBytes);
+    if (Error error = sys::fs::readNativeFile(file, {&rawBytes[kept], tuning::LogReadBlockBytes}).moveInto(count))
       fail(toString(std::move(error)));
     rawBytes.resize(kept + count);
   }
@@ -90,22 +88,22 @@ bool LogInput::readRaw() {
 }
 
 bool LogInput::detectCompression() {
-  struct Packing {
-    StringRef mark, name, command;
+  struct CompressionFormat {
+    StringRef magic, name, unpackCommand;
   };
-  static constexpr Packing Others[] = {
+  static constexpr CompressionFormat Others[] = {
       {"\x28\xb5\x2f\xfd", "zstd", "zstd -dc"}, {"\xfd\x37zX", "xz", "xz -dc"},       {"BZh", "bzip2", "bzip2 -dc"},
       {"\x04\x22\x4d\x18", "lz4", "lz4 -dc"},   {"\x1f\x9d", "compress", "gzip -dc"}, {"\x1f\x1e", "pack", "gzip -dc"},
       {"\x1f\xa0", "LZH", "gzip -dc"},          {"PK\x03\x04", "ZIP", "unzip -p"}};
-  constexpr size_t LongestMark = 4;
-  while (rawBytes.size() < LongestMark && !rawBytes.ends_with('\n'))
+  constexpr size_t MaxMagicLength = 4;
+  while (rawBytes.size() < MaxMagicLength && !rawBytes.ends_with('\n'))
     if (!readRaw())
       break;
   if (beginsLikeGzip(rawBytes))
     gzip = std::make_unique<Gzip>();
-  for (const Packing &other : Others)
-    if (StringRef(rawBytes).starts_with(other.mark))
-      fail("it is packed with " + other.name + "; unpack it, or pipe it from `" + other.command + "`");
+  for (const CompressionFormat &other : Others)
+    if (StringRef(rawBytes).starts_with(other.magic))
+      fail("it is packed with " + other.name + "; unpack it, or pipe it from `" + other.unpackCommand + "`");
   return !failure;
 }
 
@@ -116,13 +114,13 @@ bool LogInput::beginGzipMember() {
     rawBytes.clear();
     return false;
   }
-  if (rawBytes.size() < GzipMark.size())
+  if (rawBytes.size() < GzipMagic.size())
     readRaw();
   if (gzip->isPadded || !beginsLikeGzip(rawBytes)) {
     fail("it is packed with gzip, but other bytes follow its end");
     return false;
   }
-  rawBytes.replace(0, GzipMark.size(), GzipMark);
+  rawBytes.replace(0, GzipMagic.size(), GzipMagic);
   inflateReset(&gzip->stream);
   return true;
 }
@@ -130,7 +128,7 @@ bool LogInput::beginGzipMember() {
 void LogInput::readDecompressed() {
   if (bytesRead == 0 && !detectCompression())
     return;
-  if (rawBytes.empty() && !(gzip && gzip->mayHaveMore) && !readRaw()) {
+  if (rawBytes.empty() && !(gzip && gzip->mayHavePendingOutput) && !readRaw()) {
     if (gzip && !gzip->isBetweenMembers)
       fail("it is packed with gzip, and its end is missing");
     return;
@@ -142,22 +140,22 @@ void LogInput::readDecompressed() {
   if (gzip->isBetweenMembers && !beginGzipMember())
     return;
   z_stream &stream = gzip->stream;
-  decompressed.resize(InputBlock);
+  decompressed.resize(tuning::LogReadBlockBytes);
   stream.next_in = reinterpret_cast<Bytef *>(rawBytes.data());
   stream.avail_in = rawBytes.size();
   stream.next_out = reinterpret_cast<Bytef *>(decompressed.data());
-  stream.avail_out = InputBlock;
+  stream.avail_out = tuning::LogReadBlockBytes;
   int status = inflate(&stream, Z_NO_FLUSH);
   rawBytes.erase(0, rawBytes.size() - stream.avail_in);
   decompressed.resize(decompressed.size() - stream.avail_out);
   gzip->isBetweenMembers = status == Z_STREAM_END;
-  gzip->mayHaveMore = stream.avail_out == 0 && !gzip->isBetweenMembers;
+  gzip->mayHavePendingOutput = stream.avail_out == 0 && !gzip->isBetweenMembers;
   if (status != Z_OK && status != Z_STREAM_END && status != Z_BUF_ERROR)
     fail("it is packed with gzip, and is damaged");
 }
 
 /// Converts CR to LF in the new text if the log's lines end in CR alone, as on some serial consoles.
-void LogInput::unifyLineEnds(size_t from) {
+void LogInput::normalizeLineEnds(size_t from) {
   if (lineEnd == 0) {
     from -= from != 0 ? 1 : 0;
     StringRef added = StringRef(buffer).substr(from);
@@ -168,44 +166,44 @@ void LogInput::unifyLineEnds(size_t from) {
 }
 
 bool LogInput::readMore() {
-  constexpr size_t KeptOfPipe = size_t(4) << 20, LongestRecord = size_t(64) << 20;
-  if (text().size() > LongestRecord)
+  constexpr size_t MaxRecordBytes = size_t(64) << 20;
+  if (text().size() > MaxRecordBytes)
     fail("what begins in line " + Twine(line) + " is longer than 64 MiB");
   if (failure || isAtEnd || !isWithinBudget())
     return false;
   readDecompressed();
   if (failure)
     return false;
-  if (!isPipe || !keepsWholeText || start > KeptOfPipe) {
-    buffer.erase(0, std::exchange(start, 0));
+  if (!isPipe || !keepsWholeText || textOffset > tuning::RewindablePipeBytes) {
+    buffer.erase(0, std::exchange(textOffset, 0));
     keepsWholeText = false;
   }
   size_t old = buffer.size();
   if (std::error_code error = decoder.decode(decompressed, isAtEnd, buffer))
     fail(error.message());
   decompressed.clear();
-  unifyLineEnds(old);
+  normalizeLineEnds(old);
   return !failure && (!isAtEnd || buffer.size() != old);
 }
 
 size_t LogInput::endOfLine(size_t position) {
-  for (; has(position); position = text().size())
+  for (; readThrough(position); position = text().size())
     if (size_t end = text().find('\n', position); end != StringRef::npos)
       return end + 1;
   return text().size();
 }
 
-void LogInput::drop(size_t count) {
+void LogInput::consume(size_t count) {
   StringRef dropped = text().take_front(count);
   size_t breaks = dropped.contains('\n') ? dropped.count('\n') : 0;
   line += breaks;
   column = breaks == 0 ? column + count : count - dropped.rfind('\n');
-  start += count;
+  textOffset += count;
 }
 
-bool LogInput::isReady() {
+bool LogInput::canReadLineNow() {
   while (isPipe && file != sys::fs::kInvalidFile && !text().ltrim(" \t\r\n,").contains('\n')) {
-    if (rawBytes.empty() && !(gzip && gzip->mayHaveMore) && !waitForInput(file, 0))
+    if (rawBytes.empty() && !(gzip && gzip->mayHavePendingOutput) && !waitForInput(file, 0))
       return false;
     if (!readMore())
       break;
@@ -214,7 +212,7 @@ bool LogInput::isReady() {
 }
 
 void LogInput::rewind() {
-  start = 0;
+  textOffset = 0;
   line = column = 1;
   if (isPipe)
     return;

@@ -21,19 +21,19 @@ public:
   LogInput &operator=(const LogInput &) = delete;
 
   /// Returns the text that has been read but not consumed. Valid until more is read.
-  llvm::StringRef text() const { return llvm::StringRef(buffer).substr(start); }
+  llvm::StringRef text() const { return llvm::StringRef(buffer).substr(textOffset); }
   /// Reads until text() includes this position. Returns false if the input ends before.
-  bool has(size_t position) {
-    while (start + position >= buffer.size())
+  bool readThrough(size_t position) {
+    while (textOffset + position >= buffer.size())
       if (!readMore())
         return false;
     return true;
   }
   /// Returns the position after the end of the line that contains `position`.
   size_t endOfLine(size_t position);
-  void drop(size_t count);
+  void consume(size_t count);
   /// Returns true if a whole non-blank line, or the end of the input, can be read without blocking.
-  bool isReady();
+  bool canReadLineNow();
   /// Returns true if rewind() is possible. A pipe allows it only during its first megabytes.
   bool canRewind() const { return !isPipe || keepsWholeText; }
   void rewind();
@@ -53,7 +53,7 @@ private:
   bool detectCompression();
   bool beginGzipMember();
   void readDecompressed();
-  void unifyLineEnds(size_t from);
+  void normalizeLineEnds(size_t from);
   bool readMore();
 
   const LogSource &source;
@@ -61,7 +61,7 @@ private:
   llvm::sys::fs::file_t file = llvm::sys::fs::kInvalidFile;
   uint64_t bytesRead = 0;
   std::string rawBytes, decompressed, buffer; ///< The buffers for the raw, the decompressed and the decoded bytes.
-  size_t start = 0;
+  size_t textOffset = 0;
   std::unique_ptr<Gzip> gzip;
   TextDecoder decoder{Decoding::Lenient};
   char lineEnd = 0; ///< The line-end character, or 0 until a line has ended.

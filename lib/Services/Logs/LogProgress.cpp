@@ -4,6 +4,7 @@
 
 #include "tenon/Support/Plural.h"
 #include "tenon/Support/Printable.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/Support/Path.h"
 
@@ -13,7 +14,7 @@ namespace tenon::logs {
 
 void LogProgress::beginLog() {
   file = "";
-  line = states = unreportedWork = 0;
+  line = stateCount = unreportedWork = 0;
 }
 
 void LogProgress::setPosition(StringRef name, uint64_t lineNumber) {
@@ -23,19 +24,18 @@ void LogProgress::setPosition(StringRef name, uint64_t lineNumber) {
 }
 
 void LogProgress::addStates(uint64_t count) {
-  states += count;
+  stateCount += count;
   reportProgress(count);
 }
 
 void LogProgress::reportProgress(uint64_t work) {
-  constexpr uint64_t BetweenReports = 1000;
   unreportedWork += work;
-  if (unreportedWork < BetweenReports || file.empty() || !budget.onProgress)
+  if (unreportedWork < tuning::LogWorkBetweenProgressReports || file.empty() || !budget.onProgress)
     return;
   unreportedWork = 0;
-  budget.progress({.states = states,
+  budget.progress({.states = stateCount,
                    .text = printable(sys::path::filename(file)) + " read to line " + std::to_string(line) + ", " +
-                           countOf(states, "state")});
+                           countWithNoun(stateCount, "state")});
 }
 
 } // namespace tenon::logs

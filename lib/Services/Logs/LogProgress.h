@@ -25,7 +25,7 @@ private:
 
   const Budget &budget;
   llvm::StringRef file;
-  uint64_t line = 0, states = 0, unreportedWork = 0;
+  uint64_t line = 0, stateCount = 0, unreportedWork = 0;
 };
 
 } // namespace tenon::logs

@@ -15,7 +15,7 @@ LogReader::LogReader(ArrayRef<LogSource> logs, EventParser &events, LogResult &o
 }
 
 void LogReader::fail(const std::string &message) {
-  const std::string &name = sources[std::min(current, sources.size() - 1)].name;
+  const std::string &name = sources[std::min(currentSourceIndex, sources.size() - 1)].name;
   if (!result.error)
     result.error = {PlacedDiagnostic::Error, message, name, name, position, position};
 }
@@ -25,42 +25,43 @@ bool LogReader::rewind() {
     return false;
   for (LogInput &input : inputs)
     input.rewind();
-  current = 0;
-  records.reset();
+  currentSourceIndex = 0;
+  recordReader.reset();
   nextElement = elements.size();
-  noted = {};
+  issuedNotes = {};
   timeline = {};
   parser.beginLog(/*isAgain=*/true);
   result = {};
   return true;
 }
 
-void LogReader::note(const Twine &text) {
-  result.notes.push_back((sources[current].name + ":" + Twine(position.line) + ": " + text).str());
+void LogReader::addNoteAtCurrentLine(const Twine &text) {
+  result.notes.push_back((sources[currentSourceIndex].name + ":" + Twine(position.line) + ": " + text).str());
 }
 
 /// Counts the text that `--pattern` did not match, and reports a possible misreading if it contains an event. Such text
 /// is usually a timestamp or a log level, but concurrent threads can also write two events into one line.
-void LogReader::noteUnmatchedText() {
-  if (!record.unmatchedTexts.empty() && parser.tally.unmatchedTexts++ == 0)
-    parser.tally.firstUnmatchedText = truncated(record.unmatchedTexts.back());
+void LogReader::checkUnmatchedText() {
+  if (!record.unmatchedTexts.empty() && parser.statistics.unmatchedTextCount++ == 0)
+    parser.statistics.firstUnmatchedText = truncatedForMessage(record.unmatchedTexts.back());
   for (StringRef text : record.unmatchedTexts)
-    if (!parser.tally.doubt && parser.holdsEvent(text))
-      parser.tally.addDoubt("a second event in this record was not read: '" + truncated(text) + "'");
+    if (!parser.statistics.possibleMisreading && parser.seemsToContainEvent(text))
+      parser.statistics.reportPossibleMisreading("a second event in this record was not read: '" +
+                                                 truncatedForMessage(text) + "'");
 }
 
 /// Notes duplicate keys in the record. Reports an error and returns false if the event just parsed may have read such a
 /// key.
 bool LogReader::checkRepeatedKeys() {
-  constexpr size_t FewKeys = 20;
+  constexpr size_t MaxRepeatedKeyNotes = 20;
   for (const std::string &key : record.repeatedKeys) {
-    auto text = [&] { return "an object has the key '" + truncated(key) + "' more than once"; };
+    auto text = [&] { return "an object has the key '" + truncatedForMessage(key) + "' more than once"; };
     if (parser.fields.mayHaveRead(key)) {
       fail(text() + ", so one of its values would be lost");
       return false;
     }
-    if (noted.repeatedKeys.size() < FewKeys && noted.repeatedKeys.insert(key).second)
-      note(text());
+    if (issuedNotes.repeatedKeys.size() < MaxRepeatedKeyNotes && issuedNotes.repeatedKeys.insert(key).second)
+      addNoteAtCurrentLine(text());
   }
   return true;
 }
@@ -70,32 +71,34 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   if (element.line != 0)
     position = {element.line, element.column};
   if (progress)
-    progress->setPosition(sources[current].name, position.line);
+    progress->setPosition(sources[currentSourceIndex].name, position.line);
   Event event;
   event.line = position.line;
   event.column = element.column;
-  event.source = current;
-  if (record.isTailOfMatch)
+  event.sourceIndex = currentSourceIndex;
+  if (record.continuesPreviousMatch)
     return std::nullopt;
   if (record.isCutOff) {
-    note("the last record is cut off, and is left out");
-    parser.tally.addDoubt("this record may hold an event, but is cut off");
+    addNoteAtCurrentLine("the last record is cut off, and is left out");
+    parser.statistics.reportPossibleMisreading("this record may hold an event, but is cut off");
   } else if (record.isComment) {
-    if (!std::exchange(noted.comment, true))
-      note("text behind ; was skipped as a comment");
-    if (parser.holdsEvent(record.skippedText))
-      parser.tally.addDoubt("the text behind ; holds an event, and was skipped");
-  } else if (record.isTitle) {
-    ++result.ignored;
-    if (!std::exchange(noted.title, true))
-      note("the text above the header was skipped");
+    if (!std::exchange(issuedNotes.comment, true))
+      addNoteAtCurrentLine("text behind ; was skipped as a comment");
+    if (parser.seemsToContainEvent(record.skippedText))
+      parser.statistics.reportPossibleMisreading("the text behind ; holds an event, and was skipped");
+  } else if (record.isAboveCsvHeader) {
+    ++result.ignoredEventCount;
+    if (!std::exchange(issuedNotes.title, true))
+      addNoteAtCurrentLine("the text above the header was skipped");
   } else if (!record.syntaxError.empty() && parser.formats.skipsNonRecords && !record.isFatal) {
-    ++result.ignored;
-    if (record.isMalformedRecord && !std::exchange(noted.brokenRecord, true))
-      note("the first broken record that was skipped; " + record.syntaxError);
-    if (!parser.tally.doubt && (record.isMalformedRecord || parser.holdsEvent(record.skippedText)))
-      parser.tally.addDoubt("--ignore-others skipped this line, but it seems to hold an event; --pattern reads "
-                            "events within other text");
+    ++result.ignoredEventCount;
+    if (record.isMalformedRecord && !std::exchange(issuedNotes.brokenRecord, true))
+      addNoteAtCurrentLine("the first broken record that was skipped; " + record.syntaxError);
+    if (!parser.statistics.possibleMisreading &&
+        (record.isMalformedRecord || parser.seemsToContainEvent(record.skippedText)))
+      parser.statistics.reportPossibleMisreading(
+          "--ignore-others skipped this line, but it seems to hold an event; --pattern reads "
+          "events within other text");
   } else if (!record.syntaxError.empty()) {
     fail(record.syntaxError);
   } else if (Error error = parser.parse(record.value, element, event)) {
@@ -103,19 +106,19 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   } else if (!checkRepeatedKeys() || !event.kind) {
     return std::nullopt;
   } else if (event.kind->isIgnored) {
-    ++result.ignored;
-    if (!record.skippedText.empty() && parser.holdsEvent(record.skippedText))
-      parser.tally.addDoubt("this line was skipped, but holds an event between its colors");
-  } else if (hasClocks && hasClocks != event.clock.has_value()) {
+    ++result.ignoredEventCount;
+    if (!record.skippedText.empty() && parser.seemsToContainEvent(record.skippedText))
+      parser.statistics.reportPossibleMisreading("this line was skipped, but holds an event between its colors");
+  } else if (hasClocks && hasClocks != event.vectorClock.has_value()) {
     fail("either all events have a clock, or none");
   } else {
-    hasClocks = event.clock.has_value();
-    if (lastTime && !event.clock && event.time->time + parser.skew.time < *lastTime &&
-        !Timeline::seemsToPassMidnight(*lastTime, *event.time) && !std::exchange(noted.timeGoesBack, true))
-      note("the time goes back here; within a file, the order of the lines counts");
-    lastTime = event.time.transform([](const WrittenTime &written) { return written.time; });
-    if (event.time && !event.clock && sources.size() > 1)
-      timeline.add(current, *event.time);
+    hasClocks = event.vectorClock.has_value();
+    if (lastTime && !event.vectorClock && event.time->time + parser.clockSkew.time < *lastTime &&
+        !Timeline::seemsToPassMidnight(*lastTime, *event.time) && !std::exchange(issuedNotes.timeGoesBack, true))
+      addNoteAtCurrentLine("the time goes back here; within a file, the order of the lines counts");
+    lastTime = event.time.transform([](const ParsedTime &written) { return written.time; });
+    if (event.time && !event.vectorClock && sources.size() > 1)
+      timeline.add(currentSourceIndex, *event.time);
     sourceHasEvent = true;
     return event;
   }
@@ -124,30 +127,32 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
 
 /// Reads the next record, and splits it into elements. Returns false at the end of a source, or after an error.
 bool LogReader::readRecord() {
-  LogInput &input = inputs[current];
-  if (!records) {
-    records.emplace(input, parser.formats);
+  LogInput &input = inputs[currentSourceIndex];
+  if (!recordReader) {
+    recordReader.emplace(input, parser.formats);
     lastTime.reset();
     sourceHasEvent = false;
-    ignoredBeforeSource = result.ignored;
+    ignoredInEarlierSources = result.ignoredEventCount;
   }
-  std::optional<Record> read = records->next();
+  std::optional<Record> read = recordReader->next();
   if (input.failure) {
     result.error = input.failure;
     return false;
   }
   if (!read) {
-    if (records->isWithinArray() && !record.isCutOff)
-      result.notes.push_back(sources[current].name + ": the log ends within its array, so it may be cut off");
+    if (recordReader->isWithinArray() && !record.isCutOff)
+      result.notes.push_back(sources[currentSourceIndex].name +
+                             ": the log ends within its array, so it may be cut off");
     if (sources.size() > 1 && !sourceHasEvent) {
-      result.notes.push_back(sources[current].name + ": no event was read from this log");
-      if (result.ignored != ignoredBeforeSource && !parser.tally.doubt)
-        parser.tally.doubt = {"all lines of '" + sources[current].name + "' were skipped", sources[current].name};
+      result.notes.push_back(sources[currentSourceIndex].name + ": no event was read from this log");
+      if (result.ignoredEventCount != ignoredInEarlierSources && !parser.statistics.possibleMisreading)
+        parser.statistics.possibleMisreading = {"all lines of '" + sources[currentSourceIndex].name + "' were skipped",
+                                                sources[currentSourceIndex].name};
     }
-    if (++current == inputs.size())
-      if (Error error = timeline.finish())
+    if (++currentSourceIndex == inputs.size())
+      if (Error error = timeline.resolveMidnight())
         fail(toString(std::move(error)));
-    records.reset();
+    recordReader.reset();
     return false;
   }
   record = std::move(*read);
@@ -155,28 +160,29 @@ bool LogReader::readRecord() {
   if (const NameParts &path = parser.fields.pathToElements(); path.empty())
     elements.resize(1);
   else
-    elements = elementsAlong(path, record.value, record.positions);
+    elements = expandWildcards(path, record.value, record.positions);
   nextElement = 0;
   position = {record.line, record.column};
-  noteUnmatchedText();
-  if (record.hasTooFewCells && !std::exchange(noted.shortRow, true))
-    note("this row has fewer cells than the header; the rest count as empty");
-  if (record.hasOtherDecimals)
-    parser.tally.addDoubt("this key has other decimals than an earlier one, so it is not clear whether 1, 1.0 and 1.00 "
-                          "name the same session");
+  checkUnmatchedText();
+  if (record.hasTooFewCells && !std::exchange(issuedNotes.shortRow, true))
+    addNoteAtCurrentLine("this row has fewer cells than the header; the rest count as empty");
+  if (record.hasInconsistentKeyDecimals)
+    parser.statistics.reportPossibleMisreading(
+        "this key has other decimals than an earlier one, so it is not clear whether 1, 1.0 and 1.00 "
+        "name the same session");
   return true;
 }
 
 std::optional<Event> LogReader::next(bool mayWait) {
   while (!isAtEnd()) {
     bool needsRecord = nextElement == elements.size();
-    if (needsRecord && !mayWait && !inputs[current].isReady())
+    if (needsRecord && !mayWait && !inputs[currentSourceIndex].canReadLineNow())
       break;
     if (needsRecord && !readRecord())
       continue;
     std::optional<Event> event = eventOf(elements[nextElement++]);
-    if (std::optional<LogStatistics::Doubt> &doubt = parser.tally.doubt; doubt && !doubt->file) {
-      doubt->file = sources[current].name;
+    if (std::optional<LogStatistics::Misreading> &doubt = parser.statistics.possibleMisreading; doubt && !doubt->file) {
+      doubt->file = sources[currentSourceIndex].name;
       doubt->line = position.line;
     }
     if (event)

@@ -23,7 +23,7 @@ public:
   /// Returns the next event. Returns nullopt at the end, after an error, or if a pipe would block and `mayWait` is
   /// false.
   std::optional<Event> next(bool mayWait = true);
-  bool isAtEnd() const { return current == inputs.size() || result.error; }
+  bool isAtEnd() const { return currentSourceIndex == inputs.size() || result.error; }
   bool hasFailed() const { return result.error.has_value(); }
   /// Reports an error in the event that was read last.
   void fail(const std::string &message);
@@ -35,8 +35,8 @@ public:
   Timeline timeline; ///< The timestamps of merged logs, complete once all have been read.
 
 private:
-  void note(const llvm::Twine &text);
-  void noteUnmatchedText();
+  void addNoteAtCurrentLine(const llvm::Twine &text);
+  void checkUnmatchedText();
   bool checkRepeatedKeys();
   bool readRecord();
   std::optional<Event> eventOf(const Element &element);
@@ -45,8 +45,8 @@ private:
   LogResult &result;
   LogProgress *progress;
   std::deque<LogInput> inputs;
-  size_t current = 0;
-  std::optional<RecordReader> records;
+  size_t currentSourceIndex = 0;
+  std::optional<RecordReader> recordReader;
   Record record;
   /// The array elements of the current record, one per event. If no `--field` path has a `*`, there is only one entry.
   std::vector<Element> elements;
@@ -55,12 +55,13 @@ private:
   std::optional<bool> hasClocks;
   std::optional<LogTime> lastTime;
   bool sourceHasEvent = false;
-  uint64_t ignoredBeforeSource = 0;
-  /// Which notes have been added to the result. Each kind of note is added only for the first record that it applies to.
+  uint64_t ignoredInEarlierSources = 0;
+  /// Which notes have been added to the result. Each kind of note is added only for the first record that it applies
+  /// to.
   struct {
     bool timeGoesBack = false, brokenRecord = false, comment = false, title = false, shortRow = false;
     std::set<std::string> repeatedKeys;
-  } noted;
+  } issuedNotes;
 };
 
 } // namespace tenon::logs

@@ -4,9 +4,9 @@
 
 #include "tenon/Services/Report/ReportParts.h"
 #include "tenon/Services/Workspace/ExitCodes.h"
+#include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Printable.h"
 #include "tenon/Support/WrappedLines.h"
-#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -17,12 +17,12 @@ namespace tenon::logs {
 
 /// The names of the values of LogResult::Answer and DriveResult::Answer, in order. JSON has its own names, on which
 /// scripts depend.
-static constexpr StringRef LogAnswers[] = {"accepted", "rejected", "violating", "unknown", "unreadable"};
-static constexpr StringRef LogAnswersInJson[] = {"run", "no run", "violating", "unknown", "unreadable"};
-static constexpr StringRef TestAnswers[] = {"passed", "differs", "hangs", "dies", "nonsense", "unknown"};
+static constexpr StringRef LogAnswerNames[] = {"accepted", "rejected", "violating", "unknown", "unreadable"};
+static constexpr StringRef LogAnswerJsonNames[] = {"run", "no run", "violating", "unknown", "unreadable"};
+static constexpr StringRef TestAnswerNames[] = {"passed", "differs", "hangs", "dies", "nonsense", "unknown"};
 
 ExitCode LogReport::exitCode() const {
-  ExitCode code = tests ? tests->exitCode() : ExitCode::Success;
+  ExitCode code = driveResult ? driveResult->exitCode() : ExitCode::Success;
   for (const LogResult &log : logs) {
     if (log.error)
       return ExitCode::BadInput;
@@ -31,8 +31,8 @@ ExitCode LogReport::exitCode() const {
   return code;
 }
 
-static std::string placedReason(const LogResult &result) {
-  return (result.line == 0 ? "" : result.place() + ": ") + result.reason;
+static std::string reasonWithLocation(const LogResult &result) {
+  return (result.line == 0 ? "" : result.eventLocationText() + ": ") + result.reason;
 }
 
 std::string errorText(const PlacedDiagnostic &error) {
@@ -52,19 +52,19 @@ Answer answerOf(const LogResult &result) {
   answer.verdict = code == ExitCode::Success   ? Verdict::Holds
                    : code == ExitCode::Failure ? Verdict::Violated
                                                : Verdict::Unknown;
-  answer.reason =
-      (result.line == 0 ? "" : "at ") + placedReason(result) + (result.refusal.empty() ? "" : "; " + result.refusal);
+  answer.reason = (result.line == 0 ? "" : "at ") + reasonWithLocation(result) +
+                  (result.blockingReason.empty() ? "" : "; " + result.blockingReason);
   if (result.lastSteps)
     answer.counterexample = result.lastSteps->run;
   return answer;
 }
 
 /// Writes the last `most` steps of a run, with the log position of each step's event in the margin.
-static void writeBesideEvents(const LoggedRun &shown, size_t most, ArrayRef<std::string> files,
-                              const ReportOptions &options, raw_ostream &os) {
+static void writeStepsWithLogLines(const LoggedRun &shown, size_t most, ArrayRef<std::string> files,
+                                   const ReportOptions &options, raw_ostream &os) {
   std::vector<std::string> margins;
   size_t width = 0;
-  for (auto [file, line] : ArrayRef(shown.events).take_back(most)) {
+  for (auto [file, line] : ArrayRef(shown.eventPositionOfStep).take_back(most)) {
     margins.push_back(line == 0 ? ""
                                 : (files.size() == 1 ? "log" : printable(files[file])) + ":" + std::to_string(line));
     width = std::max(width, margins.back().size());
@@ -75,54 +75,56 @@ static void writeBesideEvents(const LoggedRun &shown, size_t most, ArrayRef<std:
 }
 
 static void writeExplanation(const LogResult &result, const ReportOptions &options, raw_ostream &os) {
-  constexpr size_t Few = 12;
-  size_t most = options.verbose ? SIZE_MAX : Few;
+  constexpr size_t MaxShownItems = 12;
+  size_t most = options.verbose ? SIZE_MAX : MaxShownItems;
   auto say = [&](const std::string &sentence) { writeWrapped("  " + printable(sentence), options.width, os); };
   if (!result.reason.empty() && !result.error)
-    say(placedReason(result));
-  if (!result.refusal.empty())
-    say(result.refusal);
+    say(reasonWithLocation(result));
+  if (!result.blockingReason.empty())
+    say(result.blockingReason);
   if (!result.allowedEvents.empty())
     say("the model allows: " + join(ArrayRef(result.allowedEvents).take_front(most), ", ") +
         (result.allowedEvents.size() > most ? ", ..." : ""));
   for_each(result.notes, say);
-  for (const LoggedRun &shown : result.runs) {
+  for (const LoggedRun &shown : result.explainingRuns) {
     os << "  a run that explains " << (shown.session ? "the session '" + printable(*shown.session) + "'" : "the log")
        << ":\n";
-    writeBesideEvents(shown, SIZE_MAX, result.files, options, os);
-    for (const std::string &line : shown.legend)
+    writeStepsWithLogLines(shown, SIZE_MAX, result.files, options, os);
+    for (const std::string &line : shown.numberLegend)
       os << "    " << printable(line) << '\n';
   }
-  if (!result.lastSteps || result.lastSteps->events.empty())
+  if (!result.lastSteps || result.lastSteps->eventPositionOfStep.empty())
     return;
   os << "  the last steps of a run that gets that far:\n";
-  writeBesideEvents(*result.lastSteps, most, result.files, options, os);
+  writeStepsWithLogLines(*result.lastSteps, most, result.files, options, os);
 }
 
 static std::string verdictLine(const LogResult &result, const ReportOptions &options) {
   std::string line;
   raw_string_ostream os(line);
-  os << printable(result.name) << "  " << LogAnswers[static_cast<size_t>(result.answer)] << "  " << result.system
-     << " explains " << countOf(result.events, "event");
-  if (const std::optional<LogResult::Sessions> &sessions = result.sessions) {
-    os << " in " << countOf(sessions->all, "session");
-    if (sessions->refused != 0)
-      os << ", " << sessions->refused << " rejected";
+  os << printable(result.name) << "  " << LogAnswerNames[static_cast<size_t>(result.answer)] << "  " << result.system
+     << " explains " << countWithNoun(result.explainedEventCount, "event");
+  if (const std::optional<LogResult::SessionCounts> &sessions = result.sessionCounts) {
+    os << " in " << countWithNoun(sessions->total, "session");
+    if (sessions->rejected != 0)
+      os << ", " << sessions->rejected << " rejected";
     if (sessions->unfinished != 0)
       os << ", " << sessions->unfinished << " unfinished";
     if (sessions->undecided != 0)
       os << ", " << sessions->undecided << " not decided";
   }
-  if (result.ignored != 0)
-    os << "; " << result.ignored << " ignored";
+  if (result.ignoredEventCount != 0)
+    os << "; " << result.ignoredEventCount << " ignored";
   if (result.certified)
-    os << (!*result.certified         ? "; NOT CERTIFIED: the independent check disagrees"
-           : result.trustsTranslation ? "; certified after translation"
-                                      : "; certified");
-  if (result.values && result.values->compared + result.values->nulls + result.values->incompleteEvents != 0)
-    os << "; " << countOf(result.values->compared, "value") << " compared";
+    os << (!*result.certified                 ? "; NOT CERTIFIED: the independent check disagrees"
+           : result.certifiesOnlyLoweredModel ? "; certified after translation"
+                                              : "; certified");
+  if (result.valueCounts && result.valueCounts->comparedValueCount + result.valueCounts->wildcardNullCount +
+                                    result.valueCounts->incompleteEventCount !=
+                                0)
+    os << "; " << countWithNoun(result.valueCounts->comparedValueCount, "value") << " compared";
   if (options.verbose)
-    os << formatv("; {0}; {1:F3} s", countOf(result.states, "state"), result.seconds);
+    os << formatv("; {0}; {1:F3} s", countWithNoun(result.searchedStateCount, "state"), result.seconds);
   return line;
 }
 
@@ -132,15 +134,16 @@ void writeResult(const LogResult &result, const ReportOptions &options, raw_ostr
 }
 
 void writeResult(const DriveResult &result, const ReportOptions &options, raw_ostream &os) {
-  os << result.system << "  " << TestAnswers[static_cast<size_t>(result.answer)] << "  "
-     << countOf(result.tests, "test") << ", " << countOf(result.calls, "call");
-  if (result.transitions != 0)
-    os << "; tests were aimed at " << result.testedTransitions << " of " << countOf(result.transitions, "transition");
+  os << result.system << "  " << TestAnswerNames[static_cast<size_t>(result.answer)] << "  "
+     << countWithNoun(result.testCount, "test") << ", " << countWithNoun(result.callCount, "call");
+  if (result.transitionCount != 0)
+    os << "; tests were aimed at " << result.testedTransitionCount << " of "
+       << countWithNoun(result.transitionCount, "transition");
   os << '\n';
-  if (!result.test.empty()) {
+  if (!result.failingTestLog.empty()) {
     os << "  the failing test:\n";
     size_t number = 0;
-    for (StringRef line : split(StringRef(result.test).rtrim(), '\n'))
+    for (StringRef line : split(StringRef(result.failingTestLog).rtrim(), '\n'))
       os << formatv("    {0,4}  {1}\n", ++number, printable(line));
   }
   if (result.explanation)
@@ -158,22 +161,22 @@ void writeLogText(const LogReport &report, const ReportOptions &options, raw_ost
     if (!options.quiet || log.exitCode() != ExitCode::Success)
       writeResult(log, options, os);
   }
-  if (report.tests && (!options.quiet || report.exitCode() != ExitCode::Success))
-    writeResult(*report.tests, options, os);
+  if (report.driveResult && (!options.quiet || report.exitCode() != ExitCode::Success))
+    writeResult(*report.driveResult, options, os);
   if (report.coverage)
     writeCoverage(*report.coverage, os);
   if (report.logs.size() > 1 && !options.quiet)
-    os << countOf(report.logs.size(), "log") << ": " << good << " accepted" << warningSuffix(options) << '\n';
+    os << countWithNoun(report.logs.size(), "log") << ": " << good << " accepted" << warningSuffix(options) << '\n';
 }
 
 static void writeMembers(const LoggedRun &shown, ArrayRef<std::string> files, json::OStream &json) {
   if (shown.session)
     json.attribute("session", toValidUtf8(*shown.session));
-  if (!shown.legend.empty())
-    writeTexts(json, "legend", shown.legend);
+  if (!shown.numberLegend.empty())
+    writeStringArray(json, "legend", shown.numberLegend);
   writeCounterexample(json, shown.run, /*withFluents=*/false);
   json.attributeArray("events", [&] {
-    for (auto [file, line] : shown.events)
+    for (auto [file, line] : shown.eventPositionOfStep)
       if (line == 0)
         json.value(nullptr);
       else
@@ -184,10 +187,10 @@ static void writeMembers(const LoggedRun &shown, ArrayRef<std::string> files, js
 static void writeMembers(const LogResult &result, json::OStream &json) {
   json.attribute("log", toValidUtf8(result.name));
   json.attribute("system", toValidUtf8(result.system));
-  json.attribute("answer", LogAnswersInJson[static_cast<size_t>(result.answer)]);
-  json.attribute("events", result.events);
-  json.attribute("ignored", result.ignored);
-  json.attribute("states", result.states);
+  json.attribute("answer", LogAnswerJsonNames[static_cast<size_t>(result.answer)]);
+  json.attribute("events", result.explainedEventCount);
+  json.attribute("ignored", result.ignoredEventCount);
+  json.attribute("states", result.searchedStateCount);
   if (!result.reason.empty())
     json.attribute("reason", toValidUtf8(result.reason));
   if (result.line != 0)
@@ -197,62 +200,64 @@ static void writeMembers(const LogResult &result, json::OStream &json) {
       if (result.column != 0)
         json.attribute("column", result.column);
     });
-  if (!result.refusal.empty())
-    json.attribute("refusal", toValidUtf8(result.refusal));
-  if (result.statement.line != 0)
-    json.attribute("statement", json::Object{{"file", toValidUtf8(result.statement.file)}, {"line", result.statement.line}});
-  if (result.values) {
-    json.attribute("values", json::Object{{"compared", result.values->compared},
-                                          {"nulls", result.values->nulls},
-                                          {"incomplete_events", result.values->incompleteEvents}});
-    writeTexts(json, "unread", result.unread);
+  if (!result.blockingReason.empty())
+    json.attribute("refusal", toValidUtf8(result.blockingReason));
+  if (result.blockingStatement.line != 0)
+    json.attribute("statement", json::Object{{"file", toValidUtf8(result.blockingStatement.file)},
+                                             {"line", result.blockingStatement.line}});
+  if (result.valueCounts) {
+    json.attribute("values", json::Object{{"compared", result.valueCounts->comparedValueCount},
+                                          {"nulls", result.valueCounts->wildcardNullCount},
+                                          {"incomplete_events", result.valueCounts->incompleteEventCount}});
+    writeStringArray(json, "unread", result.unreadFields);
   }
-  if (const std::optional<LogResult::Sessions> &sessions = result.sessions) {
-    json.attribute("sessions", json::Object{{"all", sessions->all},
-                                            {"refused", sessions->refused},
+  if (const std::optional<LogResult::SessionCounts> &sessions = result.sessionCounts) {
+    json.attribute("sessions", json::Object{{"all", sessions->total},
+                                            {"refused", sessions->rejected},
                                             {"undecided", sessions->undecided},
                                             {"unfinished", sessions->unfinished}});
-    if (sessions->first)
-      json.attribute("session", toValidUtf8(*sessions->first));
+    if (sessions->reportedSession)
+      json.attribute("session", toValidUtf8(*sessions->reportedSession));
   }
-  writeTexts(json, "allowed", result.allowedEvents);
-  writeTexts(json, "notes", result.notes);
+  writeStringArray(json, "allowed", result.allowedEvents);
+  writeStringArray(json, "notes", result.notes);
   if (result.certified) {
     json.attribute("certified", *result.certified);
-    json.attribute("after_translation", result.trustsTranslation);
+    json.attribute("after_translation", result.certifiesOnlyLoweredModel);
   }
-  if (!result.runs.empty())
-    writeObjects(json, "runs", result.runs, [&](const LoggedRun &shown) { writeMembers(shown, result.files, json); });
+  if (!result.explainingRuns.empty())
+    writeObjects(json, "runs", result.explainingRuns,
+                 [&](const LoggedRun &shown) { writeMembers(shown, result.files, json); });
   if (result.lastSteps)
     json.attributeObject("last_steps", [&] { writeMembers(*result.lastSteps, result.files, json); });
 }
 
 static void writeMembers(const DriveResult &result, json::OStream &json) {
   json.attribute("system", toValidUtf8(result.system));
-  json.attribute("answer", TestAnswers[static_cast<size_t>(result.answer)]);
-  json.attribute("tests", result.tests);
-  json.attribute("calls", result.calls);
-  json.attribute("states", result.states);
-  json.attribute("transitions", result.transitions);
-  json.attribute("tested_transitions", result.testedTransitions);
+  json.attribute("answer", TestAnswerNames[static_cast<size_t>(result.answer)]);
+  json.attribute("tests", result.testCount);
+  json.attribute("calls", result.callCount);
+  json.attribute("states", result.stateCount);
+  json.attribute("transitions", result.transitionCount);
+  json.attribute("tested_transitions", result.testedTransitionCount);
   if (!result.reason.empty())
     json.attribute("reason", toValidUtf8(result.reason));
-  if (!result.test.empty())
-    json.attribute("test", toValidUtf8(result.test));
-  writeTexts(json, "notes", result.notes);
+  if (!result.failingTestLog.empty())
+    json.attribute("test", toValidUtf8(result.failingTestLog));
+  writeStringArray(json, "notes", result.notes);
   if (result.explanation)
     json.attributeObject("explanation", [&] { writeMembers(*result.explanation, json); });
 }
 
 void writeLogJson(const LogReport &report, ArrayRef<PlacedDiagnostic> diagnostics, double seconds, raw_ostream &os) {
   writeDocument(os, [&](json::OStream &json) {
-    json.attribute("model", toValidUtf8(report.model));
-    if (report.tests)
-      json.attributeObject("drive", [&] { writeMembers(*report.tests, json); });
+    json.attribute("model", toValidUtf8(report.modelPath));
+    if (report.driveResult)
+      json.attributeObject("drive", [&] { writeMembers(*report.driveResult, json); });
     else
       writeObjects(json, "logs", report.logs, [&](const LogResult &log) { writeMembers(log, json); });
     if (report.coverage)
-      json.attributeObject("coverage", [&] { writeCoverage(*report.coverage, report.model, json); });
+      json.attributeObject("coverage", [&] { writeCoverage(*report.coverage, report.modelPath, json); });
     writeDiagnostics(diagnostics, json);
     json.attribute("run", json::Object{{"seconds", seconds}, {"memory_bytes", Budget::peakResidentBytes()}});
   });

@@ -10,23 +10,24 @@
 namespace tenon::logs {
 
 /// Searches for a run of the model that matches a log. Each state belongs to the Layer of the first event that it has
-/// not matched yet. The search alternates between a late layer, to find a run soon, and the earliest layer, to discard old
-/// layers and to find the states that subsume others.
+/// not matched yet. The search alternates between a late layer, to find a run soon, and the earliest layer, to discard
+/// old layers and to find the states that subsume others.
 ///
 /// Once a layer has more than tuning::LargeLogLayerStates states, two heuristics are turned on. States that `Lookahead`
 /// proves unable to match a later event are dropped or delayed. A state is also delayed by the number of states in its
-/// layer with the same locations, and the search returns to earlier layers as these delays grow. So it tries each set of
-/// pending calls before it tries all orders of one set. Neither heuristic changes the verdict, or the first event that no
-/// run matches.
+/// layer with the same locations, and the search returns to earlier layers as these delays grow. So it tries each set
+/// of pending calls before it tries all orders of one set. Neither heuristic changes the verdict, or the first event
+/// that no run matches.
 class LogSearch {
 public:
-  enum class Aim {
+  enum class Mode {
     LastSteps, ///< Stop at the first matching run, and remember only its last steps.
     WholeRun,
-    AllStates ///< Find enough states after the last event that every other matching state is reachable from them by unlogged steps.
+    AllStates ///< Find enough states after the last event that every other matching state is reachable from them by
+              ///< unlogged steps.
   };
-  LogSearch(Subject &system, EventOrder &events, Aim wanted)
-      : steps(system, events), subject(system), order(events), aim(wanted) {}
+  LogSearch(ValidationContext &system, EventOrder &events, Mode wanted)
+      : successorGenerator(system, events), context(system), order(events), mode(wanted) {}
 
   void run(llvm::ArrayRef<Row> starts);
   /// Continues from the finalStates() of a search of earlier events.
@@ -39,63 +40,67 @@ public:
   llvm::ArrayRef<NodeRef> furthestStates() const { return layers.back().nodes; }
   uint64_t explainedEventCount(const Row &state) const;
 
-  static constexpr uint64_t RememberedEvents = 128;
-
-  StubbornSuccessors steps;
-  NodeRef end; ///< The last state of a run that explains the log and violates nothing.
+  StubbornSuccessors successorGenerator;
+  NodeRef acceptingEnd; ///< The last state of a run that explains the log and violates nothing.
   NodeRef violatingEnd;
   bool isLogOver =
       false; ///< True if no event follows. A state is then accepted only if pendingStepsPassRoundRobin() holds for it.
-  NodeRef unconfirmedEnd; ///< The first state that matches the whole log but for which pendingStepsPassRoundRobin() failed.
-  NodeRef best;           ///< The first state found among those that explain the longest part of the log.
-  Budget::Limit limit = Budget::Limit::None;
-  uint64_t states = 0;
-  uint64_t mostStates = UINT64_MAX; ///< The state limit, beyond which the search ends with Limit::States.
+  NodeRef
+      unconfirmedEnd; ///< The first state that matches the whole log but for which pendingStepsPassRoundRobin() failed.
+  NodeRef furthestNode; ///< The first state found among those that explain the longest part of the log.
+  Budget::Limit exceededLimit = Budget::Limit::None;
+  uint64_t stateCount = 0;
+  uint64_t maxStates = UINT64_MAX; ///< The state limit, beyond which the search ends with Limit::States.
   bool hasPrunedSteps = false; ///< True if steps were pruned because runs without them get at least as far in the log.
   /// True if the log first gave a variable's value after the search had begun. States that differ only in that variable
   /// may have been merged wrongly, so the search must be repeated.
   bool needsSecondSearch = false;
-  bool hasAbandonedPipe = false; ///< True if the search stopped waiting for more events from a pipe, since all matching runs already violate a goal.
+  bool hasAbandonedPipe = false; ///< True if the search stopped waiting for more events from a pipe, since all matching
+                                 ///< runs already violate a goal.
 
 private:
   uint64_t rankOf(const Row &state);
-  void keepObservedSlots();
+  void addObservedSlotsToKeys();
   NodeRef nodeIfNew(const Row &state, uint64_t rank);
-  uint32_t delayOf(const Node &node, const Row &state, Layer &layer) const;
+  uint32_t queueDelayOf(const Node &node, const Row &state, Layer &layer) const;
   void insert(NodeRef node, const Row &state, uint64_t rank);
   void addStart(Row state, const Node *origin);
-  void add(const StubbornSuccessors::Successor &successor, Node &parent);
+  void addSuccessor(const StubbornSuccessors::Successor &successor, Node &parent);
   bool mustAwaitPipe(const Row &state);
   void resumeDeferredSteps();
-  std::optional<uint64_t> failingRankAfter(const StubbornSuccessors::Successor &successor, uint64_t rank);
+  std::optional<uint64_t> unexplainableRankAfter(const StubbornSuccessors::Successor &successor, uint64_t rank);
   void applyLookahead(Node &node);
   void expand(Node &node, bool mayPutOff);
-  void expandIn(size_t layer);
+  void expandInLayer(size_t layer);
   size_t mostPromisingLayer() const;
   void expandNext();
   void search();
   void discardOldLayers();
 
-  Subject &subject;
+  ValidationContext &context;
   EventOrder &order;
-  Aim aim;
+  Mode mode;
   std::deque<Layer> layers{1};
   uint64_t firstRank = 0;
-  uint64_t furthestSafeRank = 0; ///< The furthest log position that a run without a violation has reached.
-  std::deque<uint64_t> pendingRanks; ///< The log positions of the layers that may have unexpanded states, in ascending order.
-  std::pair<uint64_t, uint64_t> bestProgress;
-  llvm::SmallVector<NodeRef, 4> oldestNodes; ///< The nodes whose parent links will be cut next, to free the steps before them.
+  uint64_t furthestNonviolatingRank = 0; ///< The furthest log position that a run without a violation has reached.
+  std::deque<uint64_t>
+      pendingRanks; ///< The log positions of the layers that may have unexpanded states, in ascending order.
+  std::pair<uint64_t, uint64_t> furthestRankAndCount;
+  llvm::SmallVector<NodeRef, 4>
+      nextTruncationPoints; ///< The nodes whose parent links will be cut next, to free the steps before them.
   /// Successors, with their parents, that are set aside until a pipe delivers more events. Each violates a goal and has
   /// matched all events so far.
   std::vector<std::pair<StubbornSuccessors::Successor, NodeRef>> deferredSteps;
-  unsigned observedCount = 0;
-  bool hasMergedStates = false, hasLateVariable = false;
-  bool isGuided = false;
-  int64_t firstLayerCredit = 1; ///< Balances the work: the earliest layer is expanded while this is positive, and a later one otherwise.
+  unsigned observedSlotCount = 0;
+  bool hasMergedStates = false, wasVariableLoggedLate = false;
+  bool usesHeuristics = false;
+  int64_t firstLayerCredit =
+      1; ///< Balances the work: the earliest layer is expanded while this is positive, and a later one otherwise.
   std::optional<Lookahead> lookahead;
-  std::optional<ReachableStates> reachable; ///< Enumerates the start states for runFromAnywhere(). Empty once it has produced them all.
-  Row row;                                  ///< The state that is being expanded.
-  StateKey key;
+  std::optional<ReachableStates>
+      startStateEnumerator; ///< Enumerates the start states for runFromAnywhere(). Empty once it has produced them all.
+  Row currentRow;           ///< The state that is being expanded.
+  StateKey scratchKey;
 };
 
 } // namespace tenon::logs

@@ -18,7 +18,7 @@ static constexpr int64_t Billion = LogTime::Billion, SecondsInMinute = 60, Secon
 
 LogTime LogTime::operator+(const LogTime &duration) const {
   int64_t fraction = billionths + duration.billionths, sum = 0;
-  if (AddOverflow(whole, duration.whole, sum) || AddOverflow(sum, fraction / Billion, sum))
+  if (AddOverflow(integerPart, duration.integerPart, sum) || AddOverflow(sum, fraction / Billion, sum))
     return {INT64_MAX, Billion - 1};
   return {sum, fraction % Billion};
 }
@@ -47,7 +47,7 @@ static int64_t takeFraction(StringRef &text, StringRef points) {
 }
 
 static bool takeDecimal(StringRef &text, LogTime &time) {
-  if (!takeDigits(text, time.whole))
+  if (!takeDigits(text, time.integerPart))
     return false;
   time.billionths = takeFraction(text, ".");
   return true;
@@ -66,7 +66,7 @@ static std::optional<LogTime> takeClockTime(StringRef &text) {
   int64_t billionths = takeFraction(text, ".,") * (count == 1 ? SecondsInHour : count == 2 ? SecondsInMinute : 1);
   LogTime time{hours * SecondsInHour + minutes * SecondsInMinute + seconds + billionths / Billion,
                billionths % Billion};
-  return seconds == 60 ? LogTime{time.whole - 1, time.billionths + Billion} : time;
+  return seconds == 60 ? LogTime{time.integerPart - 1, time.billionths + Billion} : time;
 }
 
 static std::optional<LogTime> readTimeOfDay(StringRef text) {
@@ -78,7 +78,7 @@ static std::optional<LogTime> readTimeOfDay(StringRef text) {
     std::optional<LogTime> offset = takeClockTime(text);
     if (!offset)
       return std::nullopt;
-    time->whole -= sign * offset->whole;
+    time->integerPart -= sign * offset->integerPart;
   } else if (!takeOneOf(text, "Zz")) {
     return is_contained({"", "UTC", "GMT"}, text) ? time : std::nullopt;
   }
@@ -121,7 +121,7 @@ static std::optional<LogTime> readDate(StringRef text) {
     return std::nullopt;
   std::optional<LogTime> time = text.empty() ? LogTime() : readTimeOfDay(text);
   if (time)
-    time->whole += date->time_since_epoch().count() * LogTime::SecondsInDay;
+    time->integerPart += date->time_since_epoch().count() * LogTime::SecondsInDay;
   return time;
 }
 
@@ -130,10 +130,10 @@ static std::optional<LogTime> readNumericTime(StringRef text) {
   LogTime time;
   if (!takeDecimal(text, time) || !text.empty())
     return std::nullopt;
-  return isNegative ? LogTime{-time.whole - 1, 0} + LogTime{0, Billion - time.billionths} : time;
+  return isNegative ? LogTime{-time.integerPart - 1, 0} + LogTime{0, Billion - time.billionths} : time;
 }
 
-std::optional<WrittenTime> readTime(const json::Value &value) {
+std::optional<ParsedTime> readTime(const json::Value &value) {
   std::string text = plainText(value);
   double number = value.getAsNumber().value_or(0);
   if (value.getAsString() ? (text.contains('e') || text.contains('E')) && to_float(text, number)
@@ -143,29 +143,29 @@ std::optional<WrittenTime> readTime(const json::Value &value) {
     text.assign(digits, error == std::errc() ? end : digits);
   }
   if (std::optional<LogTime> time = readNumericTime(text))
-    return WrittenTime{*time};
+    return ParsedTime{*time};
   if (std::optional<LogTime> time = readDate(text))
-    return WrittenTime{*time, WrittenTime::Form::Date};
+    return ParsedTime{*time, ParsedTime::Form::Date};
   // A time of day without a date needs a leading T or colons. `12:30.5` is refused, since it may mean minutes and
   // seconds.
   StringRef rest = text, digits = rest.take_while([](char c) { return isDigit(c) || c == ':'; });
   bool hasFraction = rest.substr(digits.size(), 1).find_first_of(".,") == 0;
   if (takeOneOf(rest, "Tt") || digits.count(':') > (hasFraction ? 1 : 0))
     if (std::optional<LogTime> time = readTimeOfDay(rest))
-      return WrittenTime{*time, WrittenTime::Form::TimeOfDay};
+      return ParsedTime{*time, ParsedTime::Form::TimeOfDay};
   return std::nullopt;
 }
 
-std::optional<WrittenTime> readDuration(StringRef text) {
+std::optional<ParsedTime> readDuration(StringRef text) {
   LogTime time;
   if (!takeDecimal(text, time))
     return std::nullopt;
   if (text.empty())
-    return WrittenTime{time};
+    return ParsedTime{time};
   for (StringRef unit : {"s", "ms", "us", "ns"}) {
     if (text.ltrim() == unit)
-      return WrittenTime{time, WrittenTime::Form::Duration};
-    time = {time.whole / 1000, (time.whole % 1000 * Billion + time.billionths) / 1000};
+      return ParsedTime{time, ParsedTime::Form::Duration};
+    time = {time.integerPart / 1000, (time.integerPart % 1000 * Billion + time.billionths) / 1000};
   }
   return std::nullopt;
 }

@@ -2,14 +2,16 @@
 
 #include "Lookahead.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::logs {
 
 void Lookahead::indexEvent(const Event &event) {
-  for (const Event::ActionMatch &way : event.matches)
-    for (uint32_t rule : way.reading->rules)
-      for (uint32_t partner : rules.all[rule].partners) {
+  for (const Event::ActionMatch &match : event.matches)
+    for (uint32_t rule : match.candidate->ruleIndices)
+      for (uint32_t partner : rules.stepRules[rule].participants) {
         std::deque<uint64_t> &ranks = upcomingRanks[partner];
         while (!ranks.empty() && ranks.front() < firstRank)
           ranks.pop_front();
@@ -18,11 +20,12 @@ void Lookahead::indexEvent(const Event &event) {
       }
 }
 
-uint64_t Lookahead::nextEventOf(uint32_t component, uint64_t rank) {
-  constexpr uint64_t Horizon = 4096;
+uint64_t Lookahead::nextEventRankOf(uint32_t component, uint64_t rank) {
   const std::deque<uint64_t> &ranks = upcomingRanks[component];
-  for (indexedEnd = std::max(indexedEnd, firstRank); ranks.empty() || ranks.back() < rank; ++indexedEnd) {
-    const Event *event = indexedEnd < rank + Horizon ? order.peek(indexedEnd) : nullptr;
+  for (firstUnindexedRank = std::max(firstUnindexedRank, firstRank); ranks.empty() || ranks.back() < rank;
+       ++firstUnindexedRank) {
+    const Event *event =
+        firstUnindexedRank < rank + tuning::LogLookaheadEvents ? order.peek(firstUnindexedRank) : nullptr;
     if (!event)
       return NoRank;
     indexEvent(*event);
@@ -30,15 +33,16 @@ uint64_t Lookahead::nextEventOf(uint32_t component, uint64_t rank) {
   return *lower_bound(ranks, rank);
 }
 
-bool Lookahead::isPredictable(const StepRule &rule, const Row &state) const {
+bool Lookahead::dependsOnlyOnLocalState(const StepRule &rule, const Row &state) const {
   return rule.readsOnlyOwnSlots && !Stepper::firstUnspecified(rule.access.reads, state);
 }
 
-bool Lookahead::mayProduceEvent(const StepRule &rule, const Event::ActionMatch &way, const Row &state) {
-  if (!isPredictable(rule, state))
+bool Lookahead::mayProduceEvent(const StepRule &rule, const Event::ActionMatch &match, const Row &state) {
+  if (!dependsOnlyOnLocalState(rule, state))
     return true;
   bool isPossible = false;
-  subject.stepper.take(rule, state, way.message, [&](const Move &move) { isPossible |= !move.step.fails; });
+  context.stepper.forEachMove(rule, state, match.message,
+                              [&](const Move &move) { isPossible |= !move.step.leadsToError; });
   return isPossible;
 }
 
@@ -46,16 +50,16 @@ bool Lookahead::mayProduceEvent(const StepRule &rule, const Event::ActionMatch &
 /// components is assumed to be enabled, and the slots that it writes become `Unspecified`.
 bool Lookahead::mayReachEventBy(const StepRule &rule, LocalSearch &walk, const Row &state) {
   Location target = rule.transition->to;
-  if (target == ErrorLocation || !walk.event.kind->reachesSource[target]) {
-    walk.isPrivate &= target == ErrorLocation;
+  if (target == ErrorLocation || !walk.event.kind->locationsReachingSource[target]) {
+    walk.affectsNoOtherComponent &= target == ErrorLocation;
     return false;
   }
-  walk.isPrivate &= rule.isPrivate && !rule.access.writes.anyCommon(subject.keptSlots);
+  walk.affectsNoOtherComponent &= rule.accessesOnlyOwnSlots && !rule.access.writes.anyCommon(context.slotsAlwaysInKey);
   SmallVector<Row, 1> targets;
-  if (isPredictable(rule, state)) {
-    subject.stepper.take(rule, state, {}, [&](const Move &move) {
-      if (!move.step.fails && targets.size() <= walk.stepsLeft)
-        targets.push_back(move.next);
+  if (dependsOnlyOnLocalState(rule, state)) {
+    context.stepper.forEachMove(rule, state, {}, [&](const Move &move) {
+      if (!move.step.leadsToError && targets.size() <= walk.stepsLeft)
+        targets.push_back(move.successor);
     });
   } else {
     Row &next = targets.emplace_back(state);
@@ -68,14 +72,14 @@ bool Lookahead::mayReachEventBy(const StepRule &rule, LocalSearch &walk, const R
 }
 
 bool Lookahead::mayReachEvent(LocalSearch &walk, const Row &state) {
-  const Rules::LocationInfo &at = rules.components[walk.component].at[state[walk.component]];
+  const Rules::LocationInfo &at = rules.components[walk.component].locations[state[walk.component]];
   if (walk.stepsLeft == 0 || at.mayJoinUnloggedStep)
     return true;
   --walk.stepsLeft;
-  for (uint32_t number : at.ledRules) {
-    const StepRule &rule = rules.all[number];
-    for (const Event::ActionMatch &way : walk.event.matches)
-      if (binary_search(way.reading->rules, number) && mayProduceEvent(rule, way, state))
+  for (uint32_t number : at.rulesAsLeader) {
+    const StepRule &rule = rules.stepRules[number];
+    for (const Event::ActionMatch &match : walk.event.matches)
+      if (binary_search(match.candidate->ruleIndices, number) && mayProduceEvent(rule, match, state))
         return true;
     if (rule.isUnlogged && mayReachEventBy(rule, walk, state))
       return true;
@@ -84,20 +88,19 @@ bool Lookahead::mayReachEvent(LocalSearch &walk, const Row &state) {
 }
 
 Lookahead::LookaheadResult Lookahead::lookAhead(uint32_t component, const Row &state, uint64_t rank) {
-  constexpr unsigned MaxSteps = 16;
-  if (rules.components[component].at[state[component]].isRetired)
+  if (rules.components[component].locations[state[component]].hasNoMoreEvents)
     return {};
-  uint64_t failingRank = nextEventOf(component, rank);
+  uint64_t failingRank = nextEventRankOf(component, rank);
   const Event *event = failingRank == NoRank ? nullptr : order.at(0, failingRank);
   if (!event || event->kind->leadingComponents.size() != 1 || event->kind->leadingComponents.front() != component)
     return {};
-  LocalSearch walk{component, *event, MaxSteps};
+  LocalSearch walk{component, *event, tuning::MaxLogLookaheadStates};
   // If the stepper skips a step here, only this lookahead is incomplete, not the main search. So restore the main
   // search's `skippedStepReason` afterwards.
-  const char *earlier = std::exchange(subject.stepper.omissionReason, nullptr);
-  bool isPossible = mayReachEvent(walk, state) || subject.stepper.omissionReason;
-  subject.stepper.omissionReason = earlier;
-  return isPossible ? LookaheadResult() : LookaheadResult{failingRank, walk.isPrivate};
+  const char *earlier = std::exchange(context.stepper.skippedStepReason, nullptr);
+  bool isPossible = mayReachEvent(walk, state) || context.stepper.skippedStepReason;
+  context.stepper.skippedStepReason = earlier;
+  return isPossible ? LookaheadResult() : LookaheadResult{failingRank, walk.affectsNoOtherComponent};
 }
 
 } // namespace tenon::logs

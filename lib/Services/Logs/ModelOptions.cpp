@@ -40,27 +40,27 @@ void FollowOptions::addSessionFields(StringRef names) {
 
 Error FollowOptions::addField(StringRef field) {
   StringRef name = field.split('=').first;
-  if (any_of(fields, [&](StringRef earlier) { return earlier.split('=').first == name; }))
+  if (any_of(fieldMappings, [&](StringRef earlier) { return earlier.split('=').first == name; }))
     return problem(name + " is given more than once");
-  fields.push_back(field.str());
+  fieldMappings.push_back(field.str());
   return Error::success();
 }
 
-static Error readComment(StringRef text, FollowOptions &options) {
+static Error parseOptionsComment(StringRef text, FollowOptions &options) {
   const std::map<StringRef, std::variant<bool *, std::string *, std::vector<std::string> *>> targets{
       {"--by", &options.sessionFields},
-      {"--field", &options.fields},
+      {"--field", &options.fieldMappings},
       {"--from-anywhere", &options.startsInAnyState},
-      {"--ignore", &options.ignored},
-      {"--ignore-others", &options.ignoresOthers},
-      {"--merge", &options.merge},
-      {"--null", &options.null},
+      {"--ignore", &options.ignoredActions},
+      {"--ignore-others", &options.ignoresUnknownLines},
+      {"--merge", &options.mergesLogs},
+      {"--null", &options.nullMeaning},
       {"--number", &options.numberedFields},
       {"--pattern", &options.patterns},
       {"--require-end", &options.requiresEnd},
-      {"--skew", &options.skew},
+      {"--skew", &options.clockSkew},
       {"--system", &options.system},
-      {"--unlogged", &options.unlogged}};
+      {"--unlogged", &options.unloggedActions}};
   Expected<std::vector<std::string>> words = wordsOfComment(text);
   if (!words)
     return words.takeError();
@@ -98,7 +98,7 @@ static Error readComment(StringRef text, FollowOptions &options) {
   return Error::success();
 }
 
-Error addOptionsOfModel(Frontend &frontend, FollowOptions &options) {
+Error addOptionsFromComments(Frontend &frontend, FollowOptions &options) {
   FollowOptions own;
   const SourceMgr &sources = frontend.sourceManager();
   for (const ast::SourceFile &file : frontend.files())
@@ -108,26 +108,27 @@ Error addOptionsOfModel(Frontend &frontend, FollowOptions &options) {
       text = text.drop_back(comment.block ? 2 : 0).ltrim("/* \t\r\n");
       if (!text.consume_front_insensitive("follow:") || !text.ltrim().starts_with("--"))
         continue;
-      if (Error error = readComment(text, own))
+      if (Error error = parseOptionsComment(text, own))
         return problem(sources.getMemoryBuffer(file.bufferId)->getBufferIdentifier() + ":" +
                        Twine(sources.FindLineNumber(comment.range.Start)) + ": " + toString(std::move(error)));
     }
-  for (auto text : {&FollowOptions::system, &FollowOptions::sessionFields, &FollowOptions::null, &FollowOptions::skew})
+  for (auto text :
+       {&FollowOptions::system, &FollowOptions::sessionFields, &FollowOptions::nullMeaning, &FollowOptions::clockSkew})
     if ((options.*text).empty())
       options.*text = own.*text;
-  for (auto flag : {&FollowOptions::merge, &FollowOptions::ignoresOthers, &FollowOptions::startsInAnyState,
+  for (auto flag : {&FollowOptions::mergesLogs, &FollowOptions::ignoresUnknownLines, &FollowOptions::startsInAnyState,
                     &FollowOptions::requiresEnd})
     options.*flag |= own.*flag;
-  for (auto names : {&FollowOptions::unlogged, &FollowOptions::numberedFields})
+  for (auto names : {&FollowOptions::unloggedActions, &FollowOptions::numberedFields})
     for (const std::string &list : own.*names)
       for (StringRef name : split(list, ','))
         (options.*names).push_back(name.str());
-  append_range(options.ignored, own.ignored);
+  append_range(options.ignoredActions, own.ignoredActions);
   if (options.patterns.empty()) {
     options.patterns = own.patterns;
-    options.arePatternsOfModel = true;
+    options.arePatternsFromModel = true;
   }
-  options.fieldsOfModel = own.fields;
+  options.fieldMappingsFromModel = own.fieldMappings;
   return Error::success();
 }
 

@@ -4,80 +4,79 @@
 
 #include "UnloggedClosure.h"
 
+#include "tenon/Support/Tuning.h"
+
 using namespace llvm;
 
 namespace tenon::logs {
 
-static constexpr size_t FewProspects = 64;
-
-NextEvents::NextEvents(Subject &system) : subject(system) {
-  if (!subject.options.startsInAnyState)
-    initialReadyStates = readyStatesFrom(subject.stepper.initialRows());
+NextEvents::NextEvents(ValidationContext &system) : context(system) {
+  if (!context.options.startsInAnyState)
+    initialEventEnablingStates = eventEnablingStatesFrom(context.stepper.initialRows());
 }
 
 std::string NextEvents::keyOf(const Row &row) {
   StateKey key;
-  subject.keys.make(row, key);
+  context.keyBuilder.buildKey(row, key);
   return std::string(key.bytes);
 }
 
-std::optional<NextEvents::Keys> NextEvents::readyStatesFrom(std::vector<Row> rows) {
-  Keys seen, ready;
-  subject.stepper.omissionReason = nullptr;
+std::optional<NextEvents::StateKeySet> NextEvents::eventEnablingStatesFrom(std::vector<Row> rows) {
+  StateKeySet seen, ready;
+  context.stepper.skippedStepReason = nullptr;
   while (!rows.empty()) {
     Row row = std::move(rows.back());
     rows.pop_back();
-    if (!subject.goalMonitors.hasBegun(row)) {
-      if (Stepper::firstUnspecified(subject.rules.watchedSlots, row))
+    if (!context.goalMonitors.areStartedIn(row)) {
+      if (Stepper::firstUnspecified(context.rules.monitoredSlots, row))
         return std::nullopt;
-      subject.goalMonitors.begin(row);
+      context.goalMonitors.startIn(row);
     }
     auto [key, isNew] = seen.insert(keyOf(row));
     if (!isNew)
       continue;
-    for (const StepRule *rule : rulesAt(subject.rules, row)) {
-      if (rule->action && !ready.contains(*key) && mayHappen(subject, *rule, row))
+    for (const StepRule *rule : candidateRulesIn(context.rules, row)) {
+      if (rule->action && !ready.contains(*key) && mayBeEnabled(context, *rule, row))
         ready.insert(*key);
       if (!rule->isUnlogged)
         continue;
-      if (seen.size() > FewProspects || Stepper::firstUnspecified(rule->access.reads, row))
+      if (seen.size() > tuning::MaxStatesForNextEvents || Stepper::firstUnspecified(rule->access.reads, row))
         return std::nullopt;
-      subject.stepper.take(*rule, row, {}, [&](const Move &move) {
-        if (move.step.fails)
+      context.stepper.forEachMove(*rule, row, {}, [&](const Move &move) {
+        if (move.step.leadsToError)
           return;
-        subject.goalMonitors.follow(row, move);
-        rows.push_back(move.next);
+        context.goalMonitors.advance(row, move);
+        rows.push_back(move.successor);
       });
     }
   }
-  return subject.stepper.omissionReason ? std::nullopt : std::optional(std::move(ready));
+  return context.stepper.skippedStepReason ? std::nullopt : std::optional(std::move(ready));
 }
 
-NextEvents::Kind NextEvents::of(ArrayRef<NodeRef> states) {
-  constexpr size_t MostKnown = 4096;
-  if (states.size() > FewProspects)
+NextEvents::Kind NextEvents::classify(ArrayRef<NodeRef> states) {
+  if (states.size() > tuning::MaxStatesForNextEvents)
     return Unknown;
   std::vector<Row> rows;
-  Keys keys;
+  StateKeySet keys;
   for (const NodeRef &node : states) {
     node->unpack(rows.emplace_back());
-    rows.back().resize(subject.rules.width);
+    rows.back().resize(context.rules.slotCount);
     keys.insert(keyOf(rows.back()));
   }
-  if (cache.size() == MostKnown)
-    cache.clear();
-  auto [entry, isNew] = cache.try_emplace(std::move(keys), Unknown);
-  if (std::optional<Keys> ready = isNew ? readyStatesFrom(std::move(rows)) : std::nullopt)
-    entry->second = ready->empty() ? Ended : ready == initialReadyStates ? SameAsInitial : Unknown;
+  if (kindCache.size() == tuning::MaxCachedSessionStateSets)
+    kindCache.clear();
+  auto [entry, isNew] = kindCache.try_emplace(std::move(keys), Unknown);
+  if (std::optional<StateKeySet> ready = isNew ? eventEnablingStatesFrom(std::move(rows)) : std::nullopt)
+    entry->second = ready->empty() ? NoEventPossible : ready == initialEventEnablingStates ? SameAsInitial : Unknown;
   return entry->second;
 }
 
 std::vector<std::string> NextEvents::nextActions(ArrayRef<NodeRef> states) {
   std::set<std::string> names;
-  visitUnloggedClosure(subject, states, FewProspects, [&](const NodeRef &, const Row &row, bool) {
-    for (const StepRule *rule : rulesAt(subject.rules, row))
-      if (rule->action && mayHappen(subject, *rule, row))
-        names.insert(writtenName(rule->action->parts));
+  visitUnloggedClosure(context, states, tuning::MaxStatesForNextEvents, [&](const NodeRef &, const Row &row, bool) {
+    for (const StepRule *rule : candidateRulesIn(context.rules, row))
+      if (rule->action && mayBeEnabled(context, *rule, row))
+        names.insert(formatLabel(rule->action->parts));
   });
   return {names.begin(), names.end()};
 }

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_SERVICES_LOGS_NEXTEVENTS_H
 #define TENON_LIB_SERVICES_LOGS_NEXTEVENTS_H
 
-#include "Subject.h"
+#include "ValidationContext.h"
 
 #include <set>
 
@@ -15,27 +15,28 @@ class NextEvents {
 public:
   enum Kind {
     Unknown,
-    SameAsInitial, ///< The same event sequences can follow as from the model's initial states.
-    Ended          ///< No event can follow, after either termination or deadlock.
+    SameAsInitial,  ///< The same event sequences can follow as from the model's initial states.
+    NoEventPossible ///< No event can follow, after either termination or deadlock.
   };
-  explicit NextEvents(Subject &system);
+  explicit NextEvents(ValidationContext &system);
 
   /// Classifies a set of states. Explores only a few dozen states.
-  Kind of(llvm::ArrayRef<NodeRef> states);
-  /// Returns the names of the actions that can be the next event. Explores only a few dozen states, so it may miss some.
+  Kind classify(llvm::ArrayRef<NodeRef> states);
+  /// Returns the names of the actions that can be the next event. Explores only a few dozen states, so it may miss
+  /// some.
   std::vector<std::string> nextActions(llvm::ArrayRef<NodeRef> states);
 
 private:
-  using Keys = std::set<std::string>;
+  using StateKeySet = std::set<std::string>;
 
   std::string keyOf(const Row &row);
   /// Returns the keys of the states that unlogged steps reach from `rows` and in which an event may be enabled. Returns
   /// nullopt if there are too many states to explore, or if a step reads an unspecified value or was skipped.
-  std::optional<Keys> readyStatesFrom(std::vector<Row> rows);
+  std::optional<StateKeySet> eventEnablingStatesFrom(std::vector<Row> rows);
 
-  Subject &subject;
-  std::optional<Keys> initialReadyStates;
-  std::map<Keys, Kind> cache;
+  ValidationContext &context;
+  std::optional<StateKeySet> initialEventEnablingStates;
+  std::map<StateKeySet, Kind> kindCache;
 };
 
 } // namespace tenon::logs

@@ -17,13 +17,13 @@ namespace tenon::logs {
 /// The range of values that one field of an event can take.
 struct NumberRange {
   int64_t low = INT64_MIN + 1, high = INT64_MAX;
-  std::string family = {}; ///< If the range indexes components or labels, their name, such as `c` for `c[1..3]`.
+  std::string familyName = {}; ///< If the range indexes components or labels, their name, such as `c` for `c[1..3]`.
 
   static NumberRange of(DataType scalar);
   static NumberRange of(const ProgramVariable &variable);
   bool contains(int64_t value) const { return low <= value && value <= high; }
   bool operator<(const NumberRange &other) const {
-    return std::tie(low, high, family) < std::tie(other.low, other.high, other.family);
+    return std::tie(low, high, familyName) < std::tie(other.low, other.high, other.familyName);
   }
 };
 
@@ -34,21 +34,22 @@ using ValuesByRange = std::map<NumberRange, std::set<int64_t>>;
 /// read, or if an operation returns it.
 ValuesByRange specialValuesOf(const ProgramSystem &system);
 
-/// Implements `--number`: maps the strings in one run's log, such as "Task-9", to integers in the model's ranges. Ranges
-/// that differ only in special values at their ends, such as 1..3 and 0..3 with 0 for "nobody", share one mapping. Across
-/// other ranges, a string keeps its number if that is free.
+/// Implements `--number`: maps the strings in one run's log, such as "Task-9", to integers in the model's ranges.
+/// Ranges that differ only in special values at their ends, such as 1..3 and 0..3 with 0 for "nobody", share one
+/// mapping. Across other ranges, a string keeps its number if that is free.
 class Numbering {
 public:
   explicit Numbering(const ValuesByRange &constants) : specialValues(&constants) {}
 
   /// Returns the number for a logged value, or nullopt if the value must be read literally. An integer in the range
-  /// keeps its value unless a string already has that number. With `isInNumberedField`, any other value gets a free number.
-  /// Otherwise only a string does, and only if it or another string in this range has a number. Fails if none is free.
+  /// keeps its value unless a string already has that number. With `isInNumberedField`, any other value gets a free
+  /// number. Otherwise only a string does, and only if it or another string in this range has a number. Fails if none
+  /// is free.
   llvm::Expected<std::optional<int64_t>> numberOf(const llvm::json::Value &value, const NumberRange &range,
-                                                  bool isWanted);
+                                                  bool isInNumberedField);
   /// Splits a text into a concatenation of strings that already have numbers, such as "ab" into "a" and "b". An unknown
   /// remainder becomes the last piece. Fails if the split is ambiguous.
-  llvm::Expected<llvm::json::Array> split(llvm::StringRef text, const NumberRange &range);
+  llvm::Expected<llvm::json::Array> splitIntoKnownNames(llvm::StringRef text, const NumberRange &range);
   /// Starts a first pass over the log, which only records its literal integers, so that no string gets one of them.
   void beginLiteralScan() { isScanningLiterals = true; }
   void endLiteralScan() { isScanningLiterals = false; }
@@ -62,22 +63,23 @@ public:
 
 private:
   struct Table {
-    llvm::StringMap<int64_t> numbers;
-    std::map<int64_t, llvm::StringRef> names;
-    std::set<int64_t> literals;
-    std::set<size_t> lengths; ///< The distinct lengths of the numbered strings, for splitIntoKnownNames().
-    uint64_t triedPerPass[3] = {}; ///< For each pass of pickFreeNumber(), how many candidate numbers it has already ruled out.
+    llvm::StringMap<int64_t> numberOfName;
+    std::map<int64_t, llvm::StringRef> nameOfNumber;
+    std::set<int64_t> literalNumbers;
+    std::set<size_t> nameLengths; ///< The distinct lengths of the numbered strings, for splitIntoKnownNames().
+    uint64_t triedCountPerPass[3] =
+        {}; ///< For each pass of pickFreeNumber(), how many candidate numbers it has already ruled out.
 
-    bool has(int64_t value) const { return names.contains(value) || literals.contains(value); }
+    bool isUsed(int64_t value) const { return nameOfNumber.contains(value) || literalNumbers.contains(value); }
   };
 
   bool isSpecial(int64_t value, const NumberRange &range) const;
   NumberRange withoutSpecialEnds(const NumberRange &range) const;
-  std::optional<int64_t> freeValue(llvm::StringRef name, const NumberRange &range);
+  std::optional<int64_t> pickFreeNumber(llvm::StringRef name, const NumberRange &range);
 
   const ValuesByRange *specialValues;
-  std::map<NumberRange, Table> tables;
-  std::vector<std::string> numberLegend;
+  std::map<NumberRange, Table> tableOfRange;
+  std::vector<std::string> pendingLegend;
   bool isScanningLiterals = false;
 };
 

@@ -8,56 +8,56 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-ReachableStates::ReachableStates(Subject &system) : subject(system) {
-  for (const Row &row : subject.stepper.initialRows())
+ReachableStates::ReachableStates(ValidationContext &system) : context(system) {
+  for (const Row &row : context.stepper.initialRows())
     add(row, nullptr);
 }
 
 void ReachableStates::add(const Row &state, Node *parent, const Move *move) {
-  subject.keys.make(state, key);
-  if (!seen.insert(key.bytes).second)
+  context.keyBuilder.buildKey(state, scratchKey);
+  if (!seenKeys.insert(scratchKey.bytes).second)
     return;
-  Node &node = *pending.emplace_back(makeIntrusiveRefCnt<Node>(state));
+  Node &node = *worklist.emplace_back(makeIntrusiveRefCnt<Node>(state));
   node.parent = parent;
-  node.isBeforeLog = true;
+  node.precedesLogStart = true;
   if (move) {
     node.step = &move->step;
     node.message = move->message;
   }
-  if (subject.goalMonitors.violatedWatcher(state))
-    node.noteViolation();
+  if (context.goalMonitors.violatedWatcher(state))
+    node.recordViolation();
 }
 
 void ReachableStates::expand(Node &node) {
   Row row;
   node.unpack(row);
-  std::vector<const StepRule *> rules = rulesAt(subject.rules, row);
-  BitVector needed = subject.rules.watchedSlots;
+  std::vector<const StepRule *> rules = candidateRulesIn(context.rules, row);
+  BitVector needed = context.rules.monitoredSlots;
   for (const StepRule *rule : rules)
     needed |= rule->access.reads;
   if (std::optional<unsigned> slot = Stepper::firstUnspecified(needed, row)) {
-    for (int64_t value : subject.stepper.domainOf(*slot)) {
+    for (int64_t value : context.stepper.domainOf(*slot)) {
       row[*slot] = value;
       add(row, &node);
     }
     return;
   }
-  if (!subject.goalMonitors.hasBegun(row)) {
-    subject.goalMonitors.begin(row);
+  if (!context.goalMonitors.areStartedIn(row)) {
+    context.goalMonitors.startIn(row);
     return add(row, &node);
   }
   for (const StepRule *rule : rules)
-    subject.stepper.take(*rule, row, {}, [&](const Move &move) {
-      if (move.step.fails)
+    context.stepper.forEachMove(*rule, row, {}, [&](const Move &move) {
+      if (move.step.leadsToError)
         return;
-      subject.goalMonitors.follow(row, move);
-      add(move.next, &node, &move);
+      context.goalMonitors.advance(row, move);
+      add(move.successor, &node, &move);
     });
 }
 
 NodeRef ReachableStates::next() {
-  NodeRef node = std::move(pending.front());
-  pending.pop_front();
+  NodeRef node = std::move(worklist.front());
+  worklist.pop_front();
   expand(*node);
   return node;
 }

@@ -12,13 +12,13 @@ using namespace llvm;
 namespace tenon::logs {
 
 const RecordPositions *RecordPositions::field(StringRef name) const {
-  auto found = find_if(reverse(parts), [&](const RecordPositions &part) { return part.key == name; });
-  return found == parts.rend() ? nullptr : &*found;
+  auto found = find_if(reverse(children), [&](const RecordPositions &part) { return part.key == name; });
+  return found == children.rend() ? nullptr : &*found;
 }
 
 void RecordPositions::findRepeatedKeys(std::vector<std::string> &keys) const {
   StringSet<> seen;
-  for (const RecordPositions &part : parts) {
+  for (const RecordPositions &part : children) {
     if (!part.key.empty() && !seen.insert(part.key).second)
       keys.push_back(part.key);
     part.findRepeatedKeys(keys);
@@ -32,10 +32,10 @@ struct PositionScanner {
   StringRef take(size_t count);
   StringRef takeToken();
   void skipBlanks();
-  std::string key();
-  RecordPositions value();
+  std::string scanKey();
+  RecordPositions scanValue();
 
-  StringRef rest;
+  StringRef remainingText;
   bool isEdn;
   uint64_t line, column;
 };
@@ -43,8 +43,8 @@ struct PositionScanner {
 } // namespace
 
 StringRef PositionScanner::take(size_t count) {
-  StringRef taken = rest.take_front(count);
-  rest = rest.substr(count);
+  StringRef taken = remainingText.take_front(count);
+  remainingText = remainingText.substr(count);
   size_t breaks = taken.count('\n');
   line += breaks;
   column = breaks == 0 ? column + taken.size() : taken.size() - taken.rfind('\n');
@@ -53,24 +53,24 @@ StringRef PositionScanner::take(size_t count) {
 
 /// Consumes a string or a word.
 StringRef PositionScanner::takeToken() {
-  if (!rest.starts_with("\""))
-    return take(rest.find_first_of(" \t\r\n,;\"()[]{}", rest.starts_with("\\") ? 2 : 1));
+  if (!remainingText.starts_with("\""))
+    return take(remainingText.find_first_of(" \t\r\n,;\"()[]{}", remainingText.starts_with("\\") ? 2 : 1));
   size_t end = 1;
-  while (end < rest.size() && rest[end] != '"')
-    end += rest[end] == '\\' ? 2 : 1;
+  while (end < remainingText.size() && remainingText[end] != '"')
+    end += remainingText[end] == '\\' ? 2 : 1;
   return take(end + 1);
 }
 
 /// Skips white space and separators, and also the comments, tags and discarded values of EDN.
 void PositionScanner::skipBlanks() {
   while (true) {
-    take(rest.find_first_not_of(isEdn ? " \t\r\n," : " \t\r\n,:"));
-    if (rest.starts_with(";")) {
-      take(rest.find('\n'));
-    } else if (rest.starts_with("#_")) {
+    take(remainingText.find_first_not_of(isEdn ? " \t\r\n," : " \t\r\n,:"));
+    if (remainingText.starts_with(";")) {
+      take(remainingText.find('\n'));
+    } else if (remainingText.starts_with("#_")) {
       take(2);
-      value();
-    } else if (rest.starts_with("#") && !rest.starts_with("#{") && !rest.starts_with("##")) {
+      scanValue();
+    } else if (remainingText.starts_with("#") && !remainingText.starts_with("#{") && !remainingText.starts_with("##")) {
       takeToken();
     } else {
       return;
@@ -78,37 +78,37 @@ void PositionScanner::skipBlanks() {
   }
 }
 
-std::string PositionScanner::key() {
-  StringRef text = rest;
-  value();
-  text = text.drop_back(rest.size());
+std::string PositionScanner::scanKey() {
+  StringRef text = remainingText;
+  scanValue();
+  text = text.drop_back(remainingText.size());
   size_t unused = 0;
   if (std::optional<json::Value> name =
-          text.contains('\\') ? expectedToOptional(parseLine(text, unused)) : std::nullopt)
+          text.contains('\\') ? expectedToOptional(parseJsonValue(text, unused)) : std::nullopt)
     return plainText(*name);
   return (text.starts_with(":") ? text.drop_front() : text.trim('"')).str();
 }
 
-RecordPositions PositionScanner::value() {
+RecordPositions PositionScanner::scanValue() {
   skipBlanks();
   RecordPositions positions{line, column};
-  bool isObject = rest.starts_with("{"), isSet = rest.starts_with("#{");
-  if (!isObject && !isSet && !rest.starts_with("[") && !rest.starts_with("(")) {
+  bool isObject = remainingText.starts_with("{"), isSet = remainingText.starts_with("#{");
+  if (!isObject && !isSet && !remainingText.starts_with("[") && !remainingText.starts_with("(")) {
     takeToken();
     return positions;
   }
   take(isSet ? 2 : 1);
-  for (skipBlanks(); !rest.empty() && !StringRef("}])").contains(rest.front()); skipBlanks()) {
-    std::string name = isObject ? key() : "";
-    positions.parts.push_back(value());
-    positions.parts.back().key = std::move(name);
+  for (skipBlanks(); !remainingText.empty() && !StringRef("}])").contains(remainingText.front()); skipBlanks()) {
+    std::string name = isObject ? scanKey() : "";
+    positions.children.push_back(scanValue());
+    positions.children.back().key = std::move(name);
   }
   take(1);
   return positions;
 }
 
 RecordPositions recordPositionsOf(StringRef text, bool isEdn, uint64_t line, uint64_t column) {
-  return PositionScanner{text, isEdn, line, column}.value();
+  return PositionScanner{text, isEdn, line, column}.scanValue();
 }
 
 /// Counts the fields of all objects within a value, but may stop once it has found `enough`.

@@ -13,8 +13,8 @@ namespace tenon::logs {
 /// The source positions of a value and of its parts, which a json::Value does not keep.
 struct RecordPositions {
   uint64_t line = 0, column = 0;
-  std::string key = {};                    ///< The value's key in the enclosing object.
-  std::vector<RecordPositions> parts = {}; ///< The fields or the elements, in the order of the text.
+  std::string key = {};                       ///< The value's key in the enclosing object.
+  std::vector<RecordPositions> children = {}; ///< The fields or the elements, in the order of the text.
 
   /// Returns the field with this name, or null. Among duplicates the last one counts, as it does for the parsers.
   const RecordPositions *field(llvm::StringRef name) const;

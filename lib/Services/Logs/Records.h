@@ -14,8 +14,9 @@ struct RecordFormats {
   bool recordsAreArrays = false; ///< If true, a top-level array is one record, not a list of records.
   bool needPositions = false;
   bool skipsNonRecords = false; ///< If true, lines that are not records are skipped without an error.
-  bool mayBeCsv = true; ///< True if the log may be CSV. If a pattern matches the row after the header, it is read by patterns anyway.
-  CsvColumns columns;
+  bool mayBeCsv = true; ///< True if the log may be CSV. If a pattern matches the row after the header, it is read by
+                        ///< patterns anyway.
+  CsvColumnOptions csvColumns;
 };
 
 /// Splits a log into records: lines that a pattern matches, and JSON or EDN objects. Objects may span any number of
@@ -30,9 +31,9 @@ public:
   bool isWithinArray() const { return isInArray; }
 
 private:
-  char at(size_t position) { return input.has(position) ? input.text()[position] : '\0'; }
+  char charAt(size_t position) { return input.readThrough(position) ? input.text()[position] : '\0'; }
   size_t skipBlanks(size_t position);
-  size_t skipTag(size_t position);
+  size_t skipEdnTag(size_t position);
   std::optional<LinePattern::Match> matchAt(size_t position);
   bool matchPattern(Record &record);
   bool skipRestOfMatch(Record &record);
@@ -40,14 +41,14 @@ private:
   bool skipSeparator();
   size_t endOfObject(bool isEdn, bool &isOpen, size_t &colons);
   void readObject(Record &record);
-  std::string whyNoRecord(bool isFirst);
+  std::string nonRecordErrorMessage(bool isFirst);
 
   LogInput &input;
   const RecordFormats &formats;
-  std::optional<CsvReader> table;
-  uint64_t lastReachedLine = 0; ///< The line where the last match of a pattern ended.
-  bool isInArray = false, hasBegun = false;
-  bool hasJson = false; ///< True if the last object was in JSON, which has no comments.
+  std::optional<CsvReader> csvReader;
+  uint64_t lastMatchEndLine = 0; ///< The line where the last match of a pattern ended.
+  bool isInArray = false, hasSeenText = false;
+  bool wasLastObjectJson = false; ///< True if the last object was in JSON, which has no comments.
 };
 
 } // namespace tenon::logs

@@ -9,12 +9,13 @@ namespace tenon::logs {
 
 /// Records in `result` which event a failed search is stuck at, what blocks it, what the model allows instead, and a
 /// run that gets there.
-void explainRefusal(Subject &subject, LogSearch &search, llvm::ArrayRef<LogSource> sources, LogResult &result);
+void explainRejectedEvent(ValidationContext &context, LogSearch &search, llvm::ArrayRef<LogSource> sources,
+                          LogResult &result);
 
 /// If no event can follow these states, records the cause in `result`: a step to ERROR, a violated goal or a deadlock.
-void explainDeadEnd(Subject &subject, llvm::ArrayRef<NodeRef> states, LogResult &result);
+void explainDeadEnd(ValidationContext &context, llvm::ArrayRef<NodeRef> states, LogResult &result);
 /// If a step leads from this state to ERROR, records its statement in `result`.
-void explainFailure(Subject &subject, const NodeRef &state, const Row &row, LogResult &result);
+void explainErrorStep(ValidationContext &context, const NodeRef &state, const Row &row, LogResult &result);
 
 } // namespace tenon::logs
 

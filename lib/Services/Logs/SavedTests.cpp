@@ -13,19 +13,20 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-static Expected<SavedTest> testOfLog(const std::string &path, StringRef text, Subject &subject, Inputs &inputs) {
+static Expected<SavedTest> testOfLog(const std::string &path, StringRef text, ValidationContext &context,
+                                     Inputs &inputs) {
   SavedTest test;
   test.endsInReset = text.rtrim().substr(text.rtrim().rfind('\n') + 1) == ResetLine;
   LogSource source{path, test.endsInReset ? text.rtrim().drop_back(ResetLine.size()) : text};
   LogResult read;
-  LogReader reader(source, subject.parser, read);
+  LogReader reader(source, context.parser, read);
   while (std::optional<Event> event = reader.next()) {
-    const auto *way = find_if(event->matches, [&](const Event::ActionMatch &one) {
-      return inputs.isSent(subject.rules.all[one.reading->rules.front()]);
+    const auto *match = find_if(event->matches, [&](const Event::ActionMatch &one) {
+      return inputs.isTestInput(context.rules.stepRules[one.candidate->ruleIndices.front()]);
     });
-    if (way == event->matches.end())
+    if (match == event->matches.end())
       continue;
-    Input input = inputs.numberOf(*way->reading->action, way->message);
+    TestInputId input = inputs.internInput(*match->candidate->action, match->message);
     if (event->matches.size() > 1 || is_contained(inputs.argumentsOf(input), Unspecified))
       reader.fail("an input that is to be sent needs all its values");
     test.calls.push_back({input, path + ":" + std::to_string(event->line)});
@@ -45,7 +46,7 @@ static StringRef takeValueWord(StringRef &text) {
 
 /// Consumes and parses the comma-separated values at the start of `text`. The members of a record must be in their
 /// declared order, with or without their names.
-static json::Array takeWrittenValues(StringRef &text, unsigned depth = 0) {
+static json::Array consumeValueList(StringRef &text, unsigned depth = 0) {
   constexpr unsigned MaxDepth = 100;
   json::Array values;
   do {
@@ -54,7 +55,7 @@ static json::Array takeWrittenValues(StringRef &text, unsigned depth = 0) {
       word = takeValueWord(text);
     int64_t number = 0;
     if (depth < MaxDepth && (text.consume_front("{") || text.consume_front("["))) {
-      json::Value parts = takeWrittenValues(text, depth + 1);
+      json::Value parts = consumeValueList(text, depth + 1);
       text = text.substr(text.starts_with("}") || text.starts_with("]") ? 1 : 0);
       if (word.empty())
         values.push_back(std::move(parts));
@@ -74,69 +75,69 @@ static json::Array takeWrittenValues(StringRef &text, unsigned depth = 0) {
 namespace {
 
 /// Extracts the inputs from the counterexample of one result in a JSON report.
-class ReportedRun {
+class CounterexampleReader {
 public:
-  ReportedRun(const json::Object &result, Subject &subject, Inputs &table)
-      : isOwn(result.getString("system") == subject.options.system),
-        run(result.getObject("system_run") ? *result.getObject("system_run") : result), inputs(table) {
-    for (const StepRule &rule : subject.rules.all)
-      if (inputs.isSent(rule))
-        sent.insert(rule.action);
-    for (const auto &named : subject.rules.actions)
-      known.push_back(&named.second);
+  CounterexampleReader(const json::Object &result, ValidationContext &context, Inputs &table)
+      : isOfTestedSystem(result.getString("system") == context.options.system),
+        runJson(result.getObject("system_run") ? *result.getObject("system_run") : result), inputs(table) {
+    for (const StepRule &rule : context.rules.stepRules)
+      if (inputs.isTestInput(rule))
+        inputActions.insert(rule.action);
+    for (const auto &named : context.rules.actionsByName)
+      allActions.push_back(&named.second);
   }
 
   /// Returns the counterexample's inputs as a test. A lasso's cycle is included once.
   Expected<SavedTest> read(const std::string &path);
 
-  const bool isOwn; ///< True if this is a run of the system under test.
+  const bool isOfTestedSystem; ///< True if this is a run of the system under test.
 
 private:
   /// An action that a step names, and the text of its arguments.
-  struct Mention {
+  struct ParsedStep {
     const NamedAction *action = nullptr;
-    std::string values;
+    std::string argumentText;
   };
 
-  const json::Value *entry(StringRef list, size_t position) const;
+  const json::Value *arrayElement(StringRef list, size_t position) const;
   StringRef textAt(StringRef list, size_t position) const;
-  Mention mentionIn(StringRef step) const;
-  std::optional<Input> inputWith(const NamedAction &action, const json::Array &values);
-  std::optional<Input> inputOf(const NamedAction &action, StringRef written);
-  std::optional<Input> inputStoredBy(const NamedAction &action, size_t step);
+  ParsedStep parseStep(StringRef step) const;
+  std::optional<TestInputId> inputFromValues(const NamedAction &action, const json::Array &values);
+  std::optional<TestInputId> inputFromText(const NamedAction &action, StringRef written);
+  std::optional<TestInputId> inputStoredBy(const NamedAction &action, size_t step);
 
-  const json::Object &run;
+  const json::Object &runJson;
   Inputs &inputs;
-  DenseSet<const NamedAction *> sent;
-  std::vector<const NamedAction *> known;
+  DenseSet<const NamedAction *> inputActions;
+  std::vector<const NamedAction *> allActions;
 };
 
 } // namespace
 
-const json::Value *ReportedRun::entry(StringRef list, size_t position) const {
-  const json::Array *entries = run.getArray(list);
+const json::Value *CounterexampleReader::arrayElement(StringRef list, size_t position) const {
+  const json::Array *entries = runJson.getArray(list);
   return entries && position < entries->size() ? &(*entries)[position] : nullptr;
 }
 
-StringRef ReportedRun::textAt(StringRef list, size_t position) const {
-  const json::Value *text = entry(list, position);
+StringRef CounterexampleReader::textAt(StringRef list, size_t position) const {
+  const json::Value *text = arrayElement(list, position);
   return text ? text->getAsString().value_or("") : "";
 }
 
 /// Finds the action with the longest name in a step such as `put(1, 2) = 3`, `ask?2`, `ask!2` or `ask.2`, which may be
 /// wrapped in `tau (...)`.
-ReportedRun::Mention ReportedRun::mentionIn(StringRef step) const {
+CounterexampleReader::ParsedStep CounterexampleReader::parseStep(StringRef step) const {
   step.consume_front("tau (");
   StringRef name = step.take_until([](char c) { return StringRef("(?!) ").contains(c); });
   StringRef rest = step.drop_front(name.size());
-  Mention found;
+  ParsedStep found;
   if (rest.starts_with(" ") && !rest.starts_with(" (")) // The step is a statement, not an action.
     return found;
   bool hasValues = rest.find_first_of("(?!") == 0;
-  NameParts parts = partsOf(name);
-  for (const NamedAction *action : known) {
+  NameParts parts = splitName(name);
+  for (const NamedAction *action : allActions) {
     auto place = std::search(parts.begin(), parts.end(), action->parts.begin(), action->parts.end());
-    if (place == parts.end() || (isOwn && place != parts.begin()) ||
+    if (place == parts.end() || (isOfTestedSystem && place != parts.begin()) ||
         (found.action && found.action->parts.size() >= action->parts.size()))
       continue;
     place += std::ssize(action->parts);
@@ -146,74 +147,74 @@ ReportedRun::Mention ReportedRun::mentionIn(StringRef step) const {
   return found;
 }
 
-std::optional<Input> ReportedRun::inputWith(const NamedAction &action, const json::Array &values) {
+std::optional<TestInputId> CounterexampleReader::inputFromValues(const NamedAction &action, const json::Array &values) {
   std::vector<LoggedValue> logged;
   for (const json::Value &value : values)
     logged.push_back({&value});
-  Numbers message;
-  if (errorToBool(ValueReader().readMessage(*action.type, logged, {}, message)) ||
-      is_contained(ArrayRef(message).take_front(action.type->argumentScalars), Unspecified))
+  ScalarValues message;
+  if (errorToBool(ValueReader().readMessage(*action.messageType, logged, {}, message)) ||
+      is_contained(ArrayRef(message).take_front(action.messageType->argumentScalarCount), Unspecified))
     return std::nullopt;
-  return inputs.numberOf(action, message);
+  return inputs.internInput(action, message);
 }
 
-std::optional<Input> ReportedRun::inputOf(const NamedAction &action, StringRef written) {
-  json::Array values = takeWrittenValues(written);
+std::optional<TestInputId> CounterexampleReader::inputFromText(const NamedAction &action, StringRef written) {
+  json::Array values = consumeValueList(written);
   bool isExpression = !written.empty() && !written.starts_with(")") && !written.starts_with(" (");
-  return isExpression ? std::nullopt : inputWith(action, values);
+  return isExpression ? std::nullopt : inputFromValues(action, values);
 }
 
 /// Recovers the input of a step such as `ask?x` from the value that the step stores in a variable or an array element.
-std::optional<Input> ReportedRun::inputStoredBy(const NamedAction &action, size_t step) {
-  size_t stem = run.getArray("trace") ? run.getArray("trace")->size() : 0;
-  const json::Value *stored = step < stem ? entry("values", step) : entry("cycle_values", step - stem);
+std::optional<TestInputId> CounterexampleReader::inputStoredBy(const NamedAction &action, size_t step) {
+  size_t stem = runJson.getArray("trace") ? runJson.getArray("trace")->size() : 0;
+  const json::Value *stored = step < stem ? arrayElement("values", step) : arrayElement("cycle_values", step - stem);
   if (const json::Object *variables = stored ? stored->getAsObject() : nullptr; variables && variables->size() == 1) {
     json::Array whole;
     whole.push_back(variables->begin()->second);
-    if (std::optional<Input> input = inputWith(action, whole))
+    if (std::optional<TestInputId> input = inputFromValues(action, whole))
       return input;
   }
-  const json::Value *changes = entry("changes", step);
+  const json::Value *changes = arrayElement("changes", step);
   if (!changes || !changes->getAsArray() || changes->getAsArray()->size() != 1)
     return std::nullopt;
-  return inputOf(action, changes->getAsArray()->front().getAsString().value_or("").split(" = ").second);
+  return inputFromText(action, changes->getAsArray()->front().getAsString().value_or("").split(" = ").second);
 }
 
-Expected<SavedTest> ReportedRun::read(const std::string &path) {
+Expected<SavedTest> CounterexampleReader::read(const std::string &path) {
   SavedTest test;
   test.isCounterexample = true;
   size_t step = 0;
   for (StringRef list : {"trace", "cycle"})
-    for (size_t position = 0; entry(list, position); ++position, ++step) {
-      // Take the action from the step's label unless that is hidden, because the shown text of a receive from a buffer looks
-      // like an input.
-      Mention label = mentionIn(textAt(list, position)), shown = mentionIn(textAt("shown", step));
+    for (size_t position = 0; arrayElement(list, position); ++position, ++step) {
+      // Take the action from the step's label unless that is hidden, because the shown text of a receive from a buffer
+      // looks like an input.
+      ParsedStep label = parseStep(textAt(list, position)), shown = parseStep(textAt("shown", step));
       const NamedAction *action = label.action ? label.action : shown.action;
-      if (!sent.contains(action))
+      if (!inputActions.contains(action))
         continue;
-      std::optional<Input> input;
-      for (const Mention &mention : {shown, label})
+      std::optional<TestInputId> input;
+      for (const ParsedStep &mention : {shown, label})
         if (!input && mention.action == action)
-          input = inputOf(*action, mention.values);
+          input = inputFromText(*action, mention.argumentText);
       std::string place = path + ": step " + std::to_string(step + 1);
       if (!input)
         input = inputStoredBy(*action, step);
       if (!input)
-        return problem(place + ": the report has no values that fit '" + writtenName(action->parts) + "'");
+        return problem(place + ": the report has no values that fit '" + formatLabel(action->parts) + "'");
       test.calls.push_back({*input, place});
     }
   return test;
 }
 
 static Expected<std::vector<SavedTest>> testsOfReport(const std::string &path, const json::Array &results,
-                                                      Subject &subject, Inputs &inputs) {
+                                                      ValidationContext &context, Inputs &inputs) {
   std::vector<SavedTest> tests;
   for (bool wantsOwn : {true, false}) {
     for (const json::Value &result : results) {
       if (!result.getAsObject())
         continue;
-      ReportedRun run(*result.getAsObject(), subject, inputs);
-      if (run.isOwn != wantsOwn)
+      CounterexampleReader run(*result.getAsObject(), context, inputs);
+      if (run.isOfTestedSystem != wantsOwn)
         continue;
       Expected<SavedTest> test = run.read(path);
       if (!test)
@@ -224,22 +225,22 @@ static Expected<std::vector<SavedTest>> testsOfReport(const std::string &path, c
     if (!tests.empty())
       return tests;
   }
-  return problem("'" + path + "' has no counterexample with an input of " + subject.options.system);
+  return problem("'" + path + "' has no counterexample with an input of " + context.options.system);
 }
 
-Expected<std::vector<SavedTest>> readSavedTests(const std::string &path, Subject &subject, Inputs &inputs) {
+Expected<std::vector<SavedTest>> readSavedTests(const std::string &path, ValidationContext &context, Inputs &inputs) {
   LogSource source{path};
   LogInput file(source, nullptr);
-  file.has(SIZE_MAX / 2); // Read the whole file.
+  file.readThrough(SIZE_MAX / 2); // Read the whole file.
   if (file.failure)
     return problem(file.failure->message);
   size_t column = 0;
-  std::optional<json::Value> whole = expectedToOptional(parseLine(file.text(), column));
+  std::optional<json::Value> whole = expectedToOptional(parseJsonValue(file.text(), column));
   if (const json::Object *report = whole ? whole->getAsObject() : nullptr;
       report && report->getString("tool") == "tenon" && report->getArray("results"))
-    return testsOfReport(path, *report->getArray("results"), subject, inputs);
+    return testsOfReport(path, *report->getArray("results"), context, inputs);
   std::vector<SavedTest> tests(1);
-  if (Error error = testOfLog(path, file.text(), subject, inputs).moveInto(tests.front()))
+  if (Error error = testOfLog(path, file.text(), context, inputs).moveInto(tests.front()))
     return error;
   return tests;
 }

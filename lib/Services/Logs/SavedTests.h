@@ -9,8 +9,8 @@ namespace tenon::logs {
 
 struct SavedTest {
   struct Call {
-    Input input;
-    std::string place; ///< The call's position in the file, for messages.
+    TestInputId input;
+    std::string locationText; ///< The call's position in the file, for messages.
   };
   std::vector<Call> calls;
   bool endsInReset = false;
@@ -20,7 +20,8 @@ struct SavedTest {
 /// Reads the inputs of a log, or those of each counterexample in a JSON report of `check`. If a report has no run of
 /// the tested system, the runs of other systems are used, where an input may have a caller's prefix. Fails if the file
 /// is neither a log nor a report, or if an input lacks a value.
-llvm::Expected<std::vector<SavedTest>> readSavedTests(const std::string &path, Subject &subject, Inputs &inputs);
+llvm::Expected<std::vector<SavedTest>> readSavedTests(const std::string &path, ValidationContext &context,
+                                                      Inputs &inputs);
 
 } // namespace tenon::logs
 

@@ -11,6 +11,7 @@
 #include "Witness.h"
 
 #include "tenon/Support/Plural.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/Support/xxhash.h"
 
@@ -20,8 +21,9 @@ namespace tenon::logs {
 
 namespace {
 
-/// Remembers which sessions were dropped from memory after they ended or returned to their start, by hashes of their names.
-class ClosedSessions {
+/// Remembers which sessions were dropped from memory after they ended or returned to their start, by hashes of their
+/// names.
+class DroppedSessions {
 public:
   void add(StringRef name, bool hasEnded) { entries.insert(entryOf(name, hasEnded)); }
   bool contains(StringRef name, bool hasEnded) const { return entries.contains(entryOf(name, hasEnded)); }
@@ -36,194 +38,197 @@ private:
 
 class SessionFollower {
 public:
-  SessionFollower(Subject &system, LogReader &log, LogResult &outcome)
-      : subject(system), reader(log), result(outcome), prospects(system) {}
+  SessionFollower(ValidationContext &system, LogReader &log, LogResult &outcome)
+      : context(system), reader(log), result(outcome), nextEvents(system) {}
 
   bool run();
 
 private:
   struct Session {
-    uint64_t number = 0;
+    uint64_t sequenceNumber = 0;
     std::vector<NodeRef> states;
-    std::vector<Event> waiting; ///< The events that follow `states` and have not been searched yet.
-    const char *doubt = nullptr;
+    std::vector<Event> unsearchedEvents; ///< The events that follow `states` and have not been searched yet.
+    const char *incompletenessReason = nullptr;
     uint64_t line = 0; ///< With `column` and `sourceIndex`, the position of the session's last event.
-    uint32_t column = 0, source = 0;
-    bool isOver = false; ///< True if the session has an answer that no later event can change.
+    uint32_t column = 0, sourceIndex = 0;
+    bool isDecided = false; ///< True if the session has an answer that no later event can change.
     bool isQueued = false;
   };
-  using Entry = StringMapEntry<Session>;
+  using SessionEntry = StringMapEntry<Session>;
   struct Failure {
     std::optional<std::string> session; ///< The session's name, which is always set for a rejection.
     LogResult result;
   };
 
-  static constexpr size_t FewFailures = 10, ShownRuns = 100, KeptDeadEnds = 10'000;
-  static constexpr uint64_t StatesForEvent = 1000, StatesInFirstRound = 25'000;
+  static constexpr size_t MaxReportedSessions = 10, MaxShownRuns = 100;
 
-  static bool hasBegunEarlier(const Entry *a, const Entry *b) {
-    return std::pair(a->second.number, a->first()) < std::pair(b->second.number, b->first());
+  static bool hasBegunEarlier(const SessionEntry *a, const SessionEntry *b) {
+    return std::pair(a->second.sequenceNumber, a->first()) < std::pair(b->second.sequenceNumber, b->first());
   }
 
-  bool keepVariablesOf(const Event &event);
-  void take(Event event);
-  void begin(Entry &entry, const Event &event);
-  bool lacksDroppedValues(const Event &event);
+  bool addLoggedVariablesToKeys(const Event &event);
+  void processEvent(Event event);
+  void openSession(SessionEntry &entry, const Event &event);
+  bool reportIfValuesWereLost(const Event &event);
   LogResult resultAt(const Event &event, LogResult::Answer answer, std::string reason) const;
-  void advance(Entry &entry);
+  void advanceSession(SessionEntry &entry);
   bool mayForgetNumbers(StringRef session);
-  void dropIfKnown(Entry &entry);
-  void postpone(Entry &entry);
-  void seekFailure(Entry &entry, uint64_t mostStates);
+  void dropIfEndedOrAtStart(SessionEntry &entry);
+  void postponeSearch(SessionEntry &entry);
+  void searchForRejection(SessionEntry &entry, uint64_t mostStates);
   std::optional<Event> nextEvent();
-  Judgement search(Session &session, LogSegment stretch, LogResult &own);
-  void settle(Entry &entry, LogResult own);
-  EndingClassifier &endings();
-  void noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt);
-  void noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched);
-  void searchWaiting();
-  void checkLastSteps(Entry &entry);
-  void noteOpenEndings();
+  Judgement search(Session &session, LogSegment segment, LogResult &own);
+  void recordFinalResult(SessionEntry &entry, LogResult own);
+  EndingClassifier &endingClassifier();
+  void countIfUnfinished(const SessionEntry &entry, ArrayRef<NodeRef> states, const char *doubt);
+  void classifyEndingAfterRun(SessionEntry &entry, const NodeRef &end, uint64_t searched);
+  void searchPostponedSessions();
+  void checkStepsAfterLastEvent(SessionEntry &entry);
+  void classifyOpenSessions();
   LogResult resultAtLastEvent(const Session &session) const;
-  std::string nameOf(StringRef session) const;
-  void concludeUnfinished();
-  void conclude();
+  std::string messagePrefixFor(StringRef session) const;
+  void reportUnfinishedSessions();
+  void setOverallResult();
 
-  Subject &subject;
+  ValidationContext &context;
   LogReader &reader;
   LogResult &result;
-  std::optional<NextEvents> prospects;
-  StringMap<Session> open;
-  std::deque<Entry *> queue; ///< The open sessions that have unsearched events from a pipe.
-  ClosedSessions closed;
-  LogResult::Sessions counts;
-  std::vector<Failure> refused;
-  std::optional<Failure> undecided;
-  std::optional<EndingClassifier> knownEndings;
-  /// The first few unfinished sessions, for the report. Stuck sessions sort first, and then by sequence number and name.
-  std::map<std::tuple<bool, uint64_t, std::string>, Session> unfinished;
-  uint64_t deadEnds = 0; ///< The number of sessions that were found stuck and unfinished while the log was being read.
-  uint64_t unknownEndings = 0;
-  bool hasDroppedAtStart = false;
+  std::optional<NextEvents> nextEvents;
+  StringMap<Session> openSessions;
+  std::deque<SessionEntry *> postponedPipeSessions; ///< The open sessions that have unsearched events from a pipe.
+  DroppedSessions droppedSessions;
+  LogResult::SessionCounts sessionCounts;
+  std::vector<Failure> rejectedSessions;
+  std::optional<Failure> undecidedSession;
+  std::optional<EndingClassifier> cachedEndingClassifier;
+  /// The first few unfinished sessions, for the report. Stuck sessions sort first, and then by sequence number and
+  /// name.
+  std::map<std::tuple<bool, uint64_t, std::string>, Session> unfinishedSessions;
+  uint64_t stuckSessionCount =
+      0; ///< The number of sessions that were found stuck and unfinished while the log was being read.
+  uint64_t unknownEndingCount = 0;
+  bool wasSessionDroppedAtStart = false;
   /// True if the log first gave a variable's value after some session had been dropped for being back at its start.
-  bool hasDroppedVariables = false;
-  bool mayHaveReturned = false; ///< True if a session that was dropped for being back at its start may have had another event since.
-  std::map<NumberRange, bool> areIndicesAlike;
+  bool mayHaveLostValues = false;
+  bool mayHaveReopenedSession =
+      false; ///< True if a session that was dropped for being back at its start may have had another event since.
+  std::map<NumberRange, bool> isSymmetricByRange;
 };
 
 } // namespace
 
-/// Makes the variables that the event logs part of the state keys. If a variable is new, earlier searches may have merged
-/// states that differ only in it, so the reader is rewound and false is returned. If rewinding is impossible, the state
-/// sets of the open sessions are marked as incomplete instead.
-bool SessionFollower::keepVariablesOf(const Event &event) {
-  if (event.state.empty())
+/// Makes the variables that the event logs part of the state keys. If a variable is new, earlier searches may have
+/// merged states that differ only in it, so the reader is rewound and false is returned. If rewinding is impossible,
+/// the state sets of the open sessions are marked as incomplete instead.
+bool SessionFollower::addLoggedVariablesToKeys(const Event &event) {
+  if (event.loggedState.empty())
     return true;
-  BitVector named(subject.rules.width);
-  for (auto [slot, value] : event.state)
+  BitVector named(context.rules.slotCount);
+  for (auto [slot, value] : event.loggedState)
     named.set(slot);
-  if (!subject.keepSlots(named))
+  if (!context.addSlotsToKeys(named))
     return true;
-  if (result.states != 0 && reader.rewind())
+  if (result.searchedStateCount != 0 && reader.rewind())
     return false;
-  prospects.emplace(subject);
-  hasDroppedVariables = hasDroppedAtStart;
-  for (Entry &entry : open)
+  nextEvents.emplace(context);
+  mayHaveLostValues = wasSessionDroppedAtStart;
+  for (SessionEntry &entry : openSessions)
     if (!entry.second.states.empty())
-      entry.second.doubt = VariableNamedLate;
+      entry.second.incompletenessReason = LateVariableMessage;
   return true;
 }
 
-Judgement SessionFollower::search(Session &session, LogSegment stretch, LogResult &own) {
-  EventOrder order(session.waiting, reader.timeline, subject.parser.skew.time);
-  stretch.from = session.states;
-  stretch.doubt = session.doubt;
-  stretch.isLogOver = !stretch.isTentative && reader.isAtEnd() && !reader.hasFailed() && !subject.options.requiresEnd;
-  stretch.needsExplanation = refused.size() < FewFailures;
-  stretch.mayShowRun = result.runs.size() < ShownRuns;
-  Judgement judgement = judge(subject, order, stretch, reader.sources, own);
-  result.states += own.states;
+Judgement SessionFollower::search(Session &session, LogSegment segment, LogResult &own) {
+  EventOrder order(session.unsearchedEvents, reader.timeline, context.parser.clockSkew.time);
+  segment.startStates = session.states;
+  segment.incompletenessReason = session.incompletenessReason;
+  segment.isLogOver = !segment.isTentative && reader.isAtEnd() && !reader.hasFailed() && !context.options.requiresEnd;
+  segment.needsExplanation = rejectedSessions.size() < MaxReportedSessions;
+  segment.mayShowRun = result.explainingRuns.size() < MaxShownRuns;
+  Judgement judgement = validateSegment(context, order, segment, reader.sources, own);
+  result.searchedStateCount += own.searchedStateCount;
   return judgement;
 }
 
-void SessionFollower::settle(Entry &entry, LogResult own) {
-  result.events += own.events;
+void SessionFollower::recordFinalResult(SessionEntry &entry, LogResult own) {
+  result.explainedEventCount += own.explainedEventCount;
   if (own.certified)
     result.certified = result.certified.value_or(true) && *own.certified;
-  result.trustsTranslation |= own.trustsTranslation;
-  for (LoggedRun &shown : own.runs) {
-    if (!subject.options.sessionFields.empty())
+  result.certifiesOnlyLoweredModel |= own.certifiesOnlyLoweredModel;
+  for (LoggedRun &shown : own.explainingRuns) {
+    if (!context.options.sessionFields.empty())
       shown.session = entry.first().str();
-    append_range(shown.legend, subject.parser.numberingOf(entry.first()).legend());
-    result.runs.push_back(std::move(shown));
+    append_range(shown.numberLegend, context.parser.numberingOf(entry.first()).legend());
+    result.explainingRuns.push_back(std::move(shown));
   }
   if (own.lastSteps)
-    append_range(own.notes, subject.parser.numberingOf(entry.first()).legend());
+    append_range(own.notes, context.parser.numberingOf(entry.first()).legend());
   if (own.answer == LogResult::Answer::Unknown) {
-    if (counts.undecided++ == 0)
-      undecided = {entry.first().str(), std::move(own)};
-  } else if (own.answer != LogResult::Answer::Run && counts.refused++ < FewFailures) {
-    refused.push_back({entry.first().str(), std::move(own)});
+    if (sessionCounts.undecided++ == 0)
+      undecidedSession = {entry.first().str(), std::move(own)};
+  } else if (own.answer != LogResult::Answer::Accepted && sessionCounts.rejected++ < MaxReportedSessions) {
+    rejectedSessions.push_back({entry.first().str(), std::move(own)});
   }
   entry.second = {};
-  entry.second.isOver = true;
+  entry.second.isDecided = true;
 }
 
-void SessionFollower::advance(Entry &entry) {
+void SessionFollower::advanceSession(SessionEntry &entry) {
   Session &session = entry.second;
   LogResult own;
-  Judgement judgement = search(session, {.hasMoreEvents = true, .mostStates = StatesForEvent}, own);
+  Judgement judgement = search(session, {.hasMoreEvents = true, .maxStates = tuning::MaxStatesPerSessionEvent}, own);
   if (judgement.hitStateLimit)
-    return postpone(entry);
-  if (own.answer != LogResult::Answer::Run)
-    return settle(entry, std::move(own));
-  result.events += own.events;
-  session.waiting = std::vector<Event>();
-  session.states = std::move(judgement.states);
-  session.doubt = judgement.doubt;
-  if (!session.doubt && !subject.options.sessionFields.empty())
-    dropIfKnown(entry);
+    return postponeSearch(entry);
+  if (own.answer != LogResult::Answer::Accepted)
+    return recordFinalResult(entry, std::move(own));
+  result.explainedEventCount += own.explainedEventCount;
+  session.unsearchedEvents = std::vector<Event>();
+  session.states = std::move(judgement.finalStates);
+  session.incompletenessReason = judgement.incompletenessReason;
+  if (!session.incompletenessReason && !context.options.sessionFields.empty())
+    dropIfEndedOrAtStart(entry);
 }
 
 /// Returns true if a session that is back at its start may forget which numbers `--number` gave to its strings. That
 /// requires the model to be symmetric in those numbers.
 bool SessionFollower::mayForgetNumbers(StringRef session) {
-  return subject.options.numberedFields.empty() ||
-         all_of(subject.parser.numberingOf(session).rangesInUse(), [&](const NumberRange &range) {
-           auto [known, isNew] = areIndicesAlike.try_emplace(range);
+  return context.options.numberedFields.empty() ||
+         all_of(context.parser.numberingOf(session).rangesInUse(), [&](const NumberRange &range) {
+           auto [known, isNew] = isSymmetricByRange.try_emplace(range);
            if (isNew)
-             known->second = !range.family.empty() && isSymmetricIn(subject, range);
-           return known->second && !subject.keptSlots.test(subject.rules.watchedSlots);
+             known->second = !range.familyName.empty() && isSymmetricIn(context, range);
+           return known->second && !context.slotsAlwaysInKey.test(context.rules.monitoredSlots);
          });
 }
 
 /// Frees a session that has ended or is back at its start. A stuck session is kept, so that the report can say what
 /// blocks it. After tuning::MaxStoredStuckSessions stuck sessions, further ones are only counted.
-void SessionFollower::dropIfKnown(Entry &entry) {
-  NextEvents::Kind prospect = prospects->of(entry.second.states);
+void SessionFollower::dropIfEndedOrAtStart(SessionEntry &entry) {
+  NextEvents::Kind prospect = nextEvents->classify(entry.second.states);
   if (prospect == NextEvents::Unknown)
     return;
-  Ending ending = endings().of(entry.second.states);
-  if (prospect == NextEvents::SameAsInitial && (ending != Ending::Finished || !mayForgetNumbers(entry.first())))
+  SessionEnding ending = endingClassifier().classify(entry.second.states);
+  if (prospect == NextEvents::SameAsInitial && (ending != SessionEnding::Finished || !mayForgetNumbers(entry.first())))
     return;
-  if (ending == Ending::Unknown || (ending == Ending::Unfinished && deadEnds < KeptDeadEnds)) {
-    deadEnds += ending == Ending::Unfinished;
+  if (ending == SessionEnding::Unknown ||
+      (ending == SessionEnding::Unfinished && stuckSessionCount < tuning::MaxStoredStuckSessions)) {
+    stuckSessionCount += ending == SessionEnding::Unfinished;
     return;
   }
-  if (ending == Ending::Unfinished)
-    checkLastSteps(entry);
-  if (entry.second.isOver || !subject.parser.forgetSession(entry.first()))
+  if (ending == SessionEnding::Unfinished)
+    checkStepsAfterLastEvent(entry);
+  if (entry.second.isDecided || !context.parser.forgetSession(entry.first()))
     return;
-  hasDroppedAtStart |= prospect == NextEvents::SameAsInitial;
-  deadEnds += ending == Ending::Unfinished;
-  closed.add(entry.first(), prospect == NextEvents::Ended);
-  open.erase(entry.first());
+  wasSessionDroppedAtStart |= prospect == NextEvents::SameAsInitial;
+  stuckSessionCount += ending == SessionEnding::Unfinished;
+  droppedSessions.add(entry.first(), prospect == NextEvents::NoEventPossible);
+  openSessions.erase(entry.first());
 }
 
 LogResult SessionFollower::resultAt(const Event &event, LogResult::Answer answer, std::string reason) const {
   LogResult own;
   own.answer = answer;
-  own.file = reader.sources[event.source].name;
+  own.file = reader.sources[event.sourceIndex].name;
   own.line = event.line;
   own.column = event.column;
   own.reason = std::move(reason);
@@ -231,258 +236,263 @@ LogResult SessionFollower::resultAt(const Event &event, LogResult::Answer answer
 }
 
 /// Returns true, and records an undecided result, if the event may depend on variable values that were lost. When a
-/// session is dropped and later reopened, the variables that the log had not mentioned yet revert to their initial values.
-/// That is unsound if an event then mentions such a variable and the log cannot be reread.
-bool SessionFollower::lacksDroppedValues(const Event &event) {
-  if (!hasDroppedVariables || !(mayHaveReturned || closed.contains(event.session, /*hasEnded=*/false)))
+/// session is dropped and later reopened, the variables that the log had not mentioned yet revert to their initial
+/// values. That is unsound if an event then mentions such a variable and the log cannot be reread.
+bool SessionFollower::reportIfValuesWereLost(const Event &event) {
+  if (!mayHaveLostValues || !(mayHaveReopenedSession || droppedSessions.contains(event.session, /*hasEnded=*/false)))
     return false;
-  ++counts.undecided;
-  undecided = {event.session, resultAt(event, LogResult::Answer::Unknown, VariableNamedLate)};
+  ++sessionCounts.undecided;
+  undecidedSession = {event.session, resultAt(event, LogResult::Answer::Unknown, LateVariableMessage)};
   return true;
 }
 
 /// Opens a session that is new or was dropped. Rejects the event if the session had already ended.
-void SessionFollower::begin(Entry &entry, const Event &event) {
-  if (closed.contains(event.session, /*hasEnded=*/true)) {
-    LogResult own = resultAt(event, LogResult::Answer::NoRun, "no run explains " + event.text());
-    own.refusal =
-        deadEnds > KeptDeadEnds ? "the session has ended or got stuck before" : "the session has ended before";
-    return settle(entry, std::move(own));
+void SessionFollower::openSession(SessionEntry &entry, const Event &event) {
+  if (droppedSessions.contains(event.session, /*hasEnded=*/true)) {
+    LogResult own = resultAt(event, LogResult::Answer::Rejected, "no run explains " + event.text());
+    own.blockingReason = stuckSessionCount > tuning::MaxStoredStuckSessions
+                             ? "the session has ended or got stuck before"
+                             : "the session has ended before";
+    return recordFinalResult(entry, std::move(own));
   }
-  bool isBack = closed.contains(event.session, /*hasEnded=*/false);
-  counts.all += !isBack;
-  entry.second.number = counts.all;
-  mayHaveReturned |= isBack;
+  bool isBack = droppedSessions.contains(event.session, /*hasEnded=*/false);
+  sessionCounts.total += !isBack;
+  entry.second.sequenceNumber = sessionCounts.total;
+  mayHaveReopenedSession |= isBack;
 }
 
-void SessionFollower::take(Event event) {
-  auto [entry, isNew] = open.try_emplace(event.session);
+void SessionFollower::processEvent(Event event) {
+  auto [entry, isNew] = openSessions.try_emplace(event.session);
   Session &session = entry->second;
   if (isNew)
-    begin(*entry, event);
-  if (session.isOver)
+    openSession(*entry, event);
+  if (session.isDecided)
     return;
   session.line = event.line;
   session.column = event.column;
-  session.source = event.source;
-  bool isInOrder = reader.sources.size() == 1 && !event.clock;
-  session.waiting.push_back(std::move(event));
+  session.sourceIndex = event.sourceIndex;
+  bool isInOrder = reader.sources.size() == 1 && !event.vectorClock;
+  session.unsearchedEvents.push_back(std::move(event));
   if (!isInOrder)
     return;
-  if (session.waiting.size() == 1 && !subject.options.needsWholeRun())
-    return advance(*entry);
-  postpone(*entry);
+  if (session.unsearchedEvents.size() == 1 && !context.options.needsWholeRun())
+    return advanceSession(*entry);
+  postponeSearch(*entry);
 }
 
 /// Defers the search of a session's unsearched events to the end of the log. A pipe may never end, so there the session
 /// is also searched when the pipe next pauses, and whenever its number of unsearched events has doubled.
-void SessionFollower::postpone(Entry &entry) {
+void SessionFollower::postponeSearch(SessionEntry &entry) {
   if (!reader.hasPipe())
     return;
   if (!std::exchange(entry.second.isQueued, true))
-    queue.push_back(&entry);
-  if (isPowerOf2_64(entry.second.waiting.size()))
-    seekFailure(entry, StatesInFirstRound);
+    postponedPipeSessions.push_back(&entry);
+  if (isPowerOf2_64(entry.second.unsearchedEvents.size()))
+    searchForRejection(entry, tuning::InitialSessionStateLimit);
 }
 
-void SessionFollower::seekFailure(Entry &entry, uint64_t mostStates) {
+void SessionFollower::searchForRejection(SessionEntry &entry, uint64_t mostStates) {
   LogResult own;
-  search(entry.second, {.mostStates = mostStates, .isTentative = true}, own);
+  search(entry.second, {.maxStates = mostStates, .isTentative = true}, own);
   if (own.exitCode() == ExitCode::Failure)
-    settle(entry, std::move(own));
+    recordFinalResult(entry, std::move(own));
 }
 
 /// Returns the next event. While a pipe has none ready, searches the postponed sessions. Returns nullopt at the end of
 /// the log, or if such a search rejects a session.
 std::optional<Event> SessionFollower::nextEvent() {
-  for (; !queue.empty(); queue.pop_front()) {
+  for (; !postponedPipeSessions.empty(); postponedPipeSessions.pop_front()) {
     if (std::optional<Event> event = reader.next(/*mayWait=*/false); event || reader.isAtEnd())
       return event;
-    Session &session = queue.front()->second;
+    Session &session = postponedPipeSessions.front()->second;
     session.isQueued = false;
-    seekFailure(*queue.front(), StatesInFirstRound + StatesForEvent * session.waiting.size());
-    if (!refused.empty())
+    searchForRejection(*postponedPipeSessions.front(),
+                       tuning::InitialSessionStateLimit +
+                           tuning::MaxStatesPerSessionEvent * session.unsearchedEvents.size());
+    if (!rejectedSessions.empty())
       return std::nullopt;
   }
   return reader.next();
 }
 
-EndingClassifier &SessionFollower::endings() {
-  return knownEndings ? *knownEndings : knownEndings.emplace(subject);
+EndingClassifier &SessionFollower::endingClassifier() {
+  return cachedEndingClassifier ? *cachedEndingClassifier : cachedEndingClassifier.emplace(context);
 }
 
 /// Counts a session that is unfinished, or for which that is unknown. `states` are the states that fit its events, and
 /// are empty if there were too many. A non-null `doubt` says why some may be missing.
-void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt) {
-  Ending ending = states.empty() ? Ending::Unknown : endings().of(states);
-  if (ending == Ending::Finished)
+void SessionFollower::countIfUnfinished(const SessionEntry &entry, ArrayRef<NodeRef> states, const char *doubt) {
+  SessionEnding ending = states.empty() ? SessionEnding::Unknown : endingClassifier().classify(states);
+  if (ending == SessionEnding::Finished)
     return;
-  if (ending == Ending::Unknown || doubt) {
-    ++unknownEndings;
+  if (ending == SessionEnding::Unknown || doubt) {
+    ++unknownEndingCount;
     return;
   }
-  ++counts.unfinished;
+  ++sessionCounts.unfinished;
   const Session &session = entry.second;
-  unfinished[{prospects->of(states) != NextEvents::Ended, session.number, entry.first().str()}] = {
-      .states = states, .line = session.line, .column = session.column, .source = session.source};
-  if (unfinished.size() > FewFailures)
-    unfinished.erase(std::prev(unfinished.end()));
+  unfinishedSessions[{nextEvents->classify(states) != NextEvents::NoEventPossible, session.sequenceNumber,
+                      entry.first().str()}] = {
+      .states = states, .line = session.line, .column = session.column, .sourceIndex = session.sourceIndex};
+  if (unfinishedSessions.size() > MaxReportedSessions)
+    unfinishedSessions.erase(std::prev(unfinishedSessions.end()));
 }
 
 /// Decides whether a session is finished, given one run that matches it. If that run is unfinished, another may be
-/// finished, so all runs are searched. Without `--require-end`, that search may visit only about twice `searched` states.
-void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched) {
-  if (reader.hasFailed() || !reader.isAtEnd() || endings().of(end) == Ending::Finished)
+/// finished, so all runs are searched. Without `--require-end`, that search may visit only about twice `searched`
+/// states.
+void SessionFollower::classifyEndingAfterRun(SessionEntry &entry, const NodeRef &end, uint64_t searched) {
+  if (reader.hasFailed() || !reader.isAtEnd() || endingClassifier().classify(end) == SessionEnding::Finished)
     return;
   LogResult own;
-  uint64_t most = subject.options.requiresEnd ? UINT64_MAX : 2 * searched + StatesForEvent;
-  Judgement all = search(entry.second, {.hasMoreEvents = true, .mostStates = most, .isTentative = true}, own);
-  noteEnding(entry, all.states, all.doubt);
+  uint64_t most = context.options.requiresEnd ? UINT64_MAX : 2 * searched + tuning::MaxStatesPerSessionEvent;
+  Judgement all = search(entry.second, {.hasMoreEvents = true, .maxStates = most, .isTentative = true}, own);
+  countIfUnfinished(entry, all.finalStates, all.incompletenessReason);
 }
 
 /// Checks that the silent steps after a session's last event do not fail. Skipped with `--require-end`, which rejects
 /// such a session anyway.
-void SessionFollower::checkLastSteps(Entry &entry) {
+void SessionFollower::checkStepsAfterLastEvent(SessionEntry &entry) {
   const Session &session = entry.second;
   if (LogResult own = resultAtLastEvent(session);
-      !subject.options.requiresEnd && !checkPendingSteps(subject, session.states, session.doubt, own))
-    settle(entry, std::move(own));
+      !context.options.requiresEnd && !checkPendingSteps(context, session.states, session.incompletenessReason, own))
+    recordFinalResult(entry, std::move(own));
 }
 
 /// At the end of the log, checks each open session whose events have all been searched: that the silent steps after its
 /// last event do not fail, and whether it is finished.
-void SessionFollower::noteOpenEndings() {
-  const Budget &budget = subject.lowering.theBudget();
-  constexpr size_t SessionsBetweenPolls = 64;
-  counts.unfinished += deadEnds - std::min<uint64_t>(deadEnds, KeptDeadEnds);
-  std::vector<Entry *> left;
-  for (Entry &entry : open)
-    if (!entry.second.isOver && entry.second.waiting.empty())
+void SessionFollower::classifyOpenSessions() {
+  const Budget &budget = context.lowering.theBudget();
+  sessionCounts.unfinished += stuckSessionCount - std::min<uint64_t>(stuckSessionCount, tuning::MaxStoredStuckSessions);
+  std::vector<SessionEntry *> left;
+  for (SessionEntry &entry : openSessions)
+    if (!entry.second.isDecided && entry.second.unsearchedEvents.empty())
       left.push_back(&entry);
   llvm::sort(left, hasBegunEarlier);
   Budget::Limit limit = Budget::Limit::None;
   for (auto [number, entry] : enumerate(left)) {
-    if (number % SessionsBetweenPolls == 0)
+    if (number % tuning::SessionsBetweenBudgetChecks == 0)
       limit = budget.exceeded();
     if (limit == Budget::Limit::None) {
-      checkLastSteps(*entry);
+      checkStepsAfterLastEvent(*entry);
     } else {
       LogResult own;
       own.reason = budget.describe(limit);
-      settle(*entry, std::move(own));
+      recordFinalResult(*entry, std::move(own));
     }
-    if (!entry->second.isOver)
-      noteEnding(*entry, entry->second.states, entry->second.doubt);
+    if (!entry->second.isDecided)
+      countIfUnfinished(*entry, entry->second.states, entry->second.incompletenessReason);
   }
 }
 
-/// Searches the sessions that have unsearched events. One rejection decides the whole log, so all sessions are tried with
-/// a state limit that grows in each iteration. Thus a hard session does not delay the others.
-void SessionFollower::searchWaiting() {
-  constexpr uint64_t Growth = 8;
-  std::vector<Entry *> left;
-  for (Entry &entry : open)
-    if (!entry.second.waiting.empty())
+/// Searches the sessions that have unsearched events. One rejection decides the whole log, so all sessions are tried
+/// with a state limit that grows in each iteration. Thus a hard session does not delay the others.
+void SessionFollower::searchPostponedSessions() {
+  std::vector<SessionEntry *> left;
+  for (SessionEntry &entry : openSessions)
+    if (!entry.second.unsearchedEvents.empty())
       left.push_back(&entry);
   llvm::sort(left, hasBegunEarlier);
-  const Budget &budget = subject.lowering.theBudget();
-  for (uint64_t most = StatesInFirstRound; !left.empty() && refused.empty(); most *= Growth) {
-    for (Entry *entry : left) {
+  const Budget &budget = context.lowering.theBudget();
+  for (uint64_t most = tuning::InitialSessionStateLimit; !left.empty() && rejectedSessions.empty();
+       most *= tuning::SessionStateLimitGrowth) {
+    for (SessionEntry *entry : left) {
       LogResult own;
       Judgement judgement;
       if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
         own.reason = budget.describe(limit);
       else
-        judgement = search(entry->second, {.mostStates = left.size() == 1 ? UINT64_MAX : most}, own);
+        judgement = search(entry->second, {.maxStates = left.size() == 1 ? UINT64_MAX : most}, own);
       if (judgement.hitStateLimit)
         continue;
-      if (judgement.end)
-        noteEndingOfRun(*entry, judgement.end, own.states);
-      settle(*entry, std::move(own));
+      if (judgement.runEndNode)
+        classifyEndingAfterRun(*entry, judgement.runEndNode, own.searchedStateCount);
+      recordFinalResult(*entry, std::move(own));
     }
-    llvm::erase_if(left, [](const Entry *entry) { return entry->second.isOver; });
+    llvm::erase_if(left, [](const SessionEntry *entry) { return entry->second.isDecided; });
   }
-  counts.undecided += left.size();
+  sessionCounts.undecided += left.size();
 }
 
 LogResult SessionFollower::resultAtLastEvent(const Session &session) const {
   LogResult own;
-  own.answer = LogResult::Answer::NoRun;
-  own.file = reader.sources[session.source].name;
+  own.answer = LogResult::Answer::Rejected;
+  own.file = reader.sources[session.sourceIndex].name;
   own.line = session.line;
   own.column = session.column;
-  own.reason = subject.options.sessionFields.empty() ? "the run is unfinished after this event"
+  own.reason = context.options.sessionFields.empty() ? "the run is unfinished after this event"
                                                      : "the session is unfinished after this event";
   return own;
 }
 
-std::string SessionFollower::nameOf(StringRef session) const {
-  return subject.options.sessionFields.empty()
+std::string SessionFollower::messagePrefixFor(StringRef session) const {
+  return context.options.sessionFields.empty()
              ? ""
-             : "for " + subject.options.sessionFields + " '" + truncated(session) + "', ";
+             : "for " + context.options.sessionFields + " '" + truncatedForMessage(session) + "', ";
 }
 
-void SessionFollower::concludeUnfinished() {
-  bool isRequired = subject.options.requiresEnd;
-  if (unknownEndings != 0) {
-    std::string doubt = "it is not known whether " + countOf(unknownEndings, "session") + " ended: ";
-    Budget::Limit limit = subject.lowering.theBudget().exceeded();
-    doubt += limit == Budget::Limit::None ? "too many states fit" : subject.lowering.theBudget().describe(limit);
-    if (isRequired && !undecided)
-      undecided.emplace().result.reason = doubt;
+void SessionFollower::reportUnfinishedSessions() {
+  bool isRequired = context.options.requiresEnd;
+  if (unknownEndingCount != 0) {
+    std::string doubt = "it is not known whether " + countWithNoun(unknownEndingCount, "session") + " ended: ";
+    Budget::Limit limit = context.lowering.theBudget().exceeded();
+    doubt += limit == Budget::Limit::None ? "too many states fit" : context.lowering.theBudget().describe(limit);
+    if (isRequired && !undecidedSession)
+      undecidedSession.emplace().result.reason = doubt;
     else
       result.notes.push_back(doubt);
-    counts.undecided += isRequired ? unknownEndings : 0;
+    sessionCounts.undecided += isRequired ? unknownEndingCount : 0;
   }
-  for (const auto &[key, session] : unfinished) {
+  for (const auto &[key, session] : unfinishedSessions) {
     const std::string &name = std::get<std::string>(key);
     LogResult own = resultAtLastEvent(session);
-    explainDeadEnd(subject, session.states, own);
+    explainDeadEnd(context, session.states, own);
     if (!isRequired) {
-      result.notes.push_back(own.place() + ": " + nameOf(name) + own.reason +
-                             (own.refusal.empty() ? "" : "; " + own.refusal));
-      if (refused.empty())
+      result.notes.push_back(own.eventLocationText() + ": " + messagePrefixFor(name) + own.reason +
+                             (own.blockingReason.empty() ? "" : "; " + own.blockingReason));
+      if (rejectedSessions.empty())
         result.notes.emplace_back("--require-end rejects a log with an unfinished session");
       return;
     }
-    if (refused.empty()) {
-      own.allowedEvents = prospects->nextActions(session.states);
+    if (rejectedSessions.empty()) {
+      own.allowedEvents = nextEvents->nextActions(session.states);
       own.lastSteps =
-          shownRunTo(**find_if(session.states, [](const NodeRef &node) { return !node->violationNode; }), subject);
-      append_range(own.notes, subject.parser.numberingOf(name).legend());
+          displayRunTo(**find_if(session.states, [](const NodeRef &node) { return !node->violationNode; }), context);
+      append_range(own.notes, context.parser.numberingOf(name).legend());
     }
-    if (refused.size() < FewFailures)
-      refused.push_back({name, std::move(own)});
+    if (rejectedSessions.size() < MaxReportedSessions)
+      rejectedSessions.push_back({name, std::move(own)});
   }
 }
 
-void SessionFollower::conclude() {
-  concludeUnfinished();
-  if (!subject.options.sessionFields.empty())
-    result.sessions = counts;
-  if (refused.empty() && result.error) {
-    result.runs.clear();
-    return concludeFromError(result);
+void SessionFollower::setOverallResult() {
+  reportUnfinishedSessions();
+  if (!context.options.sessionFields.empty())
+    result.sessionCounts = sessionCounts;
+  if (rejectedSessions.empty() && result.error) {
+    result.explainingRuns.clear();
+    return setAnswerFromError(result);
   }
-  if (refused.empty() && !undecided) {
-    result.answer = LogResult::Answer::Run;
-    if (subject.options.explain && counts.all > ShownRuns)
-      result.notes.push_back("only the runs of " + countOf(ShownRuns, "session") + " are shown");
+  if (rejectedSessions.empty() && !undecidedSession) {
+    result.answer = LogResult::Answer::Accepted;
+    if (context.options.showsExplainingRun && sessionCounts.total > MaxShownRuns)
+      result.notes.push_back("only the runs of " + countWithNoun(MaxShownRuns, "session") + " are shown");
     return;
   }
-  Failure &first = refused.empty() ? *undecided : refused.front();
+  Failure &first = rejectedSessions.empty() ? *undecidedSession : rejectedSessions.front();
   LogResult whole = std::exchange(result, std::move(first.result));
   if (first.session)
-    result.reason.insert(0, nameOf(*first.session));
-  result.events = whole.events;
-  result.ignored = whole.ignored;
-  result.states = whole.states;
-  result.sessions = whole.sessions;
-  if (result.sessions)
-    result.sessions->first = first.session;
+    result.reason.insert(0, messagePrefixFor(*first.session));
+  result.explainedEventCount = whole.explainedEventCount;
+  result.ignoredEventCount = whole.ignoredEventCount;
+  result.searchedStateCount = whole.searchedStateCount;
+  result.sessionCounts = whole.sessionCounts;
+  if (result.sessionCounts)
+    result.sessionCounts->reportedSession = first.session;
   append_range(result.notes, whole.notes);
-  for (const Failure &other : ArrayRef(refused).drop_front(refused.empty() ? 0 : 1))
-    result.notes.push_back("also " + other.result.place() + ": " + nameOf(*other.session) + other.result.reason);
+  for (const Failure &other : ArrayRef(rejectedSessions).drop_front(rejectedSessions.empty() ? 0 : 1))
+    result.notes.push_back("also " + other.result.eventLocationText() + ": " + messagePrefixFor(*other.session) +
+                           other.result.reason);
   if (whole.error)
     result.notes.push_back("the log was not read to its end: " + whole.error->message);
 }
@@ -490,25 +500,25 @@ void SessionFollower::conclude() {
 bool SessionFollower::run() {
   bool isInOrder = reader.sources.size() == 1;
   while (std::optional<Event> event = nextEvent()) {
-    if (!keepVariablesOf(*event))
+    if (!addLoggedVariablesToKeys(*event))
       return false;
-    if (lacksDroppedValues(*event))
+    if (reportIfValuesWereLost(*event))
       break;
-    isInOrder &= !event->clock;
-    take(std::move(*event));
-    if (!refused.empty() && reader.hasPipe())
+    isInOrder &= !event->vectorClock;
+    processEvent(std::move(*event));
+    if (!rejectedSessions.empty() && reader.hasPipe())
       break;
   }
   if (reader.isAtEnd() && !reader.hasFailed())
-    noteOpenEndings();
+    classifyOpenSessions();
   if (!result.error || isInOrder) // In a partial order, an unread event may precede the read ones.
-    searchWaiting();
-  conclude();
+    searchPostponedSessions();
+  setOverallResult();
   return true;
 }
 
-bool followSessions(Subject &subject, LogReader &reader, LogResult &result) {
-  return SessionFollower(subject, reader, result).run();
+bool followSessions(ValidationContext &context, LogReader &reader, LogResult &result) {
+  return SessionFollower(context, reader, result).run();
 }
 
 } // namespace tenon::logs

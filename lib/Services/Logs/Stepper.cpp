@@ -9,27 +9,27 @@ using namespace llvm;
 namespace tenon::logs {
 
 Stepper::Stepper(const Rules &table, ArrayRef<Rational> numbers, uint64_t maxExhaustive)
-    : rules(table), steps(table.source, /*keepsAll=*/false), terms(*table.system.terms),
+    : rules(table), steps(table.systemRules, /*keepsAll=*/false), terms(*table.system.terms),
       sampler(numbers, maxExhaustive) {}
 
 static Sort scalarSortOf(const Sort &sort) {
   return sort.kind == SortKind::Array ? sort.elementSort() : sort;
 }
 
-static bool fitsWord(const Rational &number) {
+static bool fitsInt64(const Rational &number) {
   return number.denominator == 1 && number.numerator > Unspecified && number.numerator <= INT64_MAX;
 }
 
-static bool isWithin(const StepInput &type, int64_t value) {
+static bool isInRangeOf(const StepInput &type, int64_t value) {
   const Sort &sort = type.name->sort();
   if (type.low)
     return type.low->numerator <= value && type.high->numerator >= value;
   return sort.kind == SortKind::Int || (value >= 0 && isUIntN(std::max(sort.width, 1U), value));
 }
 
-static constexpr const char *TooLong = "a number does not fit into 64 bits with a sign";
+static constexpr const char *OverflowMessage = "a number does not fit into 64 bits with a sign";
 
-std::vector<DataValue> valuesOf(ArrayRef<Term> sorts, ArrayRef<int64_t> numbers) {
+std::vector<DataValue> toDataValues(ArrayRef<Term> sorts, ArrayRef<int64_t> numbers) {
   std::vector<DataValue> values;
   const int64_t *number = numbers.begin();
   for (Term term : sorts) {
@@ -47,13 +47,13 @@ Row Stepper::rowOfInitializers() {
   append_range(row, initialPlace(rules.system));
   if (is_contained(row, ErrorLocation))
     return {};
-  row.resize(rules.width, Unspecified);
+  row.resize(rules.slotCount, Unspecified);
   for (auto [id, variable] : enumerate(rules.system.variables)) {
     if (!variable.initial)
       continue;
     DataValue value = evaluator.evaluate(variable.initial, valuesIn(row));
-    if (!all_of(value.elements, fitsWord)) {
-      omissionReason = TooLong;
+    if (!all_of(value.elements, fitsInt64)) {
+      skippedStepReason = OverflowMessage;
       return {};
     }
     for (auto [element, number] : enumerate(value.elements))
@@ -87,7 +87,7 @@ std::optional<unsigned> Stepper::firstUnspecified(const BitVector &slots, const 
   return std::nullopt;
 }
 
-VariableId Stepper::variableAt(unsigned slot) const {
+VariableId Stepper::variableOfSlot(unsigned slot) const {
   VariableId id = 0;
   while (rules.slots.slotOf(id + 1) <= slot)
     ++id;
@@ -95,75 +95,75 @@ VariableId Stepper::variableAt(unsigned slot) const {
 }
 
 StepInput Stepper::typeAt(unsigned slot) const {
-  const ProgramVariable &variable = rules.system.variables[variableAt(slot)];
+  const ProgramVariable &variable = rules.system.variables[variableOfSlot(slot)];
   return {terms.variable(FirstInput, scalarSortOf(variable.sort)), variable.low, variable.high};
 }
 
 bool Stepper::isInDomain(unsigned slot, int64_t value) const {
-  return isWithin(typeAt(slot), value);
+  return isInRangeOf(typeAt(slot), value);
 }
 
-Numbers Stepper::domainOf(unsigned slot) {
-  ValueSampler::Choices choices = sampler.choicesFor(typeAt(slot), terms);
+ScalarValues Stepper::domainOf(unsigned slot) {
+  ValueSampler::Combinations choices = sampler.combinationsFor(typeAt(slot), terms);
   if (choices.isSampled)
-    omissionReason = "a variable without an initializer has too many values to try them all";
-  Numbers numbers;
-  for (const ValueSampler::Row &row : choices.rows)
-    if (fitsWord(row.front().scalar()))
+    skippedStepReason = "a variable without an initializer has too many values to try them all";
+  ScalarValues numbers;
+  for (const ValueSampler::Combination &row : choices.all)
+    if (fitsInt64(row.front().scalar()))
       numbers.push_back(static_cast<int64_t>(row.front().scalar().numerator));
   return numbers;
 }
 
-void Stepper::tryInputs(const FlatStep &step, const Row &row, ArrayRef<int64_t> wanted,
-                        function_ref<void(const Move &)> visit) {
-  if (!steps.isEnabled(step, row, ArrayRef(inputs).take_front(step.inputs.size())))
+void Stepper::executeWithInputs(const FlatStep &step, const Row &row, ArrayRef<int64_t> wanted,
+                                function_ref<void(const Move &)> visit) {
+  if (!steps.isEnabled(step, row, ArrayRef(inputBuffer).take_front(step.inputs.size())))
     return;
-  message.assign(rules.of(step).action || !step.inputs.empty() ? step.message.size() : 0, 0);
-  for (size_t i = 0; i < message.size(); ++i) {
-    std::optional<int64_t> number = steps.numberOf(step.message[i]);
+  messageBuffer.assign(rules.ruleOf(step).action || !step.inputs.empty() ? step.message.size() : 0, 0);
+  for (size_t i = 0; i < messageBuffer.size(); ++i) {
+    std::optional<int64_t> number = steps.evaluateToSlotValue(step.message[i]);
     if (!number)
-      omissionReason = TooLong;
+      skippedStepReason = OverflowMessage;
     if (!number || (i < wanted.size() && wanted[i] != Unspecified && wanted[i] != number))
       return;
-    message[i] = *number;
+    messageBuffer[i] = *number;
   }
-  if (steps.follow(step, next))
-    visit({step, message, next});
+  if (steps.computeSuccessor(step, successorBuffer))
+    visit({step, messageBuffer, successorBuffer});
   else
-    omissionReason = TooLong;
+    skippedStepReason = OverflowMessage;
 }
 
-void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wanted,
-                   function_ref<void(const Move &)> visit) {
-  for (const FlatStep &step : steps.stepsOf(&rule - rules.all.data(), steps.placeOf(row))) {
-    while (inputs.size() < step.inputs.size())
-      inputs.push_back({{}, {Rational()}});
-    Numbers open;
+void Stepper::forEachMove(const StepRule &rule, const Row &row, ArrayRef<int64_t> wanted,
+                          function_ref<void(const Move &)> visit) {
+  for (const FlatStep &step : steps.stepsOf(&rule - rules.stepRules.data(), steps.placeOf(row))) {
+    while (inputBuffer.size() < step.inputs.size())
+      inputBuffer.push_back({{}, {Rational()}});
+    ScalarValues open;
     bool isPossible = true;
     for (size_t i = 0; i < step.inputs.size(); ++i) {
-      int64_t value = step.firstInput + i < wanted.size() ? wanted[step.firstInput + i] : Unspecified;
-      inputs[i].sort = step.inputs[i].name->sort();
-      inputs[i].elements.edit().front().numerator = DynamicAPInt(value);
+      int64_t value = step.firstInputInMessage + i < wanted.size() ? wanted[step.firstInputInMessage + i] : Unspecified;
+      inputBuffer[i].sort = step.inputs[i].name->sort();
+      inputBuffer[i].elements.edit().front().numerator = DynamicAPInt(value);
       if (value == Unspecified)
         open.push_back(static_cast<int64_t>(i));
       else
-        isPossible &= isWithin(step.inputs[i], value);
+        isPossible &= isInRangeOf(step.inputs[i], value);
     }
     if (isPossible && open.empty())
-      tryInputs(step, row, wanted, visit);
+      executeWithInputs(step, row, wanted, visit);
     if (!isPossible || open.empty())
       continue;
-    auto [known, isNew] = unspecifiedInputs.try_emplace({&step, open});
+    auto [known, isNew] = inputChoicesCache.try_emplace({&step, open});
     if (isNew)
       known->second =
-          sampler.choicesFor(to_vector<1>(map_range(open, [&](int64_t i) { return step.inputs[i]; })), terms);
+          sampler.combinationsFor(to_vector<1>(map_range(open, [&](int64_t i) { return step.inputs[i]; })), terms);
     bool isWatched = rule.access.writes.find_last() >= static_cast<int>(rules.slots.size());
     if (known->second.isSampled && (step.usesInputs || isWatched))
-      omissionReason = "a value that the log leaves out has too many possibilities to try them all";
-    for (const ValueSampler::Row &values : known->second.rows) {
+      skippedStepReason = "a value that the log leaves out has too many possibilities to try them all";
+    for (const ValueSampler::Combination &values : known->second.all) {
       for (size_t i = 0; i < open.size(); ++i)
-        inputs[open[i]].elements.edit().front() = values[i].scalar();
-      tryInputs(step, row, wanted, visit);
+        inputBuffer[open[i]].elements.edit().front() = values[i].scalar();
+      executeWithInputs(step, row, wanted, visit);
     }
   }
 }

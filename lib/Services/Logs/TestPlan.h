@@ -7,23 +7,23 @@
 
 namespace tenon::logs {
 
-/// The model as a Mealy machine, from which tests are generated. Where the model is nondeterministic after an input, the
-/// plan picks one branch. That cannot cause a false failure, since replies are checked against the full model.
+/// The model as a Mealy machine, from which tests are generated. Where the model is nondeterministic after an input,
+/// the plan picks one branch. That cannot cause a false failure, since replies are checked against the full model.
 class TestPlan {
 public:
   /// Builds the Mealy machine. The plan is empty if it would have more than `maxTransitions` transitions.
-  TestPlan(Subject &system, Inputs &table, size_t maxTransitions);
+  TestPlan(ValidationContext &system, Inputs &table, size_t maxTransitions);
 
   struct Edge {
     uint32_t from, to;
-    Input input;
+    TestInputId input;
     std::string output;
   };
   /// Returns a shortest input sequence that ends with this transition.
-  Test pathThrough(const Edge &edge) const;
+  InputSequence pathThrough(const Edge &edge) const;
   /// Returns short input sequences whose outputs together distinguish a state from all others, as far as a bounded
   /// search can find them.
-  llvm::ArrayRef<Test> identifyingSuffixes(uint32_t state);
+  llvm::ArrayRef<InputSequence> identifyingSuffixes(uint32_t state);
   size_t stateCount() const { return states.size(); }
 
   std::vector<Edge> edges; ///< The transitions of the Mealy machine, in breadth-first order.
@@ -32,19 +32,19 @@ private:
   struct State {
     NodeRef node;
     size_t incomingEdge; ///< The edge by which the state was found.
-    std::map<Input, size_t> edges = {};
-    std::optional<std::vector<Test>> identifyingSuffixes = {};
+    std::map<TestInputId, size_t> edgeByInput = {};
+    std::optional<std::vector<InputSequence>> identifyingSuffixes = {};
   };
 
   uint32_t runUntilInput(Row row, std::string &output);
-  const Edge *edgeOf(uint32_t state, Input input) const;
-  Test distinguishingSuffix(uint32_t first, uint32_t second) const;
-  bool distinguishes(const Test &test, uint32_t first, uint32_t second) const;
+  const Edge *edgeOf(uint32_t state, TestInputId input) const;
+  InputSequence distinguishingSuffix(uint32_t first, uint32_t second) const;
+  bool distinguishes(const InputSequence &test, uint32_t first, uint32_t second) const;
 
-  Subject &subject;
+  ValidationContext &context;
   Inputs &inputs;
   std::vector<State> states;
-  llvm::StringMap<uint32_t> numbers;
+  llvm::StringMap<uint32_t> stateIndexByKey;
 };
 
 } // namespace tenon::logs

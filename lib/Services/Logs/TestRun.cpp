@@ -8,6 +8,7 @@
 
 #include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -15,42 +16,42 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-TestRun::TestRun(Subject &system, Inputs &table, Adapter &program)
-    : subject(&system), inputs(&table), adapter(&program) {
+TestRun::TestRun(ValidationContext &system, Inputs &table, Adapter &program)
+    : context(&system), inputs(&table), adapter(&program) {
   for (const Row &row : system.stepper.initialRows())
-    states.push_back(makeIntrusiveRefCnt<Node>(row));
-  exchange(json::Object{{"reset", true}}, nullptr);
+    modelStates.push_back(makeIntrusiveRefCnt<Node>(row));
+  sendAndCheckReply(json::Object{{"reset", true}}, nullptr);
 }
 
-ArrayRef<Input> TestRun::allowedInputs() {
-  return passes() ? ArrayRef(inputs->allowedInputsIn(states).inputs) : ArrayRef<Input>();
+ArrayRef<TestInputId> TestRun::allowedInputs() {
+  return hasPassedSoFar() ? ArrayRef(inputs->allowedInputsIn(modelStates).inputs) : ArrayRef<TestInputId>();
 }
 
-bool TestRun::acceptsInput(Input input, bool mayFail) {
-  constexpr size_t MaxStates = 4096;
+bool TestRun::acceptsInput(TestInputId input, bool mayFail) {
   bool isTaken = false;
-  visitUnloggedClosure(*subject, states, MaxStates, [&](const NodeRef &, const Row &row, bool) {
-    for (const StepRule *rule : rulesAt(subject->rules, row))
-      if (rule->action == &inputs->actionOf(input))
-        inputs->stepper.take(*rule, row, inputs->argumentsOf(input),
-                             [&](const Move &move) { isTaken |= mayFail || !move.step.fails; });
-  });
+  visitUnloggedClosure(
+      *context, modelStates, tuning::MaxStatesToAcceptSavedInput, [&](const NodeRef &, const Row &row, bool) {
+        for (const StepRule *rule : candidateRulesIn(context->rules, row))
+          if (rule->action == &inputs->actionOf(input))
+            inputs->stepper.forEachMove(*rule, row, inputs->argumentsOf(input),
+                                        [&](const Move &move) { isTaken |= mayFail || !move.step.leadsToError; });
+      });
   return isTaken;
 }
 
-void TestRun::send(Input input) {
+void TestRun::send(TestInputId input) {
   sentInputs.push_back(input);
-  exchange(inputs->requestOf(input), &inputs->actionOf(input));
+  sendAndCheckReply(inputs->requestOf(input), &inputs->actionOf(input));
 }
 
-void TestRun::sendAll(ArrayRef<Input> test) {
-  for (Input input : test)
+void TestRun::sendAll(ArrayRef<TestInputId> test) {
+  for (TestInputId input : test)
     if (binary_search(allowedInputs(), input))
       send(input);
 }
 
-void TestRun::checkLastSteps() {
-  if (LogResult unused; passes() && !checkPendingSteps(*subject, states, /*doubt=*/nullptr, unused))
+void TestRun::checkStepsAfterLastReply() {
+  if (LogResult unused; hasPassedSoFar() && !checkPendingSteps(*context, modelStates, /*doubt=*/nullptr, unused))
     answer = DriveResult::Answer::Differs;
 }
 
@@ -59,20 +60,20 @@ void TestRun::adoptResetFailureOf(const TestRun &next) {
   log += ResetLine.str() + "\n";
   answer = next.answer;
   reason = next.reason;
-  if (!passes() && reason.empty())
+  if (!hasPassedSoFar() && reason.empty())
     reason =
         "the model cannot begin with the reply to the reset: " + join(split(StringRef(next.log).rtrim(), '\n'), ", ");
 }
 
 void TestRun::reset() {
-  if (passes())
-    adoptResetFailureOf(TestRun(*subject, *inputs, *adapter));
+  if (hasPassedSoFar())
+    adoptResetFailureOf(TestRun(*context, *inputs, *adapter));
 }
 
 bool TestRun::awaitExit() {
   bool hasEnded = true;
-  endsInExit = passes();
-  if (Error death = passes() ? adapter->finish().moveInto(hasEnded) : Error::success())
+  endsInExit = hasPassedSoFar();
+  if (Error death = hasPassedSoFar() ? adapter->finish().moveInto(hasEnded) : Error::success())
     failWith(std::move(death), " at the end of its input");
   return hasEnded;
 }
@@ -101,20 +102,20 @@ static bool isOutput(const json::Object &object, const json::Object &input, cons
   };
   if (!object.get("action") || differsIn("action"))
     return differsIn("action");
-  return action && !action->type->isOperation && (differsIn("who") || differsIn("values"));
+  return action && !action->messageType->isOperation && (differsIn("who") || differsIn("values"));
 }
 
 /// Parses a reply into events, and appends them to `log`. An object that is not an output supplies the input's result
 /// and state. Fails for a malformed reply, and also for one that reports an error, which sets the answer to Differs.
 Error TestRun::readReply(StringRef reply, json::Object line, const NamedAction *action, std::vector<Event> &events) {
   size_t column = 0;
-  Expected<json::Value> value = parseLine(reply, column);
+  Expected<json::Value> value = parseJsonValue(reply, column);
   if (!value)
     return value.takeError();
   std::vector<std::string> repeated;
   findRepeatedKeys(*value, reply, /*isEdn=*/false, reply.count(':'), repeated);
   if (!repeated.empty())
-    return problem("it has the key '" + truncated(repeated.front()) + "' more than once");
+    return problem("it has the key '" + truncatedForMessage(repeated.front()) + "' more than once");
   auto complaint = [&] {
     answer = DriveResult::Answer::Differs;
     return problem("reports an error");
@@ -137,13 +138,14 @@ Error TestRun::readReply(StringRef reply, json::Object line, const NamedAction *
         line[name] = std::move(*member);
   }
   if (const json::Value *result = line.get("result");
-      action && action->type->result && (!result || (result->getAsNull() && !action->type->result->isOption())))
+      action && action->messageType->result &&
+      (!result || (result->getAsNull() && !action->messageType->result->isOption())))
     return problem("it has no result");
   if (action)
     lines.insert(lines.begin(), json::Value(std::move(line)));
   std::string text;
   for (const json::Value &one : lines) {
-    if (Error error = subject->parser.parse(one, Element(), events.emplace_back()))
+    if (Error error = context->parser.parse(one, Element(), events.emplace_back()))
       return error;
     if (events.back().kind->isIgnored)
       events.pop_back();
@@ -156,22 +158,22 @@ Error TestRun::readReply(StringRef reply, json::Object line, const NamedAction *
   return Error::success();
 }
 
-void TestRun::exchange(json::Object line, const NamedAction *action) {
-  constexpr size_t LongReply = 200;
+void TestRun::sendAndCheckReply(json::Object line, const NamedAction *action) {
+  constexpr size_t MaxQuotedReplyLength = 200;
   std::string request = jsonText(json::Object(line)), reply;
   std::vector<Event> events;
   if (Error silence = adapter->exchange(request).moveInto(reply)) {
     failWith(std::move(silence), ", after it was sent " + request);
   } else if (Error nonsense = readReply(toValidUtf8(reply), std::move(line), action, events)) {
-    bool isNonsense = passes();
+    bool isNonsense = hasPassedSoFar();
     if (isNonsense)
       answer = DriveResult::Answer::MalformedReply;
-    reply.resize(std::min(reply.size(), LongReply));
+    reply.resize(std::min(reply.size(), MaxQuotedReplyLength));
     std::replace_if(reply.begin(), reply.end(), std::not_fn(isPrint), '?');
     reason = "the reply `" + reply + "` to " + request + (isNonsense ? " makes no sense: " : " ") +
              toString(std::move(nonsense));
   } else {
-    return advance(std::move(events));
+    return advanceModelStates(std::move(events));
   }
   if (action)
     log += request + "\n";
@@ -179,36 +181,37 @@ void TestRun::exchange(json::Object line, const NamedAction *action) {
 
 /// Returns true if the values of the `given` slots determine the whole state: each component has only one location, and
 /// all its live variables are among those slots.
-static bool areAllLive(const BitVector &given, const Rules &rules) {
+static bool determinesWholeState(const BitVector &given, const Rules &rules) {
   return all_of(rules.components, [&](const Rules::ComponentInfo &component) {
-    return component.at.size() == 1 && all_of(component.at.front().live.set_bits(), [&](unsigned variable) {
-             unsigned first = rules.slots.slotOf(component.first + variable),
-                      end = rules.slots.slotOf(component.first + variable + 1);
+    return component.locations.size() == 1 &&
+           all_of(component.locations.front().liveVariableMask.set_bits(), [&](unsigned variable) {
+             unsigned first = rules.slots.slotOf(component.firstVariable + variable),
+                      end = rules.slots.slotOf(component.firstVariable + variable + 1);
              return end <= given.size() && given.find_first_unset_in(first, end) < 0;
            });
   });
 }
 
-void TestRun::advance(std::vector<Event> events) {
+void TestRun::advanceModelStates(std::vector<Event> events) {
   std::vector<Row> rows;
-  for (const NodeRef &node : std::exchange(states, {}))
+  for (const NodeRef &node : std::exchange(modelStates, {}))
     node->unpack(rows.emplace_back());
   EventOrder order(std::move(events));
-  LogSearch search(*subject, order, LogSearch::Aim::AllStates);
+  LogSearch search(*context, order, LogSearch::Mode::AllStates);
   search.run(rows);
-  replyShowsFullState = areAllLive(order.observedSlots, subject->rules);
-  if (search.limit != Budget::Limit::None) {
+  replyShowsFullState = determinesWholeState(order.observedSlots, context->rules);
+  if (search.exceededLimit != Budget::Limit::None) {
     answer = DriveResult::Answer::Unknown;
-    reason = subject->lowering.theBudget().describe(search.limit);
+    reason = context->lowering.theBudget().describe(search.exceededLimit);
     return;
   }
-  if (search.end) {
-    copy_if(search.furthestStates(), std::back_inserter(states),
+  if (search.acceptingEnd) {
+    copy_if(search.furthestStates(), std::back_inserter(modelStates),
             [](const NodeRef &node) { return !node->violationNode; });
-    if (const std::string &due = inputs->allowedInputsIn(states).requiredOutput; !due.empty())
+    if (const std::string &due = inputs->allowedInputsIn(modelStates).requiredOutput; !due.empty())
       reason = "the last reply lacks an output that is due, such as " + due;
   }
-  if (!search.end || !reason.empty())
+  if (!search.acceptingEnd || !reason.empty())
     answer = DriveResult::Answer::Differs;
 }
 

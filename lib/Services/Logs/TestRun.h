@@ -13,18 +13,18 @@ namespace tenon::logs {
 class TestRun {
 public:
   /// Starts a test by resetting the program.
-  TestRun(Subject &system, Inputs &table, Adapter &program);
+  TestRun(ValidationContext &system, Inputs &table, Adapter &program);
 
   /// Returns the inputs that may be sent now. Empty after a failure.
-  llvm::ArrayRef<Input> allowedInputs();
+  llvm::ArrayRef<TestInputId> allowedInputs();
   /// Returns true if the model accepts this input now, even if it is not among the sampled allowedInputs(). With
   /// `mayFail`, a step to ERROR counts.
-  bool acceptsInput(Input input, bool mayFail);
-  void send(Input input);
+  bool acceptsInput(TestInputId input, bool mayFail);
+  void send(TestInputId input);
   /// Sends the inputs in order, skipping each one that the model does not allow at that point.
-  void sendAll(llvm::ArrayRef<Input> test);
+  void sendAll(llvm::ArrayRef<TestInputId> test);
   /// Fails a test that has passed so far, if the model must fail in the silent steps after the last reply.
-  void checkLastSteps();
+  void checkStepsAfterLastReply();
   /// Appends a reset to this test, with the outcome of the reset that began the `next` test. So a failed reset counts
   /// against the test before it.
   void adoptResetFailureOf(const TestRun &next);
@@ -32,11 +32,12 @@ public:
   void reset();
   /// Ends a test that has passed so far by closing the program's input. Returns false if the program does not exit.
   bool awaitExit();
-  bool passes() const { return answer == DriveResult::Answer::Passed; }
+  bool hasPassedSoFar() const { return answer == DriveResult::Answer::Passed; }
 
   DriveResult::Answer answer = DriveResult::Answer::Passed;
-  std::string reason; ///< Why the test failed. Empty if it passed, or if it failed only because `log` is not a run of the model.
-  Test sentInputs;
+  std::string reason; ///< Why the test failed. Empty if it passed, or if it failed only because `log` is not a run of
+                      ///< the model.
+  InputSequence sentInputs;
   std::string log;
   bool replyShowsFullState =
       false; ///< True if the variable values in the last reply determine the model's state completely.
@@ -44,15 +45,15 @@ public:
 
 private:
   void failWith(llvm::Error silence, const std::string &occasion);
-  void exchange(llvm::json::Object line, const NamedAction *action);
+  void sendAndCheckReply(llvm::json::Object line, const NamedAction *action);
   llvm::Error readReply(llvm::StringRef reply, llvm::json::Object line, const NamedAction *action,
                         std::vector<Event> &events);
-  void advance(std::vector<Event> events);
+  void advanceModelStates(std::vector<Event> events);
 
-  Subject *subject;
+  ValidationContext *context;
   Inputs *inputs;
   Adapter *adapter;
-  std::vector<NodeRef> states;
+  std::vector<NodeRef> modelStates;
 };
 
 } // namespace tenon::logs

@@ -16,21 +16,22 @@ namespace tenon::logs {
 class Timeline {
 public:
   /// Adds a timestamp. The timestamps of each source must be added in the order of its lines.
-  void add(size_t source, const WrittenTime &written);
+  void add(size_t source, const ParsedTime &written);
   /// Decides whether the times of day pass midnight, in O(n log n) time. Fails if that is ambiguous.
-  llvm::Error finish();
+  llvm::Error resolveMidnight();
   /// Maps a timestamp that has been added to the common scale. Call it after resolveMidnight().
-  LogTime placeOf(LogTime time) const;
+  LogTime toCommonScale(LogTime time) const;
 
   /// Returns true if a time that is less than its predecessor is likely to belong to the next day.
-  static bool seemsToPassMidnight(LogTime before, const WrittenTime &after);
+  static bool seemsToPassMidnight(LogTime before, const ParsedTime &after);
 
 private:
-  int64_t longestStepBack() const;
+  int64_t largestTimeDecrease() const;
 
-  std::map<size_t, std::vector<int64_t>> secondsOfDay; ///< The times of day of each log file, in seconds and in line order.
-  std::set<int64_t> secondsBeforeLeaps;
-  std::optional<int64_t> firstSecond; ///< The time of day at which the logs begin, if they pass midnight.
+  std::map<size_t, std::vector<int64_t>>
+      secondsOfDayBySource; ///< The times of day of each log file, in seconds and in line order.
+  std::set<int64_t> secondsBeforeLeapSeconds;
+  std::optional<int64_t> overnightStartSecond; ///< The time of day at which the logs begin, if they pass midnight.
 };
 
 } // namespace tenon::logs

@@ -11,36 +11,37 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row) {
+std::vector<const StepRule *> candidateRulesIn(const Rules &rules, const Row &row) {
   std::vector<const StepRule *> found;
   for (auto [number, component] : enumerate(rules.components))
-    for (uint32_t rule : component.at[row[number]].ledRules)
-      found.push_back(&rules.all[rule]);
+    for (uint32_t rule : component.locations[row[number]].rulesAsLeader)
+      found.push_back(&rules.stepRules[rule]);
   return found;
 }
 
-bool mayHappen(Subject &subject, const StepRule &rule, const Row &row) {
+bool mayBeEnabled(ValidationContext &context, const StepRule &rule, const Row &row) {
   const ProgramAction &action = rule.transition->action;
   if (Stepper::firstUnspecified(rule.access.reads, row))
     return true;
-  if (!action.inputs.empty() && !rule.reader) // Check only the guard, since enumerating inputs costs too much.
+  if (!action.inputs.empty() &&
+      !rule.receivingComponent) // Check only the guard, since enumerating inputs costs too much.
     return !action.guard || !action.choices.empty() || mentionsInputs(action.guard) ||
-           subject.stepper.evaluator.holds(action.guard, subject.stepper.valuesIn(row));
+           context.stepper.evaluator.holds(action.guard, context.stepper.valuesIn(row));
   bool isPossible = false;
-  subject.stepper.take(rule, row, {}, [&](const Move &move) { isPossible |= !move.step.fails; });
+  context.stepper.forEachMove(rule, row, {}, [&](const Move &move) { isPossible |= !move.step.leadsToError; });
   return isPossible;
 }
 
-bool mayEventHappen(Subject &subject, const Row &row) {
-  return any_of(rulesAt(subject.rules, row),
-                [&](const StepRule *rule) { return rule->action && mayHappen(subject, *rule, row); });
+bool mayEventBeEnabled(ValidationContext &context, const Row &row) {
+  return any_of(candidateRulesIn(context.rules, row),
+                [&](const StepRule *rule) { return rule->action && mayBeEnabled(context, *rule, row); });
 }
 
-bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
-                          function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentSteps *silent,
+bool visitUnloggedClosure(ValidationContext &context, ArrayRef<NodeRef> starts, size_t maxStates,
+                          function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentStepGraph *silent,
                           bool followsWatchers) {
-  std::vector<NodeRef> nodes = starts.take_front(most);
-  bool isComplete = starts.size() <= most;
+  std::vector<NodeRef> nodes = starts.take_front(maxStates);
+  bool isComplete = starts.size() <= maxStates;
   StringMap<uint32_t> numbers;
   for (auto [number, node] : enumerate(nodes))
     numbers.try_emplace(node->key.bytes, number);
@@ -54,21 +55,21 @@ bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t mos
       return made;
     };
     auto add = [&](const Row &state) {
-      subject.keys.make(state, key);
+      context.keyBuilder.buildKey(state, key);
       if (!numbers.try_emplace(key.bytes, nodes.size()).second)
         return false;
-      isComplete &= nodes.size() < most;
+      isComplete &= nodes.size() < maxStates;
       if (isComplete)
         nodes.push_back(child(state));
       return isComplete;
     };
     node->unpack(row);
-    std::vector<const StepRule *> rules = rulesAt(subject.rules, row);
-    if (followsWatchers && subject.goalMonitors.violatedWatcher(row))
+    std::vector<const StepRule *> rules = candidateRulesIn(context.rules, row);
+    if (followsWatchers && context.goalMonitors.violatedWatcher(row))
       rules.clear();
     for (const StepRule *rule : rules)
       while (std::optional<unsigned> slot = Stepper::firstUnspecified(rule->access.reads, row)) {
-        Numbers values = subject.stepper.domainOf(*slot);
+        ScalarValues values = context.stepper.domainOf(*slot);
         if (values.empty())
           return false;
         for (int64_t value : drop_begin(values)) {
@@ -78,15 +79,15 @@ bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t mos
         row[*slot] = values.front();
         node = child(row);
       }
-    SilentSteps::value_type targets;
+    SilentStepGraph::value_type targets;
     for (const StepRule *rule : rules)
       if (rule->isUnlogged)
-        subject.stepper.take(*rule, row, {}, [&](const Move &move) {
-          if (move.step.fails)
+        context.stepper.forEachMove(*rule, row, {}, [&](const Move &move) {
+          if (move.step.leadsToError)
             return;
-          if (followsWatchers && subject.goalMonitors.hasBegun(row))
-            subject.goalMonitors.follow(row, move);
-          if (add(move.next)) {
+          if (followsWatchers && context.goalMonitors.areStartedIn(row))
+            context.goalMonitors.advance(row, move);
+          if (add(move.successor)) {
             nodes.back()->step = &move.step;
             nodes.back()->message = move.message;
           }
@@ -100,7 +101,7 @@ bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t mos
   return isComplete;
 }
 
-std::vector<std::vector<uint32_t>> terminalCycles(const SilentSteps &silent) {
+std::vector<std::vector<uint32_t>> terminalCycles(const SilentStepGraph &silent) {
   auto unvisited = static_cast<uint32_t>(silent.size());
   Components components = findComponents(unvisited + 1, [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
     if (state == unvisited || i >= silent[state].size())
@@ -109,12 +110,12 @@ std::vector<std::vector<uint32_t>> terminalCycles(const SilentSteps &silent) {
   });
   std::vector<std::vector<uint32_t>> cycles(components.count());
   for (uint32_t state = 0; state < unvisited; ++state)
-    if (!components.trivial[components.of[state]])
-      cycles[components.of[state]].push_back(state);
+    if (!components.isTrivial[components.componentOfNode[state]])
+      cycles[components.componentOfNode[state]].push_back(state);
   for (uint32_t state = 0; state < unvisited; ++state)
     for (uint32_t target : silent[state])
-      if (components.of[std::min(target, unvisited)] != components.of[state])
-        cycles[components.of[state]].clear();
+      if (components.componentOfNode[std::min(target, unvisited)] != components.componentOfNode[state])
+        cycles[components.componentOfNode[state]].clear();
   llvm::erase_if(cycles, [](const std::vector<uint32_t> &cycle) { return cycle.empty(); });
   return cycles;
 }

@@ -3,30 +3,30 @@
 #ifndef TENON_LIB_SERVICES_LOGS_UNLOGGEDCLOSURE_H
 #define TENON_LIB_SERVICES_LOGS_UNLOGGEDCLOSURE_H
 
-#include "Subject.h"
+#include "ValidationContext.h"
 
 namespace tenon::logs {
 
-/// The successors of each state by silent steps, with the states numbered in visiting order. A successor whose number is
-/// not less than size() was not visited.
-using SilentSteps = std::vector<llvm::SmallVector<uint32_t, 2>>;
+/// The successors of each state by silent steps, with the states numbered in visiting order. A successor whose number
+/// is not less than size() was not visited.
+using SilentStepGraph = std::vector<llvm::SmallVector<uint32_t, 2>>;
 
-/// Visits the states that unlogged steps reach from `starts`, breadth first and without reduction. In each visited state,
-/// no slot that its steps read is `Unspecified`. `isStable` means that the state has no silent step. Returns false if there
-/// are more than `maxStates` states. With `followsWatchers`, the goal monitors run too, and a state that violates one is
-/// marked for GoalMonitors::violatedWatcher() and not expanded.
-bool visitUnloggedClosure(Subject &subject, llvm::ArrayRef<NodeRef> starts, size_t most,
+/// Visits the states that unlogged steps reach from `starts`, breadth first and without reduction. In each visited
+/// state, no slot that its steps read is `Unspecified`. `isStable` means that the state has no silent step. Returns
+/// false if there are more than `maxStates` states. With `followsWatchers`, the goal monitors run too, and a state that
+/// violates one is marked for GoalMonitors::violatedWatcher() and not expanded.
+bool visitUnloggedClosure(ValidationContext &context, llvm::ArrayRef<NodeRef> starts, size_t maxStates,
                           llvm::function_ref<void(const NodeRef &, const Row &, bool isStable)> visit,
-                          SilentSteps *silent = nullptr, bool followsWatchers = false);
+                          SilentStepGraph *silent = nullptr, bool followsWatchers = false);
 
 /// Returns the terminal strongly connected components in which silent steps cycle forever.
-std::vector<std::vector<uint32_t>> terminalCycles(const SilentSteps &silent);
+std::vector<std::vector<uint32_t>> terminalCycles(const SilentStepGraph &silent);
 
 /// Returns the rules whose leading component is at the rule's source location in this state. Guards are not checked.
-std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row);
+std::vector<const StepRule *> candidateRulesIn(const Rules &rules, const Row &row);
 /// Returns false only if the rule certainly has no step from this state other than to ERROR.
-bool mayHappen(Subject &subject, const StepRule &rule, const Row &row);
-bool mayEventHappen(Subject &subject, const Row &row);
+bool mayBeEnabled(ValidationContext &context, const StepRule &rule, const Row &row);
+bool mayEventBeEnabled(ValidationContext &context, const Row &row);
 
 } // namespace tenon::logs
 

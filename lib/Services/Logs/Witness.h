@@ -4,17 +4,17 @@
 #define TENON_LIB_SERVICES_LOGS_WITNESS_H
 
 #include "EventOrder.h"
-#include "Subject.h"
+#include "ValidationContext.h"
 
 namespace tenon::logs {
 
 /// Returns the last steps of the run to `end`, at most `maxSteps`, in the form that reports show.
-LoggedRun shownRunTo(const Node &end, Subject &subject, size_t most = 100);
+LoggedRun displayRunTo(const Node &end, ValidationContext &context, size_t maxSteps = 100);
 /// Returns all steps of the run to `end`. The search must have kept all its ancestors.
-RawRun rawRunTo(const Node &end, const Subject &subject);
-/// Certifies the run to `end`: replays it without the search's compiled steps, compares it with the log, and then replays
-/// it in the reference interpreter.
-void certifyRunTo(const Node &end, const EventOrder &order, const Subject &subject, LogResult &result);
+RawRun rawRunTo(const Node &end, const ValidationContext &context);
+/// Certifies the run to `end`: replays it without the search's compiled steps, compares it with the log, and then
+/// replays it in the reference interpreter.
+void certifyRunTo(const Node &end, const EventOrder &order, const ValidationContext &context, LogResult &result);
 
 } // namespace tenon::logs
 

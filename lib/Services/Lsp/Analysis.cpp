@@ -87,10 +87,10 @@ static void readForeign(ForeignText &text) {
 json::Value analyzeTask(const Snapshot &snapshot, bool lower) {
   if (snapshot.parsed.isC()) {
     Budget budget;
-    budget.setTimeout(snapshot.options.checkSeconds);
+    budget.setTimeout(snapshot.options.checkTimeoutSeconds);
     snapshot.parsed.readProgram(budget);
     // Most files of a project have no `main`.
-    if (DiagnosticEngine &all = snapshot.parsed.diagnostics(); !snapshot.parsed.reader->builtIn())
+    if (DiagnosticEngine &all = snapshot.parsed.diagnostics(); !snapshot.parsed.reader->builtInFrontendIfChosen())
       for (const Diagnostic &diagnostic : all.takeSince(0))
         if (diagnostic.cause != ErrorCause::NoEntry)
           all.add(diagnostic);
@@ -103,7 +103,7 @@ json::Value analyzeTask(const Snapshot &snapshot, bool lower) {
   Budget budget;
   if (std::unique_ptr<Workspace> workspace = snapshot.open(budget);
       workspace && lower && !workspace->lowering().language().ltsa) {
-    budget.setTimeout(snapshot.options.backgroundSeconds);
+    budget.setTimeout(snapshot.options.backgroundTimeoutSeconds);
     budget.setMaxMemory(snapshot.options.maxMemory);
     workspace->diagnose();
   }

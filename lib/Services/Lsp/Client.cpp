@@ -18,35 +18,38 @@ static const json::Value *memberAt(const json::Object *object, std::initializer_
   return value;
 }
 
-static bool flag(const json::Object *object, std::initializer_list<StringRef> path) {
+static bool hasCapability(const json::Object *object, std::initializer_list<StringRef> path) {
   const json::Value *value = memberAt(object, path);
   return value && value->getAsBoolean().value_or(value->kind() == json::Value::Object);
 }
 
-static bool lists(const json::Object *object, std::initializer_list<StringRef> path, StringRef item) {
+static bool capabilityListContains(const json::Object *object, std::initializer_list<StringRef> path, StringRef item) {
   const json::Value *value = memberAt(object, path);
   return value && value->getAsArray() && is_contained(*value->getAsArray(), json::Value(item));
 }
 
 Client::Client(const json::Object *capabilities) {
-  if (lists(capabilities, {"general", "positionEncodings"}, "utf-8"))
+  if (capabilityListContains(capabilities, {"general", "positionEncodings"}, "utf-8"))
     encoding = PositionEncoding::Utf8;
-  canShowProgress = flag(capabilities, {"window", "workDoneProgress"});
-  canRefreshLenses = flag(capabilities, {"workspace", "codeLens", "refreshSupport"});
-  canApplyEdits = flag(capabilities, {"workspace", "applyEdit"});
-  canResolveEdits = lists(capabilities, {"textDocument", "codeAction", "resolveSupport", "properties"}, "edit");
-  canAskUser = flag(capabilities, {"window", "showMessage"});
-  canCheckVersions = flag(capabilities, {"workspace", "workspaceEdit", "documentChanges"});
-  takesActionLiterals =
-      canResolveEdits || flag(capabilities, {"textDocument", "codeAction", "codeActionLiteralSupport"});
-  canPrepareRename = flag(capabilities, {"textDocument", "rename", "prepareSupport"});
-  takesNestedSymbols = flag(capabilities, {"textDocument", "documentSymbol", "hierarchicalDocumentSymbolSupport"});
-  takesMarkdownInHovers = lists(capabilities, {"textDocument", "hover", "contentFormat"}, "markdown");
-  takesMarkdownInCompletions =
-      lists(capabilities, {"textDocument", "completion", "completionItem", "documentationFormat"}, "markdown");
+  canShowProgress = hasCapability(capabilities, {"window", "workDoneProgress"});
+  canRefreshLenses = hasCapability(capabilities, {"workspace", "codeLens", "refreshSupport"});
+  canApplyEdits = hasCapability(capabilities, {"workspace", "applyEdit"});
+  canResolveEdits =
+      capabilityListContains(capabilities, {"textDocument", "codeAction", "resolveSupport", "properties"}, "edit");
+  canShowMessageRequests = hasCapability(capabilities, {"window", "showMessage"});
+  supportsVersionedEdits = hasCapability(capabilities, {"workspace", "workspaceEdit", "documentChanges"});
+  supportsCodeActionLiterals =
+      canResolveEdits || hasCapability(capabilities, {"textDocument", "codeAction", "codeActionLiteralSupport"});
+  canPrepareRename = hasCapability(capabilities, {"textDocument", "rename", "prepareSupport"});
+  supportsNestedSymbols =
+      hasCapability(capabilities, {"textDocument", "documentSymbol", "hierarchicalDocumentSymbolSupport"});
+  supportsMarkdownHovers = capabilityListContains(capabilities, {"textDocument", "hover", "contentFormat"}, "markdown");
+  supportsMarkdownCompletions = capabilityListContains(
+      capabilities, {"textDocument", "completion", "completionItem", "documentationFormat"}, "markdown");
   // By the protocol, a client that lists the kinds it knows also tolerates unknown ones.
-  takesAllSymbolKinds = memberAt(capabilities, {"textDocument", "documentSymbol", "symbolKind", "valueSet"}) != nullptr;
-  takesAllCompletionKinds =
+  supportsAllSymbolKinds =
+      memberAt(capabilities, {"textDocument", "documentSymbol", "symbolKind", "valueSet"}) != nullptr;
+  supportsAllCompletionKinds =
       memberAt(capabilities, {"textDocument", "completion", "completionItemKind", "valueSet"}) != nullptr;
 }
 
@@ -55,7 +58,7 @@ json::Object Client::serverCapabilities() const {
   json::Value rename = true, actions = true;
   if (canPrepareRename)
     rename = json::Object{{"prepareProvider", true}};
-  if (takesActionLiterals)
+  if (supportsCodeActionLiterals)
     actions = json::Object{{"codeActionKinds", json::Array{"quickfix", "source"}}, {"resolveProvider", true}};
   return json::Object{
       {"positionEncoding", encoding == PositionEncoding::Utf8 ? "utf-8" : "utf-16"},
@@ -95,14 +98,14 @@ static std::string plainTextOf(const json::Value &markup) {
 }
 
 /// Replaces a symbol or completion kind beyond the first 18, which are the ones that every client knows.
-static void fitKind(json::Object &item, int64_t substitute) {
+static void replaceUnsupportedKind(json::Object &item, int64_t substitute) {
   constexpr int64_t LastBasicKind = 18;
   if (item.getInteger("kind") > LastBasicKind)
     item["kind"] = substitute;
 }
 
 json::Value Client::adaptHover(json::Value hover) const {
-  if (json::Object *object = hover.getAsObject(); object && !takesMarkdownInHovers) {
+  if (json::Object *object = hover.getAsObject(); object && !supportsMarkdownHovers) {
     json::Value &contents = (*object)["contents"];
     contents = json::Object{{"kind", "plaintext"}, {"value", plainTextOf(contents)}};
   }
@@ -113,9 +116,9 @@ json::Value Client::adaptCompletions(json::Value list) const {
   constexpr int64_t Value = 12;
   for (json::Value &entry : *list.getAsObject()->getArray("items")) {
     json::Object &item = *entry.getAsObject();
-    if (!takesAllCompletionKinds)
-      fitKind(item, Value);
-    if (json::Value *documentation = item.get("documentation"); documentation && !takesMarkdownInCompletions)
+    if (!supportsAllCompletionKinds)
+      replaceUnsupportedKind(item, Value);
+    if (json::Value *documentation = item.get("documentation"); documentation && !supportsMarkdownCompletions)
       *documentation = plainTextOf(*documentation);
   }
   return list;
@@ -127,8 +130,8 @@ json::Value Client::adaptOutline(json::Value symbols, StringRef uri) const {
   auto visit = [&](this auto &self, json::Array &siblings, std::optional<StringRef> container) -> void {
     for (json::Value &entry : siblings) {
       json::Object &symbol = *entry.getAsObject();
-      if (!takesAllSymbolKinds)
-        fitKind(symbol, Constant);
+      if (!supportsAllSymbolKinds)
+        replaceUnsupportedKind(symbol, Constant);
       json::Object information{{"name", symbol["name"]},
                                {"kind", symbol["kind"]},
                                {"location", json::Object{{"uri", uri.str()}, {"range", symbol["range"]}}}};
@@ -140,7 +143,7 @@ json::Value Client::adaptOutline(json::Value symbols, StringRef uri) const {
     }
   };
   visit(*symbols.getAsArray(), std::nullopt);
-  return takesNestedSymbols ? std::move(symbols) : json::Value(std::move(flat));
+  return supportsNestedSymbols ? std::move(symbols) : json::Value(std::move(flat));
 }
 
 } // namespace tenon::lsp

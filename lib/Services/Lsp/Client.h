@@ -23,12 +23,12 @@ public:
 
   PositionEncoding encoding = PositionEncoding::Utf16;
   bool canShowProgress = false, canRefreshLenses = false, canApplyEdits = false, canResolveEdits = false;
-  bool canAskUser = false, canCheckVersions = false, takesActionLiterals = false;
+  bool canShowMessageRequests = false, supportsVersionedEdits = false, supportsCodeActionLiterals = false;
 
 private:
-  bool canPrepareRename = false, takesNestedSymbols = false;
-  bool takesMarkdownInHovers = false, takesMarkdownInCompletions = false;
-  bool takesAllSymbolKinds = false, takesAllCompletionKinds = false;
+  bool canPrepareRename = false, supportsNestedSymbols = false;
+  bool supportsMarkdownHovers = false, supportsMarkdownCompletions = false;
+  bool supportsAllSymbolKinds = false, supportsAllCompletionKinds = false;
 };
 
 } // namespace tenon::lsp

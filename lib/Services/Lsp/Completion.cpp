@@ -77,7 +77,7 @@ private:
         add(entryOf(builtin), '7');
   }
   void addDeclared(std::initializer_list<ScannedDeclaration::Kind> kinds, char rank) {
-    add(vocabulary->visibleAt(position, kinds), rank);
+    add(vocabulary->declarationsVisibleAt(position, kinds), rank);
   }
   void addWords(std::initializer_list<StringRef> words) {
     for (StringRef word : words)
@@ -136,7 +136,7 @@ void Completer::add(const VocabularyEntry &term, char rank) {
   const Words &words = vocabulary->words();
   const char *text = document.text().data(), *path = text + cursor;
   if (!term.replacementText.empty())
-    path = words.text(vocabulary->beginOfPath(position - 2)).begin();
+    path = words.text(vocabulary->firstTokenOfPath(position - 2)).begin();
   Position start = document.lines().positionOf(path - text), end = document.lines().positionOf(cursor);
   if (start.line != end.line) // The protocol lets an item replace only a part of one line.
     return;
@@ -149,7 +149,7 @@ void Completer::add(const VocabularyEntry &term, char rank) {
     item["documentation"] = json::Object{{"kind", "markdown"}, {"value", toValidUtf8(term.meaning)}};
   if (term.replacementText.empty())
     return;
-  item["filterText"] = toValidUtf8(std::string(path, words.text(position - 1).end()) + term.filter);
+  item["filterText"] = toValidUtf8(std::string(path, words.text(position - 1).end()) + term.filterText);
   item["textEdit"] = json::Object{{"range", json::Object{{"start", toJson(start)}, {"end", toJson(end)}}},
                                   {"newText", toValidUtf8(term.replacementText)}};
 }
@@ -435,7 +435,7 @@ void Completer::offerCode() {
   addKinds({SymbolKind::Function}, '2');
   addDeclared({ScannedDeclaration::Kind::Channel}, '2');
   if (word(0) != ".") {
-    addBuiltins({Effect, Function, Quantifier, Value, Statement, Type});
+    addBuiltins({FunctionWithEffect, Function, Quantifier, Value, Statement, Type});
     addWords(
         {"void", "const", "if", "else", "while", "do", "case", "default", "break", "continue", "return", "accept"});
   }
@@ -545,13 +545,14 @@ void Completer::completeModel(bool isUnasked) {
   if (!locate(tokens))
     return;
   const Words &words = vocabulary.emplace(document, parsed, tokens).words();
-  position = words.positionOf(document.text().data() + cursor);
+  position = words.indexAtCursor(document.text().data() + cursor);
   // The braces tell that better than the first words, behind a definition that is not closed.
-  Place place =
-      vocabulary->isInCode(position - 1) && words.text(position - 1) != "}" ? Place::Component : placeFromTokens();
+  Place place = vocabulary->isInComponentOrFunction(position - 1) && words.text(position - 1) != "}"
+                    ? Place::Component
+                    : placeFromTokens();
   if (offerWhatMustFollow(place) || (isUnasked && !mustNameFollow(place)))
     return;
-  for (StringRef name : vocabulary->internalNames())
+  for (StringRef name : vocabulary->libraryInternalNames())
     seen.insert(name);
   current = namesOf(parsed);
   readDefinition();

@@ -3,6 +3,7 @@
 #include "Declarations.h"
 
 #include "tenon/Front/Syntax/AstComponent.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringSet.h"
@@ -27,19 +28,17 @@ public:
         readChannels(at);
       else if (text(at) == "[")
         readIndex(at);
-      else if (text(at) == ":" && components.contains(text(at + 1)))
+      else if (text(at) == ":" && componentNames.contains(text(at + 1)))
         readPrefixes(at);
       else if (mayBeginDeclaration(at))
         readDeclaration(at);
     }
-    return std::move(found);
+    return std::move(declarations);
   }
 
 private:
   using Kind = ScannedDeclaration::Kind;
   using TypeKind = ApproximateType::Kind;
-
-  static constexpr size_t MostWordsOfPart = 200, MostNestedTypes = 16;
 
   /// The kind and name of the definition that a pair of braces belongs to.
   struct Body {
@@ -50,13 +49,14 @@ private:
   StringRef text(size_t at) const { return words.text(at); }
   size_t indexAfter(size_t at) const { return words.indexAfter(at); }
   /// Returns the index of the first `wanted` token from `at` on, skipping nested brackets.
-  size_t findOutside(size_t at, std::initializer_list<StringRef> wanted) const {
-    for (size_t steps = 0; steps < MostWordsOfPart && at < words.size() && !is_contained(wanted, text(at)); ++steps)
+  size_t findSkippingBrackets(size_t at, std::initializer_list<StringRef> wanted) const {
+    for (size_t steps = 0;
+         steps < tuning::MaxTokensPerDeclarationScan && at < words.size() && !is_contained(wanted, text(at)); ++steps)
       at = indexAfter(at);
     return at;
   }
   ScannedDeclaration &add(Kind kind, size_t name, std::string written) {
-    return found.emplace_back(ScannedDeclaration{kind, text(name), name, std::move(written)});
+    return declarations.emplace_back(ScannedDeclaration{kind, text(name), name, std::move(written)});
   }
 
   //===--- Types and components -------------------------------------------===//
@@ -68,14 +68,14 @@ private:
     if (word == "component" && words.isName(at + 1)) {
       size_t open = text(at + 2) == "(" ? indexAfter(at + 2) : at + 2;
       add(Kind::Component, at + 1, words.spelling(at, open)).type = {TypeKind::Component, text(at + 1)};
-      components.insert(text(at + 1));
-      bodies[open] = {Kind::Component, text(at + 1)};
+      componentNames.insert(text(at + 1));
+      bodyByOpeningBrace[open] = {Kind::Component, text(at + 1)};
     } else if (word == "struct" || word == "union" || word == "enum") {
       readTypeWithBody(at, words.isName(at + 1) ? at + 2 : at + 1);
     } else if (word == "set" && text(at + 2) == "=") {
       readTypeWithBody(at, at + 3);
     } else if (word == "range" && text(at + 2) == "=") {
-      types.insert(text(at + 1));
+      typeNames.insert(text(at + 1));
     } else if (word == "typedef") {
       readAlias(at);
     }
@@ -90,22 +90,23 @@ private:
     StringRef owner = words.isName(name) ? text(name) : "";
     if (!owner.empty()) {
       add(isRecord ? Kind::Record : Kind::Enumeration, name, words.spelling(at, indexAfter(open)));
-      types.insert(owner);
+      typeNames.insert(owner);
     }
     if (isRecord)
-      bodies[open] = {Kind::Record, owner};
+      bodyByOpeningBrace[open] = {Kind::Record, owner};
     if (text(at) == "struct")
       return;
     for (size_t item = open + 1; item < *words[open].matchingBracket; item = indexAfter(item)) {
       if (!words.isName(item) || !is_contained({"{", "}", ",", ";"}, text(item - 1)))
         continue;
       if (isRecord && text(item + 1) == "{")
-        bodies[item + 1] = {Kind::Record, owner, text(item)};
+        bodyByOpeningBrace[item + 1] = {Kind::Record, owner, text(item)};
       if (text(at) == "set" && !is_contained({",", "}"}, text(item + 1)))
         continue;
-      size_t end = isRecord && text(item + 1) == "{" ? indexAfter(item + 1) : findOutside(item, {",", ";", "}"});
+      size_t end =
+          isRecord && text(item + 1) == "{" ? indexAfter(item + 1) : findSkippingBrackets(item, {",", ";", "}"});
       ScannedDeclaration &tag = add(isRecord ? Kind::Tag : Kind::Enumerator, item, words.spelling(item, end));
-      tag.owner = owner;
+      tag.ownerName = owner;
       tag.type = {TypeKind::Named, owner, {}, isRecord ? text(item) : ""};
     }
   }
@@ -122,15 +123,15 @@ private:
     if (!type || !words.isName(at) || text(at) == type->name)
       return;
     size_t name = at++;
-    ApproximateType whole = withSizes(*type, at);
+    ApproximateType whole = readArraySuffixes(*type, at);
     add(Kind::Alias, name, words.spelling(start, at)).type = whole;
-    types.insert(text(name));
+    typeNames.insert(text(name));
   }
 
   //===--- The spelling of a type -----------------------------------------===//
 
-  ApproximateType withSizes(ApproximateType type, size_t &at) const {
-    for (size_t sizes = 0; text(at) == "[" && words[at].matchingBracket && sizes < MostNestedTypes;
+  ApproximateType readArraySuffixes(ApproximateType type, size_t &at) const {
+    for (size_t sizes = 0; text(at) == "[" && words[at].matchingBracket && sizes < tuning::MaxScannedTypeNesting;
          ++sizes, at = indexAfter(at))
       type = type.wrappedIn(TypeKind::Array);
     return type;
@@ -140,7 +141,7 @@ private:
   bool skipRange(size_t &at) const {
     bool hasDots = false, needsOperand = true;
     size_t next = at;
-    for (; next < at + MostWordsOfPart; next = indexAfter(next)) {
+    for (; next < at + tuning::MaxTokensPerDeclarationScan; next = indexAfter(next)) {
       bool isOperand = words.isName(next) || words[next].kind == TextToken::Kind::Number || text(next) == "(";
       if (isOperand ? !needsOperand : !is_contained({"..", "+", "-", "*", "**", "/", "%", "<<", "#"}, text(next)))
         break;
@@ -152,16 +153,16 @@ private:
     return hasDots;
   }
 
-  std::optional<ApproximateType> readPlainType(size_t &at, size_t depth) const {
+  std::optional<ApproximateType> readTypeWithoutSuffixes(size_t &at, size_t depth) const {
     at += is_contained({"struct", "union", "enum"}, text(at));
     if (skipRange(at))
       return ApproximateType();
     StringRef word = text(at++);
-    if (types.contains(word))
+    if (typeNames.contains(word))
       return ApproximateType{TypeKind::Named, word};
-    if ((word == "list" || word == "set") && text(at) == "<" && depth < MostNestedTypes) {
+    if ((word == "list" || word == "set") && text(at) == "<" && depth < tuning::MaxScannedTypeNesting) {
       std::optional<ApproximateType> member = readType(++at, depth + 1);
-      at = findOutside(at, {">", ";"}) + 1;
+      at = findSkippingBrackets(at, {">", ";"}) + 1;
       return member.value_or(ApproximateType()).wrappedIn(word == "list" ? TypeKind::List : TypeKind::Set);
     }
     if (word == "bits" && text(at) == "[")
@@ -175,12 +176,12 @@ private:
   }
 
   std::optional<ApproximateType> readType(size_t &at, size_t depth = 0) const {
-    std::optional<ApproximateType> type = readPlainType(at, depth);
+    std::optional<ApproximateType> type = readTypeWithoutSuffixes(at, depth);
     if (type && text(at) == "?") {
       type = type->wrappedIn(TypeKind::Option);
       ++at;
     }
-    return type ? std::optional(withSizes(*type, at)) : std::nullopt;
+    return type ? std::optional(readArraySuffixes(*type, at)) : std::nullopt;
   }
 
   //===--- Variables, members and functions -------------------------------===//
@@ -196,9 +197,9 @@ private:
   /// Returns the last token of the statement that contains `at`, including its `else` branches and the `while` of each
   /// `do`.
   size_t endOfStatement(size_t at) const {
-    auto nextEnd = [&](size_t from) { return findOutside(from, {";", "{", "}", "do"}); };
+    auto nextEnd = [&](size_t from) { return findSkippingBrackets(from, {";", "{", "}", "do"}); };
     size_t end = nextEnd(at), openLoops = 0;
-    for (size_t parts = 0; parts < MostWordsOfPart && end < words.endOfBlock(at); ++parts) {
+    for (size_t parts = 0; parts < tuning::MaxTokensPerDeclarationScan && end < words.endOfBlock(at); ++parts) {
       if (text(end) == "do") {
         ++openLoops;
       } else if (text(end) == ";" || !is_contained({"=", "==", "!=", "in"}, text(end - 1))) {
@@ -214,20 +215,20 @@ private:
 
   /// Returns the token at which the scope of a component's variables ends. In a component of the form `{ … } = states`,
   /// the scope includes the states after the braces.
-  size_t endOfComponent(size_t open) const {
+  size_t endOfComponentScope(size_t open) const {
     size_t end = *words[open].matchingBracket;
     if (text(end + 1) == "=")
-      while (end < words.size() && !words.beginsDefinition(end) && !words.isBetweenFiles(end))
+      while (end < words.size() && !words.beginsDefinition(end) && !words.isFileSeparator(end))
         ++end;
     return end;
   }
 
-  void placeVariable(ScannedDeclaration &variable, size_t start, bool isParameter) {
-    variable.scopeBegin = variable.position;
+  void setScopeAndOwner(ScannedDeclaration &variable, size_t start, bool isParameter) {
+    variable.scopeBegin = variable.nameTokenIndex;
     variable.scopeEnd = words.endOfBlock(start);
     std::optional<size_t> home = words[start].enclosingBrace;
     if (isParameter) {
-      home = findOutside(variable.position, {"{", ";"});
+      home = findSkippingBrackets(variable.nameTokenIndex, {"{", ";"});
       variable.scopeEnd = indexAfter(*home) - 1;
     } else if (text(start - 1) == "(") { // The variable is declared in a `for` header.
       variable.scopeEnd = words[start - 1].matchingBracket ? endOfStatement(indexAfter(start - 1)) : variable.scopeEnd;
@@ -235,16 +236,17 @@ private:
     } else if (!home) {
       variable.scopeBegin = 0;
     } else if (text(*home - 1) == "select") {
-      if (size_t next = findOutside(start, {"or", "}"}); text(next) == "or")
+      if (size_t next = findSkippingBrackets(start, {"or", "}"}); text(next) == "or")
         variable.scopeEnd = next;
     }
-    if (auto body = home ? bodies.find(*home) : bodies.end(); body != bodies.end()) {
-      variable.owner = body->second.owner;
-      variable.tag = body->second.tag;
+    if (auto body = home ? bodyByOpeningBrace.find(*home) : bodyByOpeningBrace.end();
+        body != bodyByOpeningBrace.end()) {
+      variable.ownerName = body->second.owner;
+      variable.unionTag = body->second.tag;
       if (body->second.kind == Kind::Record)
         variable.kind = Kind::Member;
       else if (text(*home) == "{")
-        variable.scopeEnd = endOfComponent(*home);
+        variable.scopeEnd = endOfComponentScope(*home);
     }
   }
 
@@ -254,7 +256,7 @@ private:
     function.type = result;
     if (text(indexAfter(name + 1) - 1) == ")" && text(name + 2) != ")") {
       size_t first = name + 2 + (text(name + 2) == "const");
-      function.owner = words[name].isInLibrary && text(first + 1) == "&" ? text(first) : "";
+      function.ownerName = words[name].isInLibrary && text(first + 1) == "&" ? text(first) : "";
     }
     if (std::optional<size_t> enclosingBrace = words[name].enclosingBrace; enclosingBrace && !isOperation) {
       function.scopeBegin = *enclosingBrace;
@@ -271,17 +273,18 @@ private:
     size_t before = text(start - 1) == "const" ? start - 2 : start - 1;
     bool isParameter = text(before) == "," || (text(before) == "(" && text(before - 1) != "for");
     std::string written = (text(before) == "shared" ? "shared " : "") + words.spelling(start, at);
-    // Stop at a name that begins a new line: the user has typed only a type so far, and the name begins the next statement.
+    // Stop at a name that begins a new line: the user has typed only a type so far, and the name begins the next
+    // statement.
     while (words.isName(at) && (!words[at].beginsLine || text(at - 1) == ",")) {
       size_t name = at++;
       if (text(at) == "(")
         return readFunction(start, name, *type);
-      ApproximateType whole = withSizes(*type, at);
+      ApproximateType whole = readArraySuffixes(*type, at);
       ScannedDeclaration &variable =
           add(Kind::Variable, name, written + (written.back() == '&' ? "" : " ") + words.spelling(name, at));
       variable.type = whole;
-      placeVariable(variable, start, isParameter);
-      at = findOutside(at, {",", ";", ")", "}"});
+      setScopeAndOwner(variable, start, isParameter);
+      at = findSkippingBrackets(at, {",", ";", ")", "}"});
       if (isParameter || text(at++) != ",")
         return;
     }
@@ -290,7 +293,7 @@ private:
   //===--- Channels, indices and prefixes ---------------------------------===//
 
   void readChannels(size_t start) {
-    size_t colon = findOutside(start, {":", ";"}), at = colon + 1;
+    size_t colon = findSkippingBrackets(start, {":", ";"}), at = colon + 1;
     if (text(colon) != ":")
       return;
     ApproximateType message = readType(at).value_or(ApproximateType());
@@ -298,7 +301,8 @@ private:
     for (size_t name = start + 1; name < colon; name = indexAfter(name))
       if (words.isName(name)) {
         size_t end = name + 1;
-        add(Kind::Channel, name, words.spelling(start, findOutside(at, {";"}))).type = withSizes(channel, end);
+        add(Kind::Channel, name, words.spelling(start, findSkippingBrackets(at, {";"}))).type =
+            readArraySuffixes(channel, end);
       }
   }
 
@@ -308,15 +312,17 @@ private:
 
   /// Returns the quantifier that binds the index in the bracket at `open`, or an empty string.
   StringRef quantifierOf(size_t open) const {
-    for (size_t steps = 0; steps < MostWordsOfPart && text(open - 1) == "]" && words[open - 1].matchingBracket; ++steps)
+    for (size_t steps = 0;
+         steps < tuning::MaxTokensPerDeclarationScan && text(open - 1) == "]" && words[open - 1].matchingBracket;
+         ++steps)
       open = *words[open - 1].matchingBracket;
     return isQuantifier(text(open - 1)) && words[open - 1].kind == TextToken::Kind::Keyword ? text(open - 1) : "";
   }
 
-  /// Returns the last token of a quantified expression, if its operand is parenthesized or an access path such as `a[i].x`.
-  /// `at` is the token after one of the quantifier's index brackets.
+  /// Returns the last token of a quantified expression, if its operand is parenthesized or an access path such as
+  /// `a[i].x`. `at` is the token after one of the quantifier's index brackets.
   std::optional<size_t> endOfQuantifier(StringRef quantifier, size_t at) const {
-    size_t limit = at + MostWordsOfPart;
+    size_t limit = at + tuning::MaxTokensPerDeclarationScan;
     auto skipWhile = [&](auto isSkipped) {
       while (at < limit && isSkipped(text(at)))
         at = indexAfter(at);
@@ -332,17 +338,18 @@ private:
     ++at;
     skipWhile([&](StringRef word) { return is_contained({".", "[", "("}, word) || text(at - 1) == "."; });
     // In a composition such as `forall [i:R] p[i]:P`, the operand continues after `p[i]`, so its end is unknown.
-    bool goesOn = text(at).starts_with(':') || is_contained({"[", "("}, text(at - 1));
-    return goesOn ? std::nullopt : std::optional(at - 1);
+    bool continues = text(at).starts_with(':') || is_contained({"[", "("}, text(at - 1));
+    return continues ? std::nullopt : std::optional(at - 1);
   }
 
-  /// Returns the token at which an index variable's scope ends: the end of its quantifier, its enclosing brackets, or its
-  /// statement or definition, whichever comes first. `last` is the token after the set that the index ranges over.
-  size_t endOfIndex(size_t open, size_t last) const {
+  /// Returns the token at which an index variable's scope ends: the end of its quantifier, its enclosing brackets, or
+  /// its statement or definition, whichever comes first. `last` is the token after the set that the index ranges over.
+  size_t endOfIndexScope(size_t open, size_t last) const {
     size_t end = words[open].enclosingBrace ? endOfStatement(last) : words[open].nextDefinition;
     if (!words[open].matchingBracket)
       return end;
-    if (size_t closer = findOutside(indexAfter(open), {")", "]", ";"}); text(closer) == ")" || text(closer) == "]")
+    if (size_t closer = findSkippingBrackets(indexAfter(open), {")", "]", ";"});
+        text(closer) == ")" || text(closer) == "]")
       end = std::min(end, closer);
     StringRef quantifier = quantifierOf(open);
     return quantifier.empty() ? end : std::min(end, endOfQuantifier(quantifier, indexAfter(open)).value_or(end));
@@ -353,12 +360,12 @@ private:
     size_t name = text(open + 2) == ":" ? open + 1 : open + 2;
     if (text(name + 1) != ":" || !words.isName(open + 1) || !words.isName(name))
       return;
-    size_t end = findOutside(name + 2, {"]", "if", ";"});
+    size_t end = findSkippingBrackets(name + 2, {"]", "if", ";"});
     ScannedDeclaration &index = add(Kind::Index, name, words.spelling(open, end) + "]");
-    index.tag = name == open + 1 ? "" : text(open + 1);
-    index.domain = end - 1;
+    index.unionTag = name == open + 1 ? "" : text(open + 1);
+    index.domainLastToken = end - 1;
     index.scopeBegin = end;
-    index.scopeEnd = endOfIndex(open, end);
+    index.scopeEnd = endOfIndexScope(open, end);
   }
 
   /// Reads the prefixes of a component in a composition, such as `n[i:Id]:Node` or `{left, right}:Node`.
@@ -373,9 +380,10 @@ private:
   }
 
   const Words &words;
-  std::vector<ScannedDeclaration> found;
-  StringSet<> types, components;
-  std::map<size_t, Body> bodies; ///< The body of each type and component, by the token index of its opening brace.
+  std::vector<ScannedDeclaration> declarations;
+  StringSet<> typeNames, componentNames;
+  std::map<size_t, Body>
+      bodyByOpeningBrace; ///< The body of each type and component, by the token index of its opening brace.
 };
 
 } // namespace

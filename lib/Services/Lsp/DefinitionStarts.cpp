@@ -46,72 +46,74 @@ public:
   std::vector<size_t> find() {
     for (size_t i = 0; i < tokens.size(); ++i)
       if (tokens[i].kind != TextToken::Kind::Comment) {
-        if (!inComponent && depth == 0) {
-          inComponent = !functionNameAt(tokens.drop_front(i)).empty();
-          if (inComponent || beginsAt(i))
+        if (!isInBracedDefinition && bracketDepth == 0) {
+          isInBracedDefinition = !functionNameAt(tokens.drop_front(i)).empty();
+          if (isInBracedDefinition || definitionBeginsAt(i))
             starts.push_back(i);
         }
-        enter(tokens[i]);
-        if (endsAt(i)) {
-          depth = 0;
-          inComponent = false;
+        updateNesting(tokens[i]);
+        if (definitionEndsAt(i)) {
+          bracketDepth = 0;
+          isInBracedDefinition = false;
           starts.push_back(i + 1);
         }
-        previous = &tokens[i];
+        previousToken = &tokens[i];
       }
     return std::move(starts);
   }
 
 private:
-  bool isNewLine(const TextToken &first, const TextToken &second) const {
+  bool hasLineBreakBetween(const TextToken &first, const TextToken &second) const {
     return text
         .slice(static_cast<size_t>(first.text.end() - text.data()),
                static_cast<size_t>(second.text.begin() - text.data()))
         .contains('\n');
   }
-  bool beginsAt(size_t i) const {
+  bool definitionBeginsAt(size_t i) const {
     static const StringSet<> Modifiers = {"property", "deterministic", "minimal", "compose"};
     const TextToken &token = tokens[i];
-    if (previous && Modifiers.contains(previous->text))
+    if (previousToken && Modifiers.contains(previousToken->text))
       return false;
-    if (token.text == "||" || startsDefinition(token, previous))
+    if (token.text == "||" || startsDefinition(token, previousToken))
       return true;
     bool isNamed = token.kind == TextToken::Kind::UpperName && i + 1 < tokens.size() &&
                    (tokens[i + 1].text == "=" || tokens[i + 1].text == "(");
-    bool endsBefore = previous && (previous->kind != TextToken::Kind::Operator || previous->text == ")" ||
-                                   previous->text == "]" || previous->text == "}" || previous->text == ">");
-    return isNamed && endsBefore && previous->kind != TextToken::Kind::Keyword && isNewLine(*previous, token);
+    bool endsBefore =
+        previousToken && (previousToken->kind != TextToken::Kind::Operator || previousToken->text == ")" ||
+                          previousToken->text == "]" || previousToken->text == "}" || previousToken->text == ">");
+    return isNamed && endsBefore && previousToken->kind != TextToken::Kind::Keyword &&
+           hasLineBreakBetween(*previousToken, token);
   }
-  void enter(const TextToken &token) {
+  void updateNesting(const TextToken &token) {
     if (is_contained({"component", "struct", "union", "enum"}, token.text) && token.kind == TextToken::Kind::Keyword)
-      inComponent = true;
+      isInBracedDefinition = true;
     if (token.text == "{" || token.text == "(" || token.text == "[")
-      ++depth;
-    if ((token.text == "}" || token.text == ")" || token.text == "]") && depth > 0)
-      --depth;
+      ++bracketDepth;
+    if ((token.text == "}" || token.text == ")" || token.text == "]") && bracketDepth > 0)
+      --bracketDepth;
   }
-  bool endsAt(size_t i) const {
+  bool definitionEndsAt(size_t i) const {
     const TextToken &token = tokens[i];
     bool isLast = i + 1 == tokens.size();
     if (token.text == "given" && token.kind == TextToken::Kind::Keyword)
       return true;
     if (token.text == ";")
-      return depth == 0;
+      return bracketDepth == 0;
     if (token.text == "}")
-      return inComponent && depth == 0 && (isLast || tokens[i + 1].text != "=");
+      return isInBracedDefinition && bracketDepth == 0 && (isLast || tokens[i + 1].text != "=");
     if (token.text != "." || (!isLast && tokens[i + 1].text.begin() == token.text.end()))
       return false;
     // A period at the end of a line ends the definition even inside brackets, so that an unclosed one does not swallow
     // the rest of the file.
-    return depth == 0 || (!isLast && isNewLine(token, tokens[i + 1]));
+    return bracketDepth == 0 || (!isLast && hasLineBreakBetween(token, tokens[i + 1]));
   }
 
   StringRef text;
   ArrayRef<TextToken> tokens;
   std::vector<size_t> starts = {0};
-  size_t depth = 0;
-  bool inComponent = false;
-  const TextToken *previous = nullptr;
+  size_t bracketDepth = 0;
+  bool isInBracedDefinition = false;
+  const TextToken *previousToken = nullptr;
 };
 
 } // namespace

@@ -11,24 +11,24 @@ using namespace llvm;
 namespace tenon::lsp {
 
 void Dependencies::add(StringRef path, bool isInEditor) {
-  stamps.try_emplace(path.str(), isInEditor ? std::nullopt : std::optional(fileStamp(path.str())));
-  identities.insert(identityOfFile(path));
+  stampByPath.try_emplace(path.str(), isInEditor ? std::nullopt : std::optional(fileStamp(path.str())));
+  canonicalPaths.insert(canonicalPathOf(path));
 }
 
 void Dependencies::watchOnDisk(const std::string &identity) {
-  for (auto &[path, stamp] : stamps)
-    if (!stamp && identityOfFile(path) == identity)
+  for (auto &[path, stamp] : stampByPath)
+    if (!stamp && canonicalPathOf(path) == identity)
       stamp = fileStamp(path);
 }
 
 bool Dependencies::haveChanged() const {
-  return any_of(stamps, [](const auto &file) { return file.second && *file.second != fileStamp(file.first); });
+  return any_of(stampByPath, [](const auto &file) { return file.second && *file.second != fileStamp(file.first); });
 }
 
 /// Encodes the paths in hexadecimal, because JSON would corrupt one that is not UTF-8.
 json::Array Dependencies::toJson() const {
   json::Array files;
-  for (const auto &[path, stamp] : stamps) {
+  for (const auto &[path, stamp] : stampByPath) {
     json::Object file{{"path", toHex(path)}};
     if (stamp)
       file["stamp"] = json::Array(*stamp);
@@ -37,13 +37,13 @@ json::Array Dependencies::toJson() const {
   return files;
 }
 
-void Dependencies::addAll(const json::Array &files) {
+void Dependencies::addFromJson(const json::Array &files) {
   for (const json::Value &value : files) {
     const json::Object &file = *value.getAsObject();
-    auto [entry, isNew] = stamps.try_emplace(fromHex(*file.getString("path")));
+    auto [entry, isNew] = stampByPath.try_emplace(fromHex(*file.getString("path")));
     if (!isNew)
       continue;
-    identities.insert(identityOfFile(entry->first));
+    canonicalPaths.insert(canonicalPathOf(entry->first));
     if (const json::Array *stamp = file.getArray("stamp")) {
       entry->second = FileStamp();
       transform(*stamp, entry->second->begin(), [](const json::Value &part) { return *part.getAsInteger(); });

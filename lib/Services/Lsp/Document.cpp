@@ -4,8 +4,8 @@
 #include "FileNames.h"
 
 #include "tenon/C/Project/CompilationDatabase.h"
-#include "tenon/Support/Input.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Input.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -33,7 +33,7 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, const 
   };
   auto read = [note](StringRef file) {
     std::optional<std::string> edited = note(file);
-    return edited ? edited : savedText(file);
+    return edited ? edited : readTextFromDisk(file);
   };
   if (isC) {
     program = std::make_unique<CFrontend>(macros);
@@ -64,7 +64,7 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, const 
         note(target);
         imports.push_back(target.str().str());
       }
-  symbols = Meanings(model->files()).table();
+  symbols = Meanings(model->files()).symbolTable();
 }
 
 const seq::Program *ParsedText::readProgram(const Budget &budget) {
@@ -74,7 +74,7 @@ const seq::Program *ParsedText::readProgram(const Budget &budget) {
   // A header is no program, and without Clang a database is of no use.
   if (!isCFile(path))
     options.reader = seq::Reader::BuiltIn;
-  else if (std::string database = seq::CompilationDatabase::findFor(path);
+  else if (std::string database = seq::CompilationDatabase::findDatabaseFor(path);
            !database.empty() && !errorToBool(seq::findClang().takeError()))
     options.database = database;
   if (!options.database.empty())
@@ -88,7 +88,7 @@ void ParsedText::checkNames(const SemaOptions &options) {
     return;
   Meanings meanings(model->files());
   meanings.check(sources(), options);
-  symbols = meanings.table();
+  symbols = meanings.symbolTable();
 }
 
 ArrayRef<const ast::Definition *> ParsedText::definitions() const {
@@ -140,7 +140,7 @@ std::string ParsedText::describe(SMLoc place) const {
 
 Document::Document(std::string documentUri, std::string text, bool isProgram, GivenMacros given, int64_t number,
                    PositionEncoding unit)
-    : uri(std::move(documentUri)), path(pathOfUri(uri)), identity(identityOfFile(path)), isC(isProgram),
+    : uri(std::move(documentUri)), path(pathOfUri(uri)), identity(canonicalPathOf(path)), isC(isProgram),
       macros(std::move(given)), version(number), encoding(unit) {
   setText(std::move(text));
 }

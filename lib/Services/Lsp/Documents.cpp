@@ -39,7 +39,7 @@ std::vector<const Document *> Session::latestDocuments() const {
 
 /// An editor can have one file open under two URIs, and then sends the changes of each. The later text counts.
 const Document *Session::documentAt(StringRef path) const {
-  std::string identity = identityOfFile(path);
+  std::string identity = canonicalPathOf(path);
   for (const Document *document : latestDocuments())
     if (document->identity == identity)
       return document;
@@ -59,7 +59,7 @@ std::string Session::uriOf(StringRef path) const {
 }
 
 json::Object Session::workspaceEdit(json::Object changes) {
-  if (!client.canCheckVersions)
+  if (!client.supportsVersionedEdits)
     return json::Object{{"changes", std::move(changes)}};
   json::Array list;
   for (const auto *change : json::sortedElements(changes)) {
@@ -96,7 +96,7 @@ void Session::didOpen(const Params &params) {
   auto document = std::make_unique<Document>(uri->str(), text->str(), isC, options.workspace.sema.overrides,
                                              item->getInteger("version").value_or(0), client.encoding);
   // Who follows a mark into an included file has changed nothing, and keeps the verdicts.
-  bool isAsSaved = !documentAt(path) && savedText(path) == *text;
+  bool isAsSaved = !documentAt(path) && readTextFromDisk(path) == *text;
   documents.erase(uri->str());
   OpenDocument &open = documents.try_emplace(uri->str(), std::move(document)).first->second;
   open.lastChange = ++lastRevision;
@@ -126,7 +126,7 @@ void Session::didClose(const Params &params) {
     return;
   std::string uri = open->document->uri, identity = open->document->identity;
   abandonAll([&](const Job &job) { return job.uri == uri; }, ErrorCode::RequestCancelled, "the document was closed");
-  bool wasAsSaved = savedText(open->document->path) == open->document->text();
+  bool wasAsSaved = readTextFromDisk(open->document->path) == open->document->text();
   documents.erase(uri);
   if (wasAsSaved && !documentAt(identity)) {
     for (OpenDocument &other : make_second_range(documents))
@@ -149,7 +149,7 @@ void Session::changeFolders(const json::Array *added, const json::Array *removed
   if (removed)
     for (const json::Value &folder : *removed)
       erase_if(folders,
-               [gone = identityOfFile(pathOf(folder))](StringRef path) { return identityOfFile(path) == gone; });
+               [gone = canonicalPathOf(pathOf(folder))](StringRef path) { return canonicalPathOf(path) == gone; });
   if (added)
     append_range(folders, map_range(*added, pathOf));
 }
@@ -185,7 +185,7 @@ bool Session::adoptFiles(const Job &job, const json::Array &files) {
   if (!open)
     return true;
   Dependencies &dependencies = parsed(*open).dependencies;
-  dependencies.addAll(files);
+  dependencies.addFromJson(files);
   for (const std::string &identity : job.closedFiles)
     dependencies.watchOnDisk(identity);
   bool isOutdated = dependencies.haveChanged() || any_of(job.changedFiles, [&](const std::string &identity) {

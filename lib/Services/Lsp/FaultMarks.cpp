@@ -17,16 +17,17 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-json::Value toJSON(const Mark &mark) {
+json::Value toJSON(const FaultMark &mark) {
   return json::Object{{"uri", toValidUtf8(mark.uri)},
                       {"fault", json::Array(map_range(mark.faultKeys, [](StringRef key) { return toValidUtf8(key); }))},
                       {"diagnostic", json::Object(mark.diagnostic)},
-                      {"report", toValidUtf8(mark.report)}};
+                      {"report", toValidUtf8(mark.goalReport)}};
 }
 
-Mark markFrom(const json::Value &value) {
+FaultMark markFromJson(const json::Value &value) {
   const json::Object &object = *value.getAsObject();
-  Mark mark{object.getString("uri")->str(), {}, *object.getObject("diagnostic"), object.getString("report")->str()};
+  FaultMark mark{
+      object.getString("uri")->str(), {}, *object.getObject("diagnostic"), object.getString("report")->str()};
   for (const json::Value &key : *object.getArray("fault"))
     mark.faultKeys.push_back(key.getAsString()->str());
   return mark;
@@ -43,24 +44,26 @@ static SMRange rangeOfLine(StringRef text, size_t line) {
   return {SMLoc::getFromPointer(words.begin()), SMLoc::getFromPointer(words.end())};
 }
 
-/// Returns the LSP location of an alert's place. Uses the whole line if the place has no exact range in the parsed text,
-/// as for the steps of a C program, or for a run of the model with another value of its size parameter.
+/// Returns the LSP location of an alert's place. Uses the whole line if the place has no exact range in the parsed
+/// text, as for the steps of a C program, or for a run of the model with another value of its size parameter.
 static json::Object locationOf(const Snapshot &snapshot, const Alert::Place &place) {
   const SourceMgr &sources = snapshot.parsed.sources();
   // Clang's range covers only an operator within the statement, so it does not count as exact.
-  bool isExact = place.range.Start != place.range.End && (!snapshot.parsed.isC() || snapshot.parsed.reader->builtIn());
+  bool isExact = place.range.Start != place.range.End &&
+                 (!snapshot.parsed.isC() || snapshot.parsed.reader->builtInFrontendIfChosen());
   if (isExact && sources.FindBufferContainingLoc(place.range.Start))
     return snapshot.locator.location(place.range);
-  std::string identity = identityOfFile(place.file);
+  std::string identity = canonicalPathOf(place.file);
   for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
-    if (const MemoryBuffer &file = *sources.getMemoryBuffer(id); identityOfFile(file.getBufferIdentifier()) == identity)
+    if (const MemoryBuffer &file = *sources.getMemoryBuffer(id);
+        canonicalPathOf(file.getBufferIdentifier()) == identity)
       return snapshot.locator.location(rangeOfLine(file.getBuffer(), place.line));
   auto line = static_cast<int64_t>(place.line);
   return json::Object{{"uri", toValidUtf8(uriOfPath(place.file))},
                       {"range", json::Object{{"start", toJson({line - 1, 0})}, {"end", toJson({line, 0})}}}};
 }
 
-static json::Object diagnosticAt(json::Value range, const Answer &result, const GoalPlace &goal, StringRef message) {
+static json::Object diagnosticAt(json::Value range, const Answer &result, const GoalLocation &goal, StringRef message) {
   constexpr int Error = 1, Information = 3;
   bool isUnknown = result.verdict == Verdict::Unknown;
   StringRef code = isUnknown ? "unknown" : result.meetsExpectation() ? "run" : "verdict";
@@ -74,58 +77,59 @@ static json::Object diagnosticAt(json::Value range, const Answer &result, const 
   return diagnostic;
 }
 
-static Mark markAtGoal(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, StringRef message) {
+static FaultMark markAtGoal(const Snapshot &snapshot, const Answer &result, const GoalLocation &goal,
+                            StringRef message) {
   return {snapshot.document.uri, {}, diagnosticAt(snapshot.locator.range(goal.range), result, goal, message)};
 }
 
-static json::Object noteAt(json::Object location, StringRef message) {
+static json::Object relatedInformationAt(json::Object location, StringRef message) {
   return json::Object{{"location", std::move(location)}, {"message", toValidUtf8(message)}};
 }
 
 /// Returns the file that defines an answer's system, since two files can have different systems with the same name.
-static std::string homeOfSystem(const Snapshot &snapshot, const Answer &result) {
+static std::string fileDefiningSystem(const Snapshot &snapshot, const Answer &result) {
   const ParsedText &parsed = snapshot.parsed;
   std::optional<SymbolId> system = parsed.isC() ? std::nullopt : parsed.symbols.findGlobal(result.system);
-  return system ? identityOfFile(pathOfUri(snapshot.locator.uri(parsed.symbols[*system].definition.Start)))
+  return system ? canonicalPathOf(pathOfUri(snapshot.locator.uri(parsed.symbols[*system].definition.Start)))
                 : snapshot.document.identity;
 }
 
-static std::vector<std::string> keysOf(const Snapshot &snapshot, const Answer &result, const Alert &alert) {
-  std::string home = homeOfSystem(snapshot, result);
+static std::vector<std::string> faultKeysOf(const Snapshot &snapshot, const Answer &result, const Alert &alert) {
+  std::string home = fileDefiningSystem(snapshot, result);
   std::set<std::string> keys;
   auto add = [&](const Alert::Place &place) {
-    if (place.blame.empty())
+    if (place.faultKey.empty())
       return;
     json::Object location = locationOf(snapshot, place);
-    keys.insert(formatv("{0} of {1} {2} at {3} {4}", result.system, home, place.blame, identityOfFile(place.file),
+    keys.insert(formatv("{0} of {1} {2} at {3} {4}", result.system, home, place.faultKey, canonicalPathOf(place.file),
                         location["range"])
                     .str());
   };
   add(alert.place);
-  for_each(alert.related, add);
+  for_each(alert.relatedPlaces, add);
   // Two races can share one access, so a race's key combines both of its accesses.
   if (!result.counterexample->race.empty())
     return {join(keys, ", ")};
   return {keys.begin(), keys.end()};
 }
 
-/// Returns the diagnostic for the faulty line. Its message begins with what goes wrong there, since editors show the first
-/// line of a message beside the code.
-static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, const Alert &alert,
-                        const std::string &report) {
+/// Returns the diagnostic for the faulty line. Its message begins with what goes wrong there, since editors show the
+/// first line of a message beside the code.
+static FaultMark markAtFault(const Snapshot &snapshot, const Answer &result, const GoalLocation &goal,
+                             const Alert &alert, const std::string &report) {
   std::string headline = alert.place.message;
   if (result.counterexample->race.size() == 2)
     headline = "data race: " + headline;
   json::Object location = locationOf(snapshot, alert.place);
   std::string message = headline.empty() ? report : report.empty() ? headline : headline + "\n" + report;
-  Mark mark{location.getString("uri")->str(), keysOf(snapshot, result, alert),
-            diagnosticAt(location["range"], result, goal, message), report};
+  FaultMark mark{location.getString("uri")->str(), faultKeysOf(snapshot, result, alert),
+                 diagnosticAt(location["range"], result, goal, message), report};
   json::Array related;
-  for (const Alert::Place &place : alert.related)
-    related.push_back(noteAt(locationOf(snapshot, place), place.message));
+  for (const Alert::Place &place : alert.relatedPlaces)
+    related.push_back(relatedInformationAt(locationOf(snapshot, place), place.message));
   // The goals of a C program are implicit, and have no location.
   if (!snapshot.parsed.isC())
-    related.push_back(noteAt(snapshot.locator.location(goal.range), GoalNote));
+    related.push_back(relatedInformationAt(snapshot.locator.location(goal.range), GoalLocationMessage));
   if (!related.empty())
     mark.diagnostic["relatedInformation"] = std::move(related);
   return mark;
@@ -133,34 +137,37 @@ static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const Go
 
 /// Returns a mark at the goal that points to a fault in another file. Without it, the checked file would appear to be
 /// correct.
-static Mark markLeadingTo(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, const Alert &alert) {
+static FaultMark markForFaultInOtherFile(const Snapshot &snapshot, const Answer &result, const GoalLocation &goal,
+                                         const Alert &alert) {
   std::string message = formatv("{0} (see {1}:{2})", StringRef(alert.message).split('\n').first,
                                 sys::path::filename(alert.place.file), alert.place.line);
-  Mark mark = markAtGoal(snapshot, result, goal, message);
-  mark.diagnostic["relatedInformation"] = json::Array{noteAt(locationOf(snapshot, alert.place), alert.place.message)};
+  FaultMark mark = markAtGoal(snapshot, result, goal, message);
+  mark.diagnostic["relatedInformation"] =
+      json::Array{relatedInformationAt(locationOf(snapshot, alert.place), alert.place.message)};
   // Give the mark keys so that duplicates merge, since one goal can find a fault both as a deadlock and as a stuck
   // thread.
-  for (const std::string &key : keysOf(snapshot, result, alert))
+  for (const std::string &key : faultKeysOf(snapshot, result, alert))
     mark.faultKeys.push_back(formatv("{0} {1} leads to {2}", mark.uri, mark.diagnostic["range"], key));
   return mark;
 }
 
-/// Makes the access in the current document the primary location of a data race, since both accesses are equally at fault.
+/// Makes the access in the current document the primary location of a data race, since both accesses are equally at
+/// fault.
 static void preferAccessInDocument(Alert &race, const Document &document) {
-  if (!race.related.empty() && identityOfFile(race.place.file) != document.identity &&
-      identityOfFile(race.related.front().file) == document.identity)
-    std::swap(race.place, race.related.front());
+  if (!race.relatedPlaces.empty() && canonicalPathOf(race.place.file) != document.identity &&
+      canonicalPathOf(race.relatedPlaces.front().file) == document.identity)
+    std::swap(race.place, race.relatedPlaces.front());
 }
 
-std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal,
-                          const std::string &report) {
+std::vector<FaultMark> marksOf(const Snapshot &snapshot, const Answer &result, const GoalLocation &goal,
+                               const std::string &report) {
   // A reachability goal asks for a run to its target, so that run is shown although nothing is wrong.
   if (result.meetsExpectation() && result.kind == CheckKind::Reachability && result.counterexample)
     return {markAtGoal(snapshot, result, goal, report)};
   if (result.meetsExpectation())
     return {};
-  std::vector<Mark> marks;
-  for (Alert &alert : faultsOf(result)) {
+  std::vector<FaultMark> marks;
+  for (Alert &alert : alertsOfAnswer(result)) {
     if (result.kind == CheckKind::Race)
       preferAccessInDocument(alert, snapshot.document);
     bool hasTrace = marks.empty(); // The report describes only the first fault.
@@ -169,7 +176,7 @@ std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const 
     else
       marks.push_back(markAtFault(snapshot, result, goal, alert, hasTrace ? report : ""));
     if (marks.back().uri != snapshot.document.uri)
-      marks.push_back(markLeadingTo(snapshot, result, goal, alert));
+      marks.push_back(markForFaultInOtherFile(snapshot, result, goal, alert));
   }
   return marks;
 }
@@ -178,11 +185,11 @@ std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const 
 // Merging marks
 //===----------------------------------------------------------------------===//
 
-void setGoal(Mark &mark, std::optional<GoalNumber> goal) {
+void setGoal(FaultMark &mark, std::optional<GoalNumber> goal) {
   mark.diagnostic["data"] = json::Object{{"goals", json::Array{goalJson(goal)}}};
 }
 
-static ArrayRef<json::Value> itemsOf(const json::Object *object, StringRef member) {
+static ArrayRef<json::Value> arrayMemberOf(const json::Object *object, StringRef member) {
   const json::Array *items = object ? object->getArray(member) : nullptr;
   return items ? ArrayRef(items->data(), items->size()) : ArrayRef<json::Value>();
 }
@@ -193,21 +200,22 @@ bool isMarkOfGoal(const json::Value &diagnostic, std::optional<GoalNumber> goal)
     return false;
   // Some editors drop the member `data` of a diagnostic.
   const json::Object *data = object->getObject("data");
-  return data ? is_contained(itemsOf(data, "goals"), goalJson(goal)) : !goal;
+  return data ? is_contained(arrayMemberOf(data, "goals"), goalJson(goal)) : !goal;
 }
 
-/// Returns true if one mark's fault keys are a subset of the other's, as for a thread that is stuck in a reported deadlock.
-static bool isSameFault(const Mark &one, const Mark &other) {
+/// Returns true if one mark's fault keys are a subset of the other's, as for a thread that is stuck in a reported
+/// deadlock.
+static bool isSameFault(const FaultMark &one, const FaultMark &other) {
   return !one.faultKeys.empty() && !other.faultKeys.empty() &&
          (std::ranges::includes(one.faultKeys, other.faultKeys) ||
           std::ranges::includes(other.faultKeys, one.faultKeys));
 }
 
-static void addRelatedPlaces(Mark &mark, const Mark &other) {
-  json::Array related(itemsOf(&mark.diagnostic, "relatedInformation"));
+static void addRelatedPlaces(FaultMark &mark, const FaultMark &other) {
+  json::Array related(arrayMemberOf(&mark.diagnostic, "relatedInformation"));
   const json::Object own{{"uri", toValidUtf8(mark.uri)}, {"range", mark.diagnostic["range"]}};
   auto locationIn = [](const json::Value &note) { return note.getAsObject()->getObject("location"); };
-  for (const json::Value &note : itemsOf(&other.diagnostic, "relatedInformation"))
+  for (const json::Value &note : arrayMemberOf(&other.diagnostic, "relatedInformation"))
     if (*locationIn(note) != own &&
         none_of(related, [&](const json::Value &known) { return *locationIn(known) == *locationIn(note); }))
       related.push_back(note);
@@ -215,27 +223,27 @@ static void addRelatedPlaces(Mark &mark, const Mark &other) {
     mark.diagnostic["relatedInformation"] = std::move(related);
 }
 
-static void absorb(Mark &mark, const Mark &other) {
-  if (StringRef message = *mark.diagnostic.getString("message"); !message.contains(other.report))
-    mark.diagnostic["message"] = (message + "\n\n" + other.report).str();
+static void mergeMarkInto(FaultMark &mark, const FaultMark &other) {
+  if (StringRef message = *mark.diagnostic.getString("message"); !message.contains(other.goalReport))
+    mark.diagnostic["message"] = (message + "\n\n" + other.goalReport).str();
   addRelatedPlaces(mark, other);
-  json::Array goals(itemsOf(mark.diagnostic.getObject("data"), "goals"));
-  append_range(goals, itemsOf(other.diagnostic.getObject("data"), "goals"));
+  json::Array goals(arrayMemberOf(mark.diagnostic.getObject("data"), "goals"));
+  append_range(goals, arrayMemberOf(other.diagnostic.getObject("data"), "goals"));
   mark.diagnostic["data"] = json::Object{{"goals", std::move(goals)}};
 }
 
-std::vector<Mark> mergeByFault(std::vector<Mark> marks) {
-  std::vector<std::vector<Mark>> groups; // In each group, the mark with the most keys comes first.
-  for (Mark &mark : marks) {
-    auto same = find_if(groups, [&](const std::vector<Mark> &group) { return isSameFault(group.front(), mark); });
-    std::vector<Mark> &group = same == groups.end() ? groups.emplace_back() : *same;
+std::vector<FaultMark> mergeByFault(std::vector<FaultMark> marks) {
+  std::vector<std::vector<FaultMark>> groups; // In each group, the mark with the most keys comes first.
+  for (FaultMark &mark : marks) {
+    auto same = find_if(groups, [&](const std::vector<FaultMark> &group) { return isSameFault(group.front(), mark); });
+    std::vector<FaultMark> &group = same == groups.end() ? groups.emplace_back() : *same;
     bool leads = !group.empty() && mark.faultKeys.size() > group.front().faultKeys.size();
     group.insert(leads ? group.begin() : group.end(), std::move(mark));
   }
-  std::vector<Mark> merged;
-  for (std::vector<Mark> &group : groups) {
-    for (const Mark &other : drop_begin(group))
-      absorb(group.front(), other);
+  std::vector<FaultMark> merged;
+  for (std::vector<FaultMark> &group : groups) {
+    for (const FaultMark &other : drop_begin(group))
+      mergeMarkInto(group.front(), other);
     merged.push_back(std::move(group.front()));
   }
   return merged;

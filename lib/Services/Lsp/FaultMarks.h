@@ -12,37 +12,37 @@
 namespace tenon::lsp {
 
 /// Where the verdict of a goal is shown in the text.
-struct GoalPlace {
+struct GoalLocation {
   std::optional<GoalNumber> goal;
   llvm::SMRange range;
 };
 
-struct Mark {
+struct FaultMark {
   std::string uri;
   /// Sorted keys that identify the fault and its system, independently of the goal that found it. Marks are merged by
   /// these keys, and a mark without keys is never merged.
   std::vector<std::string> faultKeys;
   llvm::json::Object diagnostic;
-  std::string report = {}; ///< The part of the diagnostic's message that is specific to the goal.
+  std::string goalReport = {}; ///< The part of the diagnostic's message that is specific to the goal.
 };
-llvm::json::Value toJSON(const Mark &mark);
+llvm::json::Value toJSON(const FaultMark &mark);
 /// Reads what toJSON() has written.
-Mark markFrom(const llvm::json::Value &value);
+FaultMark markFromJson(const llvm::json::Value &value);
 
 /// Returns an editor diagnostic (a mark) for each fault of an answer, with the fault's other locations and the goal as
 /// related information. The mark is at the goal if no line is at fault. If the fault is in another file, a model's goal
 /// gets a short extra mark. An answer with the expected verdict has no marks, except for a run that reaches a target.
-/// `report` is the answer as text.
-std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal,
-                          const std::string &report);
+/// `goalReport` is the answer as text.
+std::vector<FaultMark> marksOf(const Snapshot &snapshot, const Answer &result, const GoalLocation &goal,
+                               const std::string &report);
 
 /// Stores in the diagnostic which goal of the same file produced it, so that the goal's quick fixes can refer to it.
-void setGoal(Mark &mark, std::optional<GoalNumber> goal);
+void setGoal(FaultMark &mark, std::optional<GoalNumber> goal);
 /// Returns true if a diagnostic that the editor has sent back is a mark of this goal.
 bool isMarkOfGoal(const llvm::json::Value &diagnostic, std::optional<GoalNumber> goal);
 
 /// Merges the marks that are about the same fault, combining their reports, related places and goals.
-std::vector<Mark> mergeByFault(std::vector<Mark> marks);
+std::vector<FaultMark> mergeByFault(std::vector<FaultMark> marks);
 
 } // namespace tenon::lsp
 

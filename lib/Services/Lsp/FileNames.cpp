@@ -16,7 +16,7 @@ namespace tenon::lsp {
 
 /// Decodes percent escapes. A `%` that begins no escape stays as it is, and so does `%00`, which no path can contain.
 /// LLVM's URIForFile is unsuitable: it rejects other schemes, and turns backslashes in a name into slashes.
-static std::string withoutEscapes(StringRef text) {
+static std::string percentDecoded(StringRef text) {
   std::string result;
   for (size_t i = 0; i < text.size(); ++i) {
     uint8_t byte = 0;
@@ -30,34 +30,34 @@ static std::string withoutEscapes(StringRef text) {
 
 std::string pathOfUri(StringRef uri) {
   if (!uri.consume_front_insensitive("file:") || !uri.consume_front("//"))
-    return withoutEscapes(uri);
+    return percentDecoded(uri);
   StringRef host = uri.take_front(uri.find('/'));
-  std::string path = withoutEscapes(uri.drop_front(host.size()));
+  std::string path = percentDecoded(uri.drop_front(host.size()));
   return host.empty() || host.equals_insensitive("localhost") ? path : "file://" + host.lower() + path;
 }
 
-static std::string withoutDots(StringRef path) {
+static std::string normalizedAbsolutePath(StringRef path) {
   SmallString<128> absolute(path);
   (void)sys::fs::make_absolute(absolute);
   sys::path::remove_dots(absolute, /*remove_dot_dot=*/true);
   return absolute.str().str();
 }
 
-std::string identityOfFile(StringRef path) {
+std::string canonicalPathOf(StringRef path) {
   for (StringRef start = path; !start.empty(); start = sys::path::parent_path(start))
     if (std::string real = realPathOf(start); !real.empty())
-      return withoutDots(real + "/" + path.drop_front(start.size()).str());
-  return withoutDots(path);
+      return normalizedAbsolutePath(real + "/" + path.drop_front(start.size()).str());
+  return normalizedAbsolutePath(path);
 }
 
 std::string uriOfPath(StringRef path) {
   // Keep symbolic links, because the editor knows its folders by them. Resolve them only if removing `..` after a link
   // would name another file.
-  std::string identity = identityOfFile(path), spelled = withoutDots(path);
-  return fileUri(identityOfFile(spelled) == identity ? spelled : identity);
+  std::string identity = canonicalPathOf(path), spelled = normalizedAbsolutePath(path);
+  return fileUri(canonicalPathOf(spelled) == identity ? spelled : identity);
 }
 
-std::optional<std::string> savedText(StringRef path) {
+std::optional<std::string> readTextFromDisk(StringRef path) {
   if (path == "-" || !sys::fs::is_regular_file(path))
     return std::nullopt;
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(path);

@@ -16,10 +16,10 @@ std::string pathOfUri(llvm::StringRef uri);
 std::string uriOfPath(llvm::StringRef path);
 
 /// Returns the absolute path with `.`, `..` and symbolic links resolved, for comparing files. The file need not exist.
-std::string identityOfFile(llvm::StringRef path);
+std::string canonicalPathOf(llvm::StringRef path);
 
 /// Reads a regular file as an editor would show it, which is without a byte order mark.
-std::optional<std::string> savedText(llvm::StringRef path);
+std::optional<std::string> readTextFromDisk(llvm::StringRef path);
 
 } // namespace tenon::lsp
 

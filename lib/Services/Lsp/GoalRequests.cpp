@@ -3,7 +3,7 @@
 // docs/formats.md has the commands and their arguments. Clients rely on these fields of the answers:
 // - `tenon.check` has `results` and `diagnostics`, and `"holes": true` for a model with holes. Each result has `goal`,
 //   `range`, `kind`, `system`, `property`, `verdict`, `wanted`, `title` and `text`, and may have `trace` and
-//   `diagnostic`. With `propertyIsCulprit`, its `property` only says who has reached ERROR.
+//   `diagnostic`. With `propertyNamesFailedComponent`, its `property` only says who has reached ERROR.
 // - `tenon.view` checks the whole file, and adds the text `page`. The notification `tenon/result` has `result`, `uri`
 //   and `version`. Hints at what never runs have the source `tenon coverage`.
 // - `tenon.repair` has `title`, `text`, `verdict` and `fixes`. Each fix has `title`, `edits`, `diff` and `costs`, and
@@ -183,7 +183,7 @@ void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &
     state.marks.clear();
     for (const json::Object *result : results)
       if (const json::Array *marks = result->getArray("marks"))
-        append_range(state.marks, map_range(*marks, markFrom));
+        append_range(state.marks, map_range(*marks, markFromJson));
     state.isViolated = worst->getString("verdict") == StringRef("violated") && !isWanted;
     if (state.isViolated && !parsed(open).isC())
       open.faultyText = parsed(open).text();
@@ -223,7 +223,7 @@ void Session::judgeFix(OpenDocument &open, const json::Array &arguments, const R
     return fail(request, ErrorCode::InvalidParams, "the second argument is null, and the third is the faulty text");
   std::optional<std::string> faulty = arguments.size() > 2 ? arguments[2].getAsString()->str() : open.faultyText;
   if (!faulty)
-    faulty = savedText(open.document->path);
+    faulty = readTextFromDisk(open.document->path);
   if (!faulty)
     return fail(request, ErrorCode::RequestFailed,
                 "there is no older text; check or save the faulty model before you edit it");
@@ -248,9 +248,9 @@ void Session::offerRepair(OpenDocument &open, const json::Object &answer) {
                 title + ": " + text.split('\n').first);
   }
   std::string label = fixes.front().getAsObject()->getString("title")->str();
-  if (!client.canApplyEdits && !client.takesActionLiterals)
+  if (!client.canApplyEdits && !client.supportsCodeActionLiterals)
     return show(3, *answer.getString("text")); // This editor can take the repair in no form.
-  if (!showsMessages || !client.canApplyEdits || !client.canAskUser)
+  if (!showsMessages || !client.canApplyEdits || !client.canShowMessageRequests)
     return show(3, label + "; choose it among the code actions");
   ask("window/showMessageRequest",
       json::Object{{"type", 3}, {"message", label}, {"actions", json::Array{json::Object{{"title", "Apply"}}}}},

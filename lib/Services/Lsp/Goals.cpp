@@ -14,8 +14,8 @@
 #include "tenon/Services/View/ModelPage.h"
 #include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Services/Workspace/TryFix.h"
-#include "tenon/Support/Host/Worker.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Host/Worker.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -25,22 +25,23 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-static void tell(json::Object message) {
+static void sendProgressToServer(json::Object message) {
   Worker::report(formatv("{0}", json::Value(std::move(message))).str());
 }
 
 /// Applies the server's limits to a budget, and makes it report progress to the editor up to four times a second.
-static void limit(Budget &budget, const ServerOptions &options) {
+static void configureBudget(Budget &budget, const ServerOptions &options) {
   budget.onProgress = [watch = Stopwatch()](const SearchProgress &progress) mutable {
     if (watch.seconds() < 0.25)
       return;
     watch = {};
     std::string count = formatv("{0:N} state{1}", progress.states, progress.states == 1 ? "" : "s");
-    tell(json::Object{{"message", progress.text.empty() ? count : toValidUtf8(join(split(progress.text, '\n'), "; "))}});
+    sendProgressToServer(
+        json::Object{{"message", progress.text.empty() ? count : toValidUtf8(join(split(progress.text, '\n'), "; "))}});
   };
-  budget.setTimeout(options.checkSeconds);
+  budget.setTimeout(options.checkTimeoutSeconds);
   budget.setMaxMemory(options.maxMemory);
-  budget.setMaxStates(options.searchStates);
+  budget.setMaxStates(options.maxSearchStates);
 }
 
 static std::string reportOf(const Snapshot &snapshot, const Answer &result) {
@@ -56,9 +57,9 @@ static std::string reportOf(const Snapshot &snapshot, const Answer &result) {
 
 static std::string titleOf(const Answer &result) {
   std::string title = (result.verdict == Verdict::Unknown ? "? " : result.meetsExpectation() ? "✓ " : "✗ ");
-  title += result.word();
-  if (result.every && result.verdict != Verdict::Unknown)
-    title += " " + describeSizes(*result.every);
+  title += result.verdictText();
+  if (result.sizeReport && result.verdict != Verdict::Unknown)
+    title += " " + describeSizes(*result.sizeReport);
   if (result.vacuous)
     return title + (result.meetsExpectation() ? ", as expected" : ": nothing was checked");
   if (result.verdict == Verdict::Holds && result.expectation == Expectation::Vacuous)
@@ -68,9 +69,9 @@ static std::string titleOf(const Answer &result) {
   else if (result.verdict == Verdict::Holds && result.expectation == Expectation::Violated)
     title += ", but expected: violated";
   if (const std::optional<Run> &run = result.counterexample; run && run->trace.empty() && !run->cycle.empty())
-    title += " in a cycle of " + countOf(run->cycle.size(), "step");
+    title += " in a cycle of " + countWithNoun(run->cycle.size(), "step");
   else if (run)
-    title += " after " + countOf(run->trace.size(), "step");
+    title += " after " + countWithNoun(run->trace.size(), "step");
   return title;
 }
 
@@ -85,14 +86,14 @@ static std::optional<GoalNumber> definitionAt(const ParsedText &parsed, SMRange 
 }
 
 /// Returns where a goal's verdict is shown. For a goal of an included file, that is the `include` line.
-static GoalPlace placeOfGoal(const ParsedText &parsed, SMRange range) {
+static GoalLocation locationOfGoal(const ParsedText &parsed, SMRange range) {
   if (const ast::IncludeDefinition *include = parsed.isMain(range.Start) ? nullptr : parsed.includeOf(range.Start))
     return {std::nullopt, include->file.range};
   return {definitionAt(parsed, range), range};
 }
 
 /// Returns where the editor shows the verdict of a check that no goal asked for: at the definition of its system.
-static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
+static GoalLocation locationOfDefaultCheck(const ParsedText &parsed, const Answer &result) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
   for (bool wantsComposite : {true, false})
     for (size_t i = 0; i < definitions.size(); ++i)
@@ -102,7 +103,7 @@ static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
   return {std::nullopt, definitions.empty() ? SMRange() : definitions.back()->range};
 }
 
-static json::Object resultJson(const Snapshot &snapshot, const Answer &result, const GoalPlace &place) {
+static json::Object resultJson(const Snapshot &snapshot, const Answer &result, const GoalLocation &place) {
   std::string text = reportOf(snapshot, result), title = titleOf(result);
   json::Object entry{{"goal", goalJson(place.goal)},
                      {"range", snapshot.locator.range(place.range)},
@@ -116,14 +117,14 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
   if (result.counterexample) {
     json::Array trace;
     for (const Run::Step &step : result.counterexample->trace)
-      trace.push_back(toValidUtf8(step.shown()));
+      trace.push_back(toValidUtf8(step.textWithReads()));
     entry["trace"] = std::move(trace);
   }
-  if (snapshot.parsed.model && propertyIsCulprit(result, *snapshot.parsed.model->model()))
+  if (snapshot.parsed.model && propertyNamesFailedComponent(result, *snapshot.parsed.model->model()))
     entry["namesCulprit"] = true;
   if (result.vacuous)
     entry["vacuous"] = true;
-  if (std::vector<Mark> marks = marksOf(snapshot, result, place, text); !marks.empty()) {
+  if (std::vector<FaultMark> marks = marksOf(snapshot, result, place, text); !marks.empty()) {
     entry["diagnostic"] = json::Object(marks.front().diagnostic);
     entry["marks"] = json::Array(marks);
   }
@@ -134,8 +135,8 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
   json::Array results;
   if (const seq::Program *program = snapshot.parsed.readProgram(budget)) {
     seq::ProgramAnswers found = checkGoals(*program, snapshot.parsed.diagnostics().sourceManager(), {}, budget);
-    if (!snapshot.parsed.reader->builtIn() && !snapshot.parsed.reader->isClangByDefault())
-      found.answers.back().notes.push_back(snapshot.parsed.reader->note());
+    if (!snapshot.parsed.reader->builtInFrontendIfChosen() && !snapshot.parsed.reader->isClangByDefault())
+      found.answers.back().notes.push_back(snapshot.parsed.reader->readerChoiceNote());
     const seq::Function &entry = program->functions[program->entry];
     SMRange where = entry.name == "main" && snapshot.parsed.isMain(entry.range.Start) ? entry.range : SMRange();
     for (const Answer &result : found.answers)
@@ -146,7 +147,7 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
 
 /// Returns a diagnostic for unreachable code. Editors dim a hint with the tag "unnecessary", and do not list it as a
 /// problem.
-static json::Object neverRunHint(const Snapshot &snapshot, SMRange range) {
+static json::Object unreachableCodeHint(const Snapshot &snapshot, SMRange range) {
   constexpr int Hint = 4, Unnecessary = 1;
   return json::Object{{"range", snapshot.locator.range(range)},
                       {"severity", Hint},
@@ -167,10 +168,10 @@ static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayR
     return nullptr;
   for (SMRange range : page->neverRun)
     if (snapshot.parsed.isMain(range.Start))
-      hints.push_back(neverRunHint(snapshot, range));
+      hints.push_back(unreachableCodeHint(snapshot, range));
   std::string data;
   raw_string_ostream os(data);
-  writeWithDiagnostics(page->data, placed(workspace.diagnostics()), os);
+  writeWithDiagnostics(page->data, toPlacedDiagnostic(workspace.diagnostics()), os);
   return data;
 }
 
@@ -191,10 +192,10 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
   auto hear = [&](const tenon::Question &question, ArrayRef<Answer> answers) {
     for (const Answer &answer : answers) {
       results.push_back(resultJson(snapshot, answer,
-                                   question.goal ? placeOfGoal(snapshot.parsed, question.range())
-                                                 : placeOf(snapshot.parsed, answer)));
+                                   question.goal ? locationOfGoal(snapshot.parsed, question.range())
+                                                 : locationOfDefaultCheck(snapshot.parsed, answer)));
       if (withPage)
-        tell(json::Object{{"result", results.back()}});
+        sendProgressToServer(json::Object{{"result", results.back()}});
     }
   };
   if (wanted && isa<ast::GoalDefinition>(snapshot.parsed.definitions()[*wanted])) {
@@ -206,7 +207,8 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
   std::vector<Answer> answers =
       workspace->check(wanted ? snapshot.parsed.definitions()[*wanted]->name.name : "", {hear, {}, {}});
   for (const Answer &controller : reverse(ArrayRef(answers).drop_back(results.size())))
-    results.insert(results.begin(), resultJson(snapshot, controller, placeOf(snapshot.parsed, controller)));
+    results.insert(results.begin(),
+                   resultJson(snapshot, controller, locationOfDefaultCheck(snapshot.parsed, controller)));
   json::Object all{{"results", std::move(results)}};
   if (withPage)
     all["page"] = pageOf(snapshot, *workspace, answers, hints);
@@ -215,7 +217,7 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
 
 json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted, bool withPage) {
   Budget budget;
-  limit(budget, snapshot.options);
+  configureBudget(budget, snapshot.options);
   json::Array hints;
   json::Object answer =
       snapshot.parsed.isC() ? checkProgram(snapshot, budget) : checkModel(snapshot, wanted, withPage, budget, hints);
@@ -231,8 +233,9 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
 // Repairs
 //===----------------------------------------------------------------------===//
 
-/// The most repairs that the editor offers from the mutation method, and from other methods. A user would not read more.
-static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
+/// The most repairs that the editor offers from the mutation method, and from other methods. A user would not read
+/// more.
+static constexpr size_t MaxFixes = 5, MaxShownAlternatives = 3;
 
 json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
   json::Array edits;
@@ -242,16 +245,16 @@ json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
   return edits;
 }
 
-static json::Object failed(const Twine &message) {
+static json::Object repairFailureJson(const Twine &message) {
   return json::Object{{"title", "? no repair"},
                       {"verdict", verdictName(Verdict::Unknown)},
                       {"text", toValidUtf8(message.str())},
                       {"fixes", json::Array()}};
 }
 
-static json::Object fix(const Snapshot &snapshot, std::string title, const RepairReport::Alternative &repair) {
-  if (!repair.costs.empty())
-    title += " (but " + join(repair.costs, "; ") + ")";
+static json::Object fixJson(const Snapshot &snapshot, std::string title, const RepairReport::Alternative &repair) {
+  if (!repair.sideEffects.empty())
+    title += " (but " + join(repair.sideEffects, "; ") + ")";
   auto texts = [](ArrayRef<std::string> all) {
     return json::Array(map_range(all, [](StringRef one) { return toValidUtf8(one); }));
   };
@@ -259,13 +262,13 @@ static json::Object fix(const Snapshot &snapshot, std::string title, const Repai
                      {"edits", editsBetween(snapshot, repair.source)},
                      {"diff", toValidUtf8(repair.diff)},
                      {"changes", texts(repair.changes)},
-                     {"costs", texts(repair.costs)}};
+                     {"costs", texts(repair.sideEffects)}};
   if (repair.kind) {
     found["kind"] = repairKindName(*repair.kind);
-    found["grounds"] = texts(repair.grounds);
+    found["grounds"] = texts(repair.justification);
   }
-  if (!repair.difference.empty())
-    found["difference"] = toValidUtf8(repair.difference);
+  if (!repair.differenceFromBest.empty())
+    found["difference"] = toValidUtf8(repair.differenceFromBest);
   return found;
 }
 
@@ -296,7 +299,7 @@ static json::Object mutationAnswer(const Snapshot &snapshot, const MutationRepor
     std::string title = ("Repair " + what + " (" + Twine(i + 1) + " of " + Twine(report.repairs.size()) + ")").str();
     if (!repair.changes.empty())
       title += ": " + join(repair.changes, "; ");
-    fixes.push_back(fix(snapshot, title, {repair.source, repair.diff, repair.changes, repair.costs}));
+    fixes.push_back(fixJson(snapshot, title, {repair.source, repair.diff, repair.changes, repair.drawbacks}));
   }
   return repairAnswer(report.verdict, text, std::move(fixes));
 }
@@ -304,11 +307,11 @@ static json::Object mutationAnswer(const Snapshot &snapshot, const MutationRepor
 static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget) {
   CFrontend &frontend = *snapshot.parsed.program;
   if (!frontend.analyze(/*isMath=*/false))
-    return failed(snapshot.parsed.readProgram(budget)
-                      ? "patches need the built-in reader, which cannot read this program"
-                      : "the program has errors");
+    return repairFailureJson(snapshot.parsed.readProgram(budget)
+                                 ? "patches need the built-in reader, which cannot read this program"
+                                 : "the program has errors");
   if (frontend.program().hasThreads) {
-    seq::SyncOptions inDocument{.alternatives = MaxFixes, .editsHeaders = false};
+    seq::SyncRepairOptions inDocument{.maxAlternatives = MaxFixes, .mayEditHeaders = false};
     return mutationAnswer(snapshot, seq::repairSynchronization(frontend, inDocument, budget), "the program");
   }
   std::vector<seq::SourceFile> files = {{snapshot.document.path, snapshot.parsed.text()}};
@@ -317,7 +320,7 @@ static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget)
   // Do not mutate functions of other files, since the editor applies edits only to this document.
   for (const seq::Function &function : frontend.program().functions)
     if (!seq::lineOf(function.range.Start, files))
-      options.mutations.fixedFunctions.push_back(function.name);
+      options.mutations.unmutatedFunctions.push_back(function.name);
   seq::MutationRepairResult result = seq::repairByMutation(frontend.program(), options, budget);
   return mutationAnswer(snapshot, reportOf(frontend.program(), result, files, options, budget), "the program");
 }
@@ -337,7 +340,8 @@ static std::string unsavedFile(const ParsedText &parsed) {
       SplitString(text, lines, "\r\n");
       return lines;
     };
-    if (std::optional<std::string> saved = savedText(path); !saved || linesOf(*saved) != linesOf(buffer.getBuffer()))
+    if (std::optional<std::string> saved = readTextFromDisk(path);
+        !saved || linesOf(*saved) != linesOf(buffer.getBuffer()))
       return path.str();
   }
   return "";
@@ -354,20 +358,21 @@ static json::Object repairAnswer(const Snapshot &snapshot, const Answer &result)
   json::Array fixes;
   const RepairReport &repair = *result.repair();
   for (const RepairReport::Alternative &one : repair.alternatives)
-    fixes.push_back(fix(snapshot, titleOfFix(one, repair.component), one));
+    fixes.push_back(fixJson(snapshot, titleOfFix(one, repair.component), one));
   return repairAnswer(result.verdict, reportOf(snapshot, result), std::move(fixes));
 }
 
 static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, const RepairTask &task) {
   RepairSettings settings;
   if (task.method == RepairMethod::Mutation) {
-    Expected<MutationReport> report = workspace.mutate(task, settings, mutationOptions());
-    return report ? mutationAnswer(snapshot, *report, report->component) : failed(toString(report.takeError()));
+    Expected<MutationReport> report = workspace.listMutationRepairs(task, settings, mutationOptions());
+    return report ? mutationAnswer(snapshot, *report, report->component)
+                  : repairFailureJson(toString(report.takeError()));
   }
-  settings.alternatives = ShownAlternatives;
+  settings.maxAlternatives = MaxShownAlternatives;
   Expected<Answer> result = workspace.repair(task, settings);
   if (!result)
-    return failed(toString(result.takeError()));
+    return repairFailureJson(toString(result.takeError()));
   return repairAnswer(snapshot, *result);
 }
 
@@ -375,7 +380,7 @@ static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, 
 static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) {
   Workspace workspace(snapshot.options.workspace, budget, snapshot.parsed.model.get());
   RepairSettings settings = workspace.repairSettings();
-  settings.alternatives = ShownAlternatives;
+  settings.maxAlternatives = MaxShownAlternatives;
   if (std::optional<Answer> result = fillHolesForEverySize(workspace, settings, budget))
     return repairAnswer(snapshot, *result);
   // Put the errors into the message. The editor has no diagnostics for them, because a text with holes is not analyzed
@@ -386,12 +391,12 @@ static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) 
       errors.push_back((error.range.isValid() ? snapshot.parsed.describe(error.range.Start) + ": " : "") +
                        error.message);
   // A notification shows only its first line, so the first error goes on that line.
-  return failed("the holes cannot be filled: " + join(errors, "\n"));
+  return repairFailureJson("the holes cannot be filled: " + join(errors, "\n"));
 }
 
-/// Returns a repair task for each default check of the system (one that needs no goal) that does not hold. repairTasks()
-/// omits default checks if an included file has a goal.
-static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef system) {
+/// Returns a repair task for each default check of the system (one that needs no goal) that does not hold.
+/// repairTasks() omits default checks if an included file has a goal.
+static std::vector<RepairTask> tasksForOpenDefaultChecks(Workspace &workspace, StringRef system) {
   std::vector<RepairTask> tasks;
   for (const Answer &answer : workspace.ask(workspace.question(system)))
     if (answer.verdict != Verdict::Holds)
@@ -400,8 +405,8 @@ static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef syst
 }
 
 /// Returns the answer for the first task that has a repair, or else for the first task.
-static json::Object repairFirst(const Snapshot &snapshot, Workspace &workspace, ArrayRef<RepairTask> tasks,
-                                StringRef withoutTasks) {
+static json::Object repairFirstRepairableTask(const Snapshot &snapshot, Workspace &workspace,
+                                              ArrayRef<RepairTask> tasks, StringRef withoutTasks) {
   std::optional<json::Object> first;
   for (const RepairTask &task : tasks) {
     json::Object answer = repairModel(snapshot, workspace, task);
@@ -415,17 +420,18 @@ static json::Object repairFirst(const Snapshot &snapshot, Workspace &workspace, 
 
 /// For a file without goals, repairs the first violated default check for which a repair is found. If `system` is not
 /// empty, only its checks are considered.
-static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspace, StringRef system) {
-  Expected<std::vector<RepairTask>> tasks =
-      system.empty() || workspace.model().goals.empty() ? repairTasks(workspace, {}) : openDefaults(workspace, system);
+static json::Object repairDefaultChecks(const Snapshot &snapshot, Workspace &workspace, StringRef system) {
+  Expected<std::vector<RepairTask>> tasks = system.empty() || workspace.model().goals.empty()
+                                                ? repairTasks(workspace, {})
+                                                : tasksForOpenDefaultChecks(workspace, system);
   if (!tasks)
-    return failed(toString(tasks.takeError()));
+    return repairFailureJson(toString(tasks.takeError()));
   llvm::erase_if(*tasks, [&](const RepairTask &task) { return !system.empty() && task.question.system != system; });
-  return repairFirst(snapshot, workspace, *tasks, "no default check of the file fails there");
+  return repairFirstRepairableTask(snapshot, workspace, *tasks, "no default check of the file fails there");
 }
 
-/// Repairs the first failing goal in the included files for which a repair is found. A request cannot select such a goal,
-/// since only the document's own goals are numbered.
+/// Repairs the first failing goal in the included files for which a repair is found. A request cannot select such a
+/// goal, since only the document's own goals are numbered.
 static json::Object repairIncludedGoals(const Snapshot &snapshot, Workspace &workspace) {
   std::vector<RepairTask> tasks;
   for (const Goal &goal : workspace.model().goals)
@@ -434,30 +440,30 @@ static json::Object repairIncludedGoals(const Snapshot &snapshot, Workspace &wor
           return goal.kind == Goal::Kind::Repair ? answer.verdict != Verdict::Holds : !answer.meetsExpectation();
         }))
       tasks.push_back(RepairTask::of(goal));
-  return repairFirst(snapshot, workspace, tasks, "no included goal that can be repaired fails");
+  return repairFirstRepairableTask(snapshot, workspace, tasks, "no included goal that can be repaired fails");
 }
 
 json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> number) {
   Budget budget;
-  limit(budget, snapshot.options);
+  configureBudget(budget, snapshot.options);
   if (snapshot.parsed.isC())
     return repairProgram(snapshot, budget);
   std::unique_ptr<Workspace> workspace = snapshot.open(budget);
   if (!workspace && !hasHoles(snapshot))
-    return failed("the model has errors");
+    return repairFailureJson("the model has errors");
   if (std::string path = unsavedFile(snapshot.parsed); !path.empty())
-    return failed("save " + path + " first, because a repair reads it from disk");
+    return repairFailureJson("save " + path + " first, because a repair reads it from disk");
   if (!workspace)
     return repairHoles(snapshot, budget);
   ArrayRef<Goal> goals = workspace->model().goals;
   if (none_of(snapshot.parsed.definitions(), IsaPred<ast::GoalDefinition>))
-    return repairDefaults(snapshot, *workspace, number ? snapshot.parsed.definitions()[*number]->name.name : "");
+    return repairDefaultChecks(snapshot, *workspace, number ? snapshot.parsed.definitions()[*number]->name.name : "");
   if (!number)
     return repairIncludedGoals(snapshot, *workspace);
   const Goal *goal =
       find_if(goals, [&](const Goal &one) { return definitionAt(snapshot.parsed, one.range) == number; });
   if (goal == goals.end() || goal->kind == Goal::Kind::Interface)
-    return failed("there is no goal there that a repair could be for");
+    return repairFailureJson("there is no goal there that a repair could be for");
   // `check S;` expands to several goals. Repair the first one that is violated.
   for (const Goal *part = goal; goal->isPart && part != goals.end() && part->range.Start == goal->range.Start; ++part)
     if (any_of(workspace->ask(workspace->question(*part)),
@@ -466,7 +472,7 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
   return repairModel(snapshot, *workspace, RepairTask::of(*goal));
 }
 
-static json::Object unjudged(const Twine &message) {
+static json::Object unjudgedFixJson(const Twine &message) {
   return json::Object{{"title", "? the fix was not judged"},
                       {"verdict", verdictName(Verdict::Unknown)},
                       {"text", toValidUtf8(message.str())},
@@ -475,19 +481,19 @@ static json::Object unjudged(const Twine &message) {
 
 json::Value trialTask(const Snapshot &snapshot, const std::string &faulty) {
   Budget budget;
-  limit(budget, snapshot.options);
+  configureBudget(budget, snapshot.options);
   if (!snapshot.open(budget))
-    return unjudged("the text has errors or holes");
+    return unjudgedFixJson("the text has errors or holes");
   if (std::string path = unsavedFile(snapshot.parsed); !path.empty())
-    return unjudged("save " + path + " first, because a repair reads it from disk");
+    return unjudgedFixJson("save " + path + " first, because a repair reads it from disk");
   const std::string &file = snapshot.document.path;
   Workspace workspace(snapshot.options.workspace, budget);
   workspace.frontend().overlay = [&](StringRef path) { return path == file ? std::optional(faulty) : std::nullopt; };
   if (!workspace.load(file))
-    return unjudged("the older text has errors or holes");
+    return unjudgedFixJson("the older text has errors or holes");
   Expected<RepairedModel> judged = tryFix(workspace, {snapshot.parsed.text(), file}, {}, {});
   if (!judged)
-    return unjudged(toString(judged.takeError()));
+    return unjudgedFixJson(toString(judged.takeError()));
   Verdict verdict = Verdict::Holds;
   std::vector<std::string> texts;
   json::Array results;

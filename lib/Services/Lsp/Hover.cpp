@@ -5,8 +5,8 @@
 
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Support/LabelSets.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/LabelSets.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -19,14 +19,14 @@ namespace tenon::lsp {
 /// A set is cut if it is long.
 static std::string labelsText(size_t count, std::string set) {
   constexpr size_t Longest = 600;
-  return countOf(count, "label") + ": `" + shortened(std::move(set), Longest) + "`";
+  return countWithNoun(count, "label") + ": `" + shortened(std::move(set), Longest) + "`";
 }
 
 static std::string alphabetText(const Alphabet &alphabet) {
   std::vector<std::string> labels;
   for (Action action = 1; action <= alphabet.size(); ++action)
     labels.push_back(alphabet.text(action).str());
-  return "Alphabet, " + labelsText(labels.size(), compactSet(labels));
+  return "Alphabet, " + labelsText(labels.size(), formatLabelSet(labels));
 }
 
 /// In an editor there is no option to raise it.
@@ -46,7 +46,7 @@ static std::string whyNot(const LoweringFailure &failure, double seconds) {
 /// States, transitions and alphabet, as far as the budget goes.
 static std::string sizesOf(const Snapshot &snapshot, const Model &model, const DefinitionRef &definition) {
   Budget budget;
-  budget.setTimeout(snapshot.options.backgroundSeconds);
+  budget.setTimeout(snapshot.options.backgroundTimeoutSeconds);
   budget.setMaxMemory(snapshot.options.maxMemory);
   DiagnosticEngine ignored(snapshot.parsed.sources());
   Lowering lowering(model, ignored, budget, snapshot.options.workspace.sema.language);
@@ -54,24 +54,25 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   Lowered<Network> network = lowering.network(definition);
   Lowered<LtsRef> lts = network ? lowering.lts(definition) : std::unexpected(network.error());
   if (lts) {
-    std::string text = countOf((*lts)->stateCount(), "state") + ", " + countOf((*lts)->transitionCount(), "transition");
+    std::string text =
+        countWithNoun((*lts)->stateCount(), "state") + ", " + countWithNoun((*lts)->transitionCount(), "transition");
     if (size_t errors = (*lts)->errorTransitionCount())
       text += ", " + std::to_string(errors) + " of them to ERROR";
     if (size_t deadlocks = (*lts)->deadlockCount())
-      text += ", " + countOf(deadlocks, "dead end");
+      text += ", " + countWithNoun(deadlocks, "dead end");
     return text + "\n\n" + alphabetText((*lts)->alphabet());
   }
   if (ignored.hasErrors())
     return "No transition system: " + ignored.all().front().message;
   std::string reason =
-      "Too large to be composed by the way: " + whyNot(lts.error(), snapshot.options.backgroundSeconds) + ".";
+      "Too large to be composed by the way: " + whyNot(lts.error(), snapshot.options.backgroundTimeoutSeconds) + ".";
   if (!network)
     return reason;
   std::vector<LabelId> labels = network->alphabet().labels();
-  std::string text = reason + "\n\n" + countOf(network->components.size(), "component") + ":";
+  std::string text = reason + "\n\n" + countWithNoun(network->components.size(), "component") + ":";
   for (const Component &component : network->components) {
     if (text.size() < 400)
-      text += " `" + component.name + "` (" + countOf(component.lts->stateCount(), "state") + ")";
+      text += " `" + component.name + "` (" + countWithNoun(component.lts->stateCount(), "state") + ")";
   }
   return text + "\n\n" + alphabetText(Alphabet(network->table, labels));
 }
@@ -220,11 +221,11 @@ json::Value hoverTask(const Snapshot &snapshot, size_t offset) {
                       : nullptr;
   StringRef text = snapshot.document.text();
   Vocabulary vocabulary(snapshot.document, parsed, tokenize(text));
-  size_t at = vocabulary.words().positionOf(text.data() + offset);
+  size_t at = vocabulary.words().indexAtCursor(text.data() + offset);
   StringRef word = vocabulary.words().text(at);
   std::optional<VocabularyEntry> term;
   if (word.begin() <= text.data() + offset)
-    term = vocabulary.explain(at, occurrence && isInLabel(parsed, occurrence->range.Start));
+    term = vocabulary.describeToken(at, occurrence && isInLabel(parsed, occurrence->range.Start));
   std::string members = term ? vocabulary.describeMembers(at) : "";
   if (occurrence && !(term && isBetterAsTerm(parsed.symbols[occurrence->symbol], parsed)))
     return hoverOf({describeSymbol(snapshot, *occurrence), term ? term->meaning : "", members},

@@ -53,48 +53,50 @@ static std::vector<std::string> includesIn(StringRef text) {
   return names;
 }
 
-size_t NameSearch::fileAt(StringRef path) {
-  if (auto known = byPath.find(path.str()); known != byPath.end())
+size_t NameSearch::internFile(StringRef path) {
+  if (auto known = fileIndexByPath.find(path.str()); known != fileIndexByPath.end())
     return known->second;
-  std::string identity = identityOfFile(path);
-  auto [entry, isNew] = byIdentity.try_emplace(identity, allFiles.size());
+  std::string identity = canonicalPathOf(path);
+  auto [entry, isNew] = fileIndexByIdentity.try_emplace(identity, allFiles.size());
   if (isNew) {
     File &file = allFiles.emplace_back();
     file.path = path.str();
     auto open = find_if(editorContext.documents, [&](const Document *other) { return other->identity == identity; });
-    file.open = identity == document.identity ? &document : open != editorContext.documents.end() ? *open : nullptr;
-    file.text = file.open ? file.open->text() : savedText(path);
+    file.openDocument = identity == document.identity           ? &document
+                        : open != editorContext.documents.end() ? *open
+                                                                : nullptr;
+    file.text = file.openDocument ? file.openDocument->text() : readTextFromDisk(path);
     if (file.text)
       file.includes = includesIn(*file.text);
   }
-  return byPath[path.str()] = entry->second;
+  return fileIndexByPath[path.str()] = entry->second;
 }
 
-void NameSearch::addFiles(Root &root, StringRef path) {
-  size_t file = fileAt(path);
+void NameSearch::addFileAndIncludes(Root &root, StringRef path) {
+  size_t file = internFile(path);
   if (is_contained(root.files, file))
     return;
   root.files.push_back(file);
   for (const std::string &name : allFiles[file].includes) {
     SmallString<128> target(sys::path::is_absolute(name) ? "" : sys::path::parent_path(path));
     sys::path::append(target, name);
-    addFiles(root, target);
+    addFileAndIncludes(root, target);
   }
 }
 
-/// Adds a file as the main file of a model. A symbolic link to it from another folder counts as a separate model, because
-/// its includes are resolved from that folder.
+/// Adds a file as the main file of a model. A symbolic link to it from another folder counts as a separate model,
+/// because its includes are resolved from that folder.
 void NameSearch::addRoot(StringRef path) {
-  size_t file = fileAt(path);
-  if (!allFiles[file].text || !rootKeys.emplace(file, identityOfFile(sys::path::parent_path(path))).second)
+  size_t file = internFile(path);
+  if (!allFiles[file].text || !rootFileFolderPairs.emplace(file, canonicalPathOf(sys::path::parent_path(path))).second)
     return;
   Root &root = allRoots.emplace_back();
   root.path = path.str();
-  addFiles(root, path);
+  addFileAndIncludes(root, path);
 }
 
 void NameSearch::addFolder(StringRef folder, bool withSubfolders) {
-  if (!sys::path::is_absolute(folder) || !searchedFolders.insert(identityOfFile(folder)).second)
+  if (!sys::path::is_absolute(folder) || !searchedFolders.insert(canonicalPathOf(folder)).second)
     return;
   std::set<std::string> sources, subfolders; // Sorted, so that no answer depends on directory order.
   std::error_code error;
@@ -115,7 +117,7 @@ void NameSearch::addFolder(StringRef folder, bool withSubfolders) {
 
 std::unique_ptr<ParsedText> NameSearch::parse(const Root &root, const std::map<size_t, std::string> &changed) {
   auto overlay = [this, changed](StringRef path) -> std::optional<std::string> {
-    size_t file = fileAt(path);
+    size_t file = internFile(path);
     auto other = changed.find(file);
     return other != changed.end() ? other->second : allFiles[file].text;
   };
@@ -134,7 +136,7 @@ std::optional<NameSearch::FileOffset> NameSearch::fileOffsetOf(const ParsedText 
   if (id == 0 || range.Start == range.End || parsed.isInLibrary(range.Start))
     return std::nullopt;
   const MemoryBuffer &buffer = *parsed.sources().getMemoryBuffer(id);
-  size_t file = fileAt(buffer.getBufferIdentifier());
+  size_t file = internFile(buffer.getBufferIdentifier());
   if (!allFiles[file].text)
     return std::nullopt;
   return FileOffset{file, static_cast<size_t>(range.Start.getPointer() - buffer.getBufferStart())};
@@ -150,7 +152,7 @@ void NameSearch::resolveInitialName(size_t offset) {
     const SourceMgr &sources = root.parsed->sources();
     for (unsigned id = 1; id <= sources.getNumBuffers(); ++id) {
       const MemoryBuffer &buffer = *sources.getMemoryBuffer(id);
-      if (fileAt(buffer.getBufferIdentifier()) != 0)
+      if (internFile(buffer.getBufferIdentifier()) != 0)
         continue;
       if (const Occurrence *use = root.parsed->symbols.find(SMLoc::getFromPointer(buffer.getBufferStart() + offset))) {
         targetSymbol = &root.parsed->symbols[use->symbol];
@@ -170,17 +172,17 @@ void NameSearch::addUsesOf(Root &root, SymbolId symbol) {
     }
 }
 
-bool NameSearch::reachesName(const Root &root) const {
+bool NameSearch::hasFileWithUse(const Root &root) const {
   return any_of(root.files, [&](size_t file) {
     auto first = foundUses.lower_bound({file, 0});
     return first != foundUses.end() && first->first.file == file;
   });
 }
 
-/// Resolves the uses found so far in this model, and adds all other uses of the resulting symbols. Returns true if there
-/// was a new symbol.
+/// Resolves the uses found so far in this model, and adds all other uses of the resulting symbols. Returns true if
+/// there was a new symbol.
 bool NameSearch::propagateUses(Root &root) {
-  if (!reachesName(root))
+  if (!hasFileWithUse(root))
     return false;
   if (!root.parsed)
     root.parsed = parse(root);
@@ -194,12 +196,12 @@ bool NameSearch::propagateUses(Root &root) {
 }
 
 std::string NameSearch::uriOf(size_t file) const {
-  return allFiles[file].open ? allFiles[file].open->uri : uriOfPath(allFiles[file].path);
+  return allFiles[file].openDocument ? allFiles[file].openDocument->uri : uriOfPath(allFiles[file].path);
 }
 
 json::Object NameSearch::rangeOf(FileOffset spot) {
   const LineIndex &index =
-      lines.try_emplace(spot.file, *allFiles[spot.file].text, editorContext.encoding).first->second;
+      lineIndexOfFile.try_emplace(spot.file, *allFiles[spot.file].text, editorContext.encoding).first->second;
   return json::Object{{"start", toJson(index.positionOf(spot.offset))},
                       {"end", toJson(index.positionOf(spot.offset + foundUses.at(spot).length))}};
 }

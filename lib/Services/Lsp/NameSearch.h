@@ -2,7 +2,8 @@
 //
 // A file can be included by several models, and can use names that only its includers define. So the uses of a name are
 // computed as a fixpoint: if a model resolves a known use to a symbol, all uses of that symbol are added, and the other
-// models that contain the new uses are examined in turn. Finding references and renaming share this search, so they agree.
+// models that contain the new uses are examined in turn. Finding references and renaming share this search, so they
+// agree.
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,15 +33,16 @@ class NameSearch {
 public:
   struct File {
     std::string path; ///< The first path by which the file was reached.
-    const Document *open = nullptr;
+    const Document *openDocument = nullptr;
     std::optional<std::string> text;   ///< The editor's text, or else that on disk. Empty if the file cannot be read.
     std::vector<std::string> includes; ///< The included paths, as written.
   };
   /// A file that is parsed as the main file of a model or a C program.
   struct Root {
     std::string path;
-    std::vector<size_t> files;          ///< The root file, followed by all files that it includes.
-    std::unique_ptr<ParsedText> parsed; ///< The parsed model or program. Null unless the searched name occurs in one of its files.
+    std::vector<size_t> files; ///< The root file, followed by all files that it includes.
+    std::unique_ptr<ParsedText>
+        parsed; ///< The parsed model or program. Null unless the searched name occurs in one of its files.
     std::set<SymbolId> symbols; ///< The symbols that the searched name resolves to in this model or program.
   };
   struct FileOffset {
@@ -64,7 +66,7 @@ public:
   const std::deque<File> &files() const { return allFiles; }
 
   /// Returns the number of a file, and reads it if it is new.
-  size_t fileAt(llvm::StringRef path);
+  size_t internFile(llvm::StringRef path);
   /// Returns the file and offset of a source range, or nullopt if the range is in the library or in generated text.
   std::optional<FileOffset> fileOffsetOf(const ParsedText &parsed, llvm::SMRange range);
   /// Parses a main file with its includes. `changed` maps file indices to texts that replace their contents.
@@ -75,8 +77,8 @@ public:
 private:
   void addRoot(llvm::StringRef path);
   void addFolder(llvm::StringRef folder, bool withSubfolders);
-  void addFiles(Root &root, llvm::StringRef path);
-  bool reachesName(const Root &root) const;
+  void addFileAndIncludes(Root &root, llvm::StringRef path);
+  bool hasFileWithUse(const Root &root) const;
   void resolveInitialName(size_t offset);
   void addUsesOf(Root &root, SymbolId symbol);
   bool propagateUses(Root &root);
@@ -84,10 +86,10 @@ private:
   const Document &document;
   const EditorContext &editorContext;
   std::deque<File> allFiles;
-  std::map<std::string, size_t> byPath, byIdentity;
-  std::map<size_t, LineIndex> lines;
+  std::map<std::string, size_t> fileIndexByPath, fileIndexByIdentity;
+  std::map<size_t, LineIndex> lineIndexOfFile;
   std::vector<Root> allRoots;
-  std::set<std::pair<size_t, std::string>> rootKeys;
+  std::set<std::pair<size_t, std::string>> rootFileFolderPairs;
   std::set<std::string> searchedFolders;
   const Symbol *targetSymbol = nullptr;
   std::map<FileOffset, Use> foundUses;

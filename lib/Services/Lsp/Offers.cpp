@@ -3,8 +3,8 @@
 #include "Session.h"
 
 #include "tenon/C/Read/RoughTokens.h"
-#include "tenon/Support/LabelTable.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/LabelTable.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -25,7 +25,7 @@ Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::opt
 
 /// Returns the range of the name `main`, if the program defines it. Falls back to tokens, since a text that only Clang
 /// can parse has no symbols.
-static std::optional<SMRange> entryOf(const ParsedText &text) {
+static std::optional<SMRange> rangeOfMainFunction(const ParsedText &text) {
   if (std::optional<SymbolId> entry = text.symbols.findGlobal("main"))
     return text.symbols[*entry].definition;
   std::vector<StringRef> tokens = seq::roughTokensOf(text.text());
@@ -45,7 +45,7 @@ std::vector<Session::Offer> Session::offersIn(OpenDocument &open) {
     if (question.canRepair)
       offers.push_back(offerOf(open, JobKind::Repair, question.number, question.range, subject.str()));
   }
-  if (std::optional<SMRange> entry = text.isC() ? entryOf(text) : std::nullopt)
+  if (std::optional<SMRange> entry = text.isC() ? rangeOfMainFunction(text) : std::nullopt)
     for (JobKind kind : {JobKind::Check, JobKind::Repair})
       offers.push_back(offerOf(open, kind, std::nullopt, *entry, "the program"));
   return offers;
@@ -76,12 +76,13 @@ void Session::codeLens(OpenDocument &open, const Params &, const Request &reques
 // Code actions
 //===----------------------------------------------------------------------===//
 
-/// Returns the LSP code actions for checking or repairing one goal. Only the repair of a known violation is a quick fix,
-/// so that editors do not mark every goal as faulty.
+/// Returns the LSP code actions for checking or repairing one goal. Only the repair of a known violation is a quick
+/// fix, so that editors do not mark every goal as faulty.
 std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Offer &offer) {
   const GoalState &state = *offer.state;
   auto actionOf = [&](StringRef kind, const Twine &title) {
-    return json::Object{{"title", toValidUtf8(title.str())}, {"kind", kind}, {"command", commandOf(open, offer, title)}};
+    return json::Object{
+        {"title", toValidUtf8(title.str())}, {"kind", kind}, {"command", commandOf(open, offer, title)}};
   };
   auto repairOf = [&](StringRef kind, const Twine &title, json::Value third) {
     json::Object action = actionOf(kind, title);
@@ -107,11 +108,11 @@ std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Off
     return {action};
   }
   std::vector<json::Object> actions;
-  for (size_t i = 0; i < state.fixes.size() && (client.takesActionLiterals || client.canApplyEdits); ++i) {
+  for (size_t i = 0; i < state.fixes.size() && (client.supportsCodeActionLiterals || client.canApplyEdits); ++i) {
     json::Object action = repairOf("quickfix", *state.fixes[i].getAsObject()->getString("title"), i);
     action["isPreferred"] =
         i == 0 && state.fixes[i].getAsObject()->getString("kind") != repairKindName(RepairKind::Guess);
-    if (client.takesActionLiterals) {
+    if (client.supportsCodeActionLiterals) {
       action["edit"] = editOf(open, state.fixes[i]);
       action.erase("command");
     } else {
@@ -134,8 +135,8 @@ static json::Array diagnosticsAbout(const json::Object *context, std::optional<G
   return found;
 }
 
-static bool hasMarkInLines(ArrayRef<Mark> marks, StringRef uri, int64_t firstLine, int64_t lastLine) {
-  return any_of(marks, [&](const Mark &mark) {
+static bool hasMarkInLines(ArrayRef<FaultMark> marks, StringRef uri, int64_t firstLine, int64_t lastLine) {
+  return any_of(marks, [&](const FaultMark &mark) {
     const json::Object &range = *mark.diagnostic.getObject("range");
     return mark.uri == uri && positionFrom(range.getObject("start"))->line <= lastLine &&
            firstLine <= positionFrom(range.getObject("end"))->line;
@@ -144,7 +145,7 @@ static bool hasMarkInLines(ArrayRef<Mark> marks, StringRef uri, int64_t firstLin
 
 /// Returns true if the request asks for actions of this kind. Kinds are hierarchical: `source` includes `source.check`,
 /// and the empty kind includes all.
-static bool isAskedFor(const json::Object *context, StringRef kind) {
+static bool isActionKindRequested(const json::Object *context, StringRef kind) {
   const json::Array *only = context ? context->getArray("only") : nullptr;
   return !only || only->empty() || any_of(*only, [&](const json::Value &item) {
     std::optional<StringRef> wanted = item.getAsString();
@@ -183,18 +184,18 @@ void Session::codeAction(OpenDocument &open, const Params &params, const Request
   for (const Offer &offer : offers)
     for (json::Object &action : actionsOf(open, offer)) {
       StringRef kind = *action.getString("kind");
-      if (!isAskedFor(context, kind))
+      if (!isActionKindRequested(context, kind))
         continue;
       bool isFix = kind == "quickfix";
       if (isFix)
         action["diagnostics"] = diagnosticsAbout(context, offer.goal);
       (isFix ? fixes : others)
-          .push_back(client.takesActionLiterals ? json::Value(std::move(action)) : *action.get("command"));
+          .push_back(client.supportsCodeActionLiterals ? json::Value(std::move(action)) : *action.get("command"));
     }
-  if (isInvoked && open.faultyText && *open.faultyText != text.text() && isAskedFor(context, "source.try")) {
+  if (isInvoked && open.faultyText && *open.faultyText != text.text() && isActionKindRequested(context, "source.try")) {
     constexpr StringLiteral Title = "Judge my fix";
     json::Object command{{"title", Title}, {"command", "tenon.try"}, {"arguments", json::Array{open.document->uri}}};
-    if (client.takesActionLiterals)
+    if (client.supportsCodeActionLiterals)
       others.push_back(json::Object{{"title", Title}, {"kind", "source.try"}, {"command", std::move(command)}});
     else
       others.push_back(std::move(command));

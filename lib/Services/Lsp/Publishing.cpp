@@ -19,22 +19,22 @@ using namespace llvm;
 namespace tenon::lsp {
 
 std::map<std::string, json::Array> Session::marksByFile() const {
-  std::vector<Mark> marks;
+  std::vector<FaultMark> marks;
   for (const auto &[uri, open] : documents)
     for (const auto &[goal, state] : open.goals)
-      for (Mark mark : state.marks) {
+      for (FaultMark mark : state.marks) {
         if (mark.uri == uri) {
           setGoal(mark, goal);
         } else {
-          // The diagnostic is in another file than its goal. Use the URI under which the editor may have opened that file since,
-          // and drop the goal number, which is not valid there.
+          // The diagnostic is in another file than its goal. Use the URI under which the editor may have opened that
+          // file since, and drop the goal number, which is not valid there.
           mark.uri = uriOf(pathOfUri(mark.uri));
           mark.diagnostic["data"] = json::Object();
         }
         marks.push_back(std::move(mark));
       }
   std::map<std::string, json::Array> files;
-  for (Mark &mark : mergeByFault(std::move(marks)))
+  for (FaultMark &mark : mergeByFault(std::move(marks)))
     files[mark.uri].push_back(std::move(mark.diagnostic));
   return files;
 }

@@ -12,8 +12,8 @@
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Support/Characters.h"
-#include "tenon/Support/Input.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Input.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -27,7 +27,7 @@ using namespace llvm;
 namespace tenon::lsp {
 
 /// Returns why the new name is lexically invalid for this symbol, or an empty string.
-static std::string problemWith(StringRef name, const Symbol &symbol, bool isC) {
+static std::string lexicalErrorOfName(StringRef name, const Symbol &symbol, bool isC) {
   if (isC) {
     bool isName =
         !name.empty() && !isDigit(name.front()) && all_of(name, [](char c) { return isAlnum(c) || c == '_'; });
@@ -58,7 +58,7 @@ static std::string problemWith(StringRef name, const Symbol &symbol, bool isC) {
 // Uses that cannot be found or edited
 //===----------------------------------------------------------------------===//
 
-static bool hasWord(StringRef text, StringRef name) {
+static bool containsToken(StringRef text, StringRef name) {
   return any_of(tokenize(text), [&](const TextToken &token) { return canonicalName(token.text) == name; });
 }
 
@@ -72,7 +72,7 @@ static bool definesMacroWith(StringRef line, StringRef name) {
     return text.ltrim().drop_while([](char c) { return isAlnum(c) || c == '_'; });
   };
   StringRef rest = behindWord(behindWord(line));
-  if (rest.starts_with("(") && hasWord(rest.split(')').first, name))
+  if (rest.starts_with("(") && containsToken(rest.split(')').first, name))
     return false;
   return any_of(tokenize(rest), [&](const TextToken &token) {
     StringRef before = rest.take_front(token.text.data() - rest.data()).rtrim();
@@ -83,14 +83,14 @@ static bool definesMacroWith(StringRef line, StringRef name) {
 
 /// Returns true if any macro body mentions the name. Scans the source text, because the symbol table covers only
 /// expanded macros.
-static bool standsInMacro(const SourceMgr &sources, StringRef name) {
+static bool occursInMacroBody(const SourceMgr &sources, StringRef name) {
   for (unsigned buffer = 1; buffer <= sources.getNumBuffers(); ++buffer) {
     std::string joined;
     for (StringRef line : split(sources.getMemoryBuffer(buffer)->getBuffer(), '\n')) {
       line = line.rtrim();
-      bool goesOn = line.consume_back("\\");
+      bool isContinued = line.consume_back("\\");
       joined += line;
-      if (!goesOn && definesMacroWith(std::exchange(joined, {}), name))
+      if (!isContinued && definesMacroWith(std::exchange(joined, {}), name))
         return true;
     }
   }
@@ -98,12 +98,12 @@ static bool standsInMacro(const SourceMgr &sources, StringRef name) {
 }
 
 /// Returns why some use of the name in this model cannot be found or renamed, or an empty string.
-static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
+static std::string describeUnrenamableUse(NameSearch &search, const NameSearch::Root &root) {
   ParsedText &parsed = *root.parsed;
   StringRef name = search.symbol()->name;
   for (SymbolId symbol : root.symbols) {
     bool isGlobalOfC = parsed.isC() && !parsed.symbols[symbol].parent;
-    if (parsed.symbols[symbol].isInMacro || (isGlobalOfC && standsInMacro(parsed.sources(), name)))
+    if (parsed.symbols[symbol].isInMacro || (isGlobalOfC && occursInMacroBody(parsed.sources(), name)))
       return ("'" + name + "' is used by a macro in " + root.path).str();
     for (const Occurrence &use : parsed.symbols.occurrencesOf(symbol)) {
       if (parsed.isInLibrary(use.range.Start))
@@ -116,7 +116,7 @@ static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
   for (const Diagnostic &diagnostic : parsed.diagnostics().all()) {
     unsigned buffer = parsed.sources().FindBufferContainingLoc(diagnostic.range.Start);
     if (diagnostic.severity == Severity::Error && buffer != 0 && seen.insert(buffer).second &&
-        hasWord(parsed.sources().getMemoryBuffer(buffer)->getBuffer(), name))
+        containsToken(parsed.sources().getMemoryBuffer(buffer)->getBuffer(), name))
       return parsed.describe(diagnostic.range.Start) +
              ": the text has syntax errors or holes, where the name may stand unseen";
   }
@@ -138,7 +138,7 @@ static std::string obstacleToEditing(const NameSearch &search, const NameSearch:
     for (const NameSearch::File &other : search.files())
       if (&other != &file && fileIdentity(other.path) == status.getUniqueID())
         return file.path + " and " + other.path + " are hard links of one file";
-  if (file.open)
+  if (file.openDocument)
     return "";
   if (!sys::fs::can_write(file.path) || !(status.permissions() & sys::fs::all_write))
     return file.path + " has the name too, but is read-only";
@@ -160,7 +160,7 @@ static std::vector<Occurrence> orderedUses(const ParsedText &parsed) {
 }
 
 /// Returns where the new name collides with an existing one, or an empty string if all names resolve as before.
-static std::string collision(const ParsedText &original, const ParsedText &changed, StringRef newName) {
+static std::string describeNameCollision(const ParsedText &original, const ParsedText &changed, StringRef newName) {
   const SymbolTable &before = original.symbols, &after = changed.symbols;
   std::vector<Occurrence> first = orderedUses(original), second = orderedUses(changed);
   std::map<SymbolId, SymbolId> forward, backward;
@@ -187,7 +187,7 @@ static const Model *analyzeText(ParsedText &parsed, const ServerOptions &options
 }
 
 /// Describes an error that only the changed text has. Returns an empty string if the number of errors has not grown.
-static std::string newError(ParsedText &original, ParsedText &changed, StringRef newName) {
+static std::string describeNewError(ParsedText &original, ParsedText &changed, StringRef newName) {
   if (changed.diagnostics().errorCount() <= original.diagnostics().errorCount())
     return "";
   std::string error;
@@ -201,7 +201,7 @@ static std::string newError(ParsedText &original, ParsedText &changed, StringRef
   return ("with the name '" + newName + "' the text has an error: " + error).str();
 }
 
-static bool hasPart(const LabelTable &labels, StringRef part) {
+static bool hasLabelWithPart(const LabelTable &labels, StringRef part) {
   for (LabelId label = 0; label < labels.size(); ++label)
     if (is_contained(labels.path(label), PathPart(part)))
       return true;
@@ -209,18 +209,18 @@ static bool hasPart(const LabelTable &labels, StringRef part) {
 }
 
 /// Returns a message if an imported automaton has an action with the old or the new name, or else an empty string.
-static std::string importedAction(NameSearch &search, const ParsedText &parsed, StringRef newName) {
+static std::string describeImportedActionClash(NameSearch &search, const ParsedText &parsed, StringRef newName) {
   for (const std::string &path : parsed.imports) {
-    const std::optional<std::string> &text = search.files()[search.fileAt(path)].text;
+    const std::optional<std::string> &text = search.files()[search.internFile(path)].text;
     if (!text)
       continue;
     InputFormat format = inputFormatOf(path, *text);
     ForeignText imported(*text, path, isAutomaton(format) ? format : InputFormat::Aut);
     auto labels = std::make_shared<LabelTable>();
     readAutomaton(imported.format, imported.sources.getMemoryBuffer(1)->getBuffer(), "P", labels, imported.diagnostics);
-    if (hasPart(*labels, search.symbol()->name))
+    if (hasLabelWithPart(*labels, search.symbol()->name))
       return ("'" + search.symbol()->name + "' is also an action of " + path + ", which is in another format").str();
-    if (hasPart(*labels, newName))
+    if (hasLabelWithPart(*labels, newName))
       return ("'" + newName + "' is taken in " + path + ": the two would be confused").str();
   }
   return "";
@@ -231,28 +231,29 @@ static std::string importedAction(NameSearch &search, const ParsedText &parsed, 
 /// rename, whose source does not contain `name`.
 static bool isImplicitAction(const Model &model, StringRef name) {
   bool hasData = !model.components.empty() || !model.channels.empty();
-  return hasPart(*model.labels, name) || (hasData && is_contained({"true", "false", "undefined", "failed"}, name));
+  return hasLabelWithPart(*model.labels, name) ||
+         (hasData && is_contained({"true", "false", "undefined", "failed"}, name));
 }
 
 /// Returns how the changed texts would alter this model's meaning, or an empty string if they would not.
-static std::string changeOfMeaning(NameSearch &search, const NameSearch::Root &root,
-                                   const std::map<size_t, std::string> &texts, StringRef newName,
-                                   const ServerOptions &options) {
+static std::string describeChangeOfMeaning(NameSearch &search, const NameSearch::Root &root,
+                                           const std::map<size_t, std::string> &texts, StringRef newName,
+                                           const ServerOptions &options) {
   ParsedText &original = *root.parsed;
   std::unique_ptr<ParsedText> changed = search.parse(root, texts);
-  if (std::string problem = newError(original, *changed, newName); !problem.empty())
+  if (std::string problem = describeNewError(original, *changed, newName); !problem.empty())
     return problem;
-  if (std::string problem = collision(original, *changed, newName); !problem.empty())
+  if (std::string problem = describeNameCollision(original, *changed, newName); !problem.empty())
     return problem;
   const Model *before = analyzeText(original, options), *after = analyzeText(*changed, options);
-  if (std::string problem = newError(original, *changed, newName); !problem.empty())
+  if (std::string problem = describeNewError(original, *changed, newName); !problem.empty())
     return problem;
   if (none_of(root.symbols, [&](SymbolId symbol) {
         return is_contained({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation},
                             original.symbols[symbol].kind);
       }))
     return "";
-  if (std::string problem = importedAction(search, original, newName); !problem.empty())
+  if (std::string problem = describeImportedActionClash(search, original, newName); !problem.empty())
     return problem;
   for (auto [model, name] : {std::pair(after, search.symbol()->name), std::pair(before, newName)})
     if (model && isImplicitAction(*model, name))
@@ -263,7 +264,7 @@ static std::string changeOfMeaning(NameSearch &search, const NameSearch::Root &r
 static std::string obstacleToRenaming(NameSearch &search, StringRef newName, const ServerOptions &options) {
   auto isAffected = [](const NameSearch::Root &root) { return root.parsed && !root.parsed->isForeign(); };
   for (const NameSearch::Root &root : make_filter_range(search.roots(), isAffected))
-    if (std::string problem = hiddenUse(search, root); !problem.empty())
+    if (std::string problem = describeUnrenamableUse(search, root); !problem.empty())
       return problem;
   std::map<size_t, std::vector<SourceEdit>> edits;
   for (const auto &[spot, use] : search.uses())
@@ -275,7 +276,7 @@ static std::string obstacleToRenaming(NameSearch &search, StringRef newName, con
     texts[file] = applyEdits(*search.files()[file].text, list);
   }
   for (const NameSearch::Root &root : make_filter_range(search.roots(), isAffected))
-    if (std::string problem = changeOfMeaning(search, root, texts, newName, options); !problem.empty())
+    if (std::string problem = describeChangeOfMeaning(search, root, texts, newName, options); !problem.empty())
       return problem;
   return "";
 }
@@ -284,7 +285,7 @@ json::Value renameTask(NameSearch &search, StringRef newName, const ServerOption
   if (!search.symbol())
     return nullptr;
   std::string name = canonicalName(newName);
-  std::string problem = problemWith(newName, *search.symbol(), search.files().front().open->isC);
+  std::string problem = lexicalErrorOfName(newName, *search.symbol(), search.files().front().openDocument->isC);
   if (problem.empty() && name != search.symbol()->name)
     problem = obstacleToRenaming(search, name, options);
   if (!problem.empty())

@@ -6,9 +6,10 @@
 #include "Session.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Host/Files.h"
 #include "tenon/Support/Host/SystemLimits.h"
-#include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -42,7 +43,7 @@ void Server::receive(StringRef content) {
   session->receive(content);
 }
 
-int Server::work() {
+int Server::processPendingWork() {
   int wait = 0;
   while (wait == 0)
     wait = session->step();
@@ -56,15 +57,14 @@ static bool processExists(int64_t process) {
 /// All messages that are there are read before the first is answered: so a request can be taken back, and of many edits
 /// only the last is analyzed.
 bool Session::run(std::FILE *input) {
-  constexpr int MillisecondsBetweenLooksAtEditor = 1000;
   std::setvbuf(input, nullptr, _IONBF, 0); // Polling would not see a message that waits in a buffer.
   for (readInput(input); !isOver; readInput(input)) {
     int wait = step();
     // Another process may hold the input open after the editor has died.
     if (isOver || (wait != 0 && editorProcess && !processExists(*editorProcess)))
       break;
-    if (editorProcess && (wait < 0 || wait > MillisecondsBetweenLooksAtEditor))
-      wait = MillisecondsBetweenLooksAtEditor;
+    if (editorProcess && (wait < 0 || wait > tuning::EditorAlivePollMilliseconds))
+      wait = tuning::EditorAlivePollMilliseconds;
     std::vector<int> descriptors = {fileno(input)};
     for (const Job &job : jobs)
       if (job.worker)
@@ -126,8 +126,9 @@ void Session::reply(const Request &request, json::Value result) {
 }
 
 void Session::fail(const Request &request, ErrorCode code, const Twine &message) {
-  send(json::Object{{"id", request.id},
-                    {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", toValidUtf8(message.str())}}}});
+  send(json::Object{
+      {"id", request.id},
+      {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", toValidUtf8(message.str())}}}});
 }
 
 void Session::notify(StringRef method, json::Value params) {
@@ -261,7 +262,7 @@ void Session::initialize(const Params &params, const Request &request) {
   if (const json::Object *own = params.getObject("initializationOptions")) {
     showsMessages = own->getBoolean("messages").value_or(true);
     if (std::optional<double> seconds = own->getNumber("timeout"); seconds && *seconds > 0)
-      options.checkSeconds = *seconds;
+      options.checkTimeoutSeconds = *seconds;
   }
   reply(request, json::Object{{"capabilities", client.serverCapabilities()},
                               {"serverInfo", json::Object{{"name", "tenon"}, {"version", TENON_VERSION_STRING}}}});
@@ -270,8 +271,6 @@ void Session::initialize(const Params &params, const Request &request) {
 //===----------------------------------------------------------------------===//
 // Workers
 //===----------------------------------------------------------------------===//
-
-static constexpr int64_t MaxHeavy = 2;
 
 Session::Job Session::jobAbout(const OpenDocument &open, JobKind kind, Task task) {
   Job job;
@@ -332,11 +331,11 @@ void Session::startWaiting() {
   auto runsHeavily = [](const Job &job) { return job.worker && job.isHeavy(); };
   for (auto job = jobs.begin(); job != jobs.end();) {
     auto current = job++;
-    if (current->worker || (current->isHeavy() && count_if(jobs, runsHeavily) >= MaxHeavy))
+    if (current->worker || (current->isHeavy() && count_if(jobs, runsHeavily) >= tuning::MaxConcurrentEditorJobs))
       continue;
-    double seconds = current->isHeavy() ? options.checkSeconds : options.backgroundSeconds + 5;
+    double seconds = current->isHeavy() ? options.checkTimeoutSeconds : options.backgroundTimeoutSeconds + 5;
     if (current->readsFolders())
-      seconds = std::max(seconds, options.checkSeconds);
+      seconds = std::max(seconds, options.checkTimeoutSeconds);
     current->deadline = Clock::now() + std::chrono::milliseconds(static_cast<int64_t>((seconds * 1.2 + 3) * 1000));
     recordShortage(Shortage::Unknown);
     current->worker = Worker::start([&] {

@@ -110,7 +110,7 @@ private:
     std::string checkTitle, repairTitle;
     bool isViolated = false;
     llvm::json::Array fixes;
-    std::vector<Mark> marks;
+    std::vector<FaultMark> marks;
   };
   struct OpenDocument {
     explicit OpenDocument(std::unique_ptr<Document> text) : document(std::move(text)) {}

@@ -29,19 +29,19 @@ static constexpr ScannedDeclaration::Kind TypeKinds[] = {
 Vocabulary::Vocabulary(const Document &document, const ParsedText &parsed, ArrayRef<TextToken> tokens) {
   for (const ast::SourceFile &file : drop_end(parsed.model->files())) {
     StringRef text = parsed.sources().getMemoryBuffer(file.bufferId)->getBuffer();
-    all.append(text, tokenize(text), file.isLibrary);
+    scannedWords.append(text, tokenize(text), file.isLibrary);
   }
-  all.append(document.text(), tokens, /*isLibrary=*/false);
-  declarations = declarationsIn(all);
+  scannedWords.append(document.text(), tokens, /*isLibrary=*/false);
+  declarations = declarationsIn(scannedWords);
 }
 
 //===----------------------------------------------------------------------===//
 // Entries
 //===----------------------------------------------------------------------===//
 
-static std::pair<StringRef, ItemKind> kindsOf(const BuiltinWord &word) {
+static std::pair<StringRef, ItemKind> kindTextAndItemKind(const BuiltinWord &word) {
   switch (word.kind) {
-  case BuiltinWord::Kind::Effect:
+  case BuiltinWord::Kind::FunctionWithEffect:
   case BuiltinWord::Kind::Function:
     return {"built-in function", FunctionItem};
   case BuiltinWord::Kind::Quantifier:
@@ -51,28 +51,28 @@ static std::pair<StringRef, ItemKind> kindsOf(const BuiltinWord &word) {
     return {"keyword", KeywordItem};
   case BuiltinWord::Kind::Type:
     return {"built-in type", KeywordItem};
-  case BuiltinWord::Kind::OfMutex:
+  case BuiltinWord::Kind::MutexMember:
     return {"call of a mutex", MethodItem};
-  case BuiltinWord::Kind::OfCond:
+  case BuiltinWord::Kind::CondVariableMember:
     return {"call of a condition variable", MethodItem};
-  case BuiltinWord::Kind::OfThread:
+  case BuiltinWord::Kind::ThreadMember:
     return {"call of a thread", MethodItem};
-  case BuiltinWord::Kind::OfList:
+  case BuiltinWord::Kind::ListMember:
     return {"member of a list", FieldItem};
-  case BuiltinWord::Kind::OfBuffer:
+  case BuiltinWord::Kind::BufferMember:
     return {"member of a buffered channel", FieldItem};
   }
   llvm_unreachable("all kinds are covered");
 }
 
 VocabularyEntry entryOf(const BuiltinWord &word) {
-  auto [kind, item] = kindsOf(word);
-  VocabularyEntry term{word.name.str(), kind.str(), item, word.usage.str(), word.meaning.str()};
+  auto [kind, item] = kindTextAndItemKind(word);
+  VocabularyEntry term{word.name.str(), kind.str(), item, word.usage.str(), word.documentation.str()};
   term.hasSideEffect = item == MethodItem || word.name == "clear";
   return term;
 }
 
-static std::pair<StringRef, ItemKind> kindsOf(const ScannedDeclaration &declared) {
+static std::pair<StringRef, ItemKind> kindTextAndItemKind(const ScannedDeclaration &declared) {
   switch (declared.kind) {
   case ScannedDeclaration::Kind::Variable:
     return {"variable", VariableItem};
@@ -100,18 +100,19 @@ static std::pair<StringRef, ItemKind> kindsOf(const ScannedDeclaration &declared
 }
 
 VocabularyEntry Vocabulary::entryOf(const ScannedDeclaration &declared) const {
-  auto [kind, item] = kindsOf(declared);
-  VocabularyEntry term{declared.name.str(), kind.str(), item, declared.text, all.commentAt(declared.position).str()};
-  if (!declared.owner.empty())
-    term.kind += " of " + declared.owner.str();
-  if (declared.kind == ScannedDeclaration::Kind::Record && all[declared.position].isInLibrary)
+  auto [kind, item] = kindTextAndItemKind(declared);
+  VocabularyEntry term{declared.name.str(), kind.str(), item, declared.text,
+                       scannedWords.commentAt(declared.nameTokenIndex).str()};
+  if (!declared.ownerName.empty())
+    term.kind += " of " + declared.ownerName.str();
+  if (declared.kind == ScannedDeclaration::Kind::Record && scannedWords[declared.nameTokenIndex].isInLibrary)
     term.usage = "shared " + term.name + " x;";
-  if (declared.kind != ScannedDeclaration::Kind::Member || declared.tag.empty())
+  if (declared.kind != ScannedDeclaration::Kind::Member || declared.unionTag.empty())
     return term;
   std::vector<std::string> tags;
   for (const ScannedDeclaration &other : declarations)
-    if (other.kind == declared.kind && other.owner == declared.owner && other.name == declared.name)
-      tags.push_back("`" + other.tag.str() + "`");
+    if (other.kind == declared.kind && other.ownerName == declared.ownerName && other.name == declared.name)
+      tags.push_back("`" + other.unionTag.str() + "`");
   term.meaning += (term.meaning.empty() ? "" : "\n\n") + ("It exists with the tag " + join(tags, " or ") + ".");
   return term;
 }
@@ -124,16 +125,16 @@ namespace {
 
 /// An operator that other languages write as a method call, such as `#xs` for `xs.length`. In `syntaxTemplate`, `@` is
 /// the placeholder for `xs`.
-struct Operator {
-  ApproximateType::Kind type;
-  StringRef callName, written, operand, meaning;
+struct MethodLikeOperator {
+  ApproximateType::Kind receiverType;
+  StringRef methodName, syntaxTemplate, operand, meaning;
 };
 
 } // namespace
 
 static std::vector<VocabularyEntry> operatorsOf(ApproximateType::Kind type, const std::string &path) {
   using enum ApproximateType::Kind;
-  static constexpr Operator Operators[] = {
+  static constexpr MethodLikeOperator Operators[] = {
       {List, "length", "#@", "", "The number of elements."},
       {List, "first", "@[0]", "", "The first element. It is an error if the list is empty."},
       {List, "append", "@ += ", "x", "Appends `x`. It is an error if the list is full."},
@@ -149,11 +150,11 @@ static std::vector<VocabularyEntry> operatorsOf(ApproximateType::Kind type, cons
       {Channel, "receive", "@?", "x", "Waits for a message, and stores it in the variable `x`."},
   };
   std::vector<VocabularyEntry> terms;
-  for (const Operator &one : Operators)
-    if (one.type == (type == Buffer ? Channel : type)) {
-      auto [before, behind] = one.written.split('@');
+  for (const MethodLikeOperator &one : Operators)
+    if (one.receiverType == (type == Buffer ? Channel : type)) {
+      auto [before, behind] = one.syntaxTemplate.split('@');
       std::string written = (before + path + behind).str(), usage = written + one.operand.str();
-      terms.push_back({usage, "operator", OperatorItem, usage, one.meaning.str(), written, one.callName.str()});
+      terms.push_back({usage, "operator", OperatorItem, usage, one.meaning.str(), written, one.methodName.str()});
       terms.back().hasSideEffect = !one.operand.empty();
     }
   return terms;
@@ -162,15 +163,15 @@ static std::vector<VocabularyEntry> operatorsOf(ApproximateType::Kind type, cons
 static std::optional<BuiltinWord::Kind> builtinMembersOf(ApproximateType::Kind type) {
   switch (type) {
   case ApproximateType::Kind::Mutex:
-    return BuiltinWord::Kind::OfMutex;
+    return BuiltinWord::Kind::MutexMember;
   case ApproximateType::Kind::Cond:
-    return BuiltinWord::Kind::OfCond;
+    return BuiltinWord::Kind::CondVariableMember;
   case ApproximateType::Kind::Thread:
-    return BuiltinWord::Kind::OfThread;
+    return BuiltinWord::Kind::ThreadMember;
   case ApproximateType::Kind::List:
-    return BuiltinWord::Kind::OfList;
+    return BuiltinWord::Kind::ListMember;
   case ApproximateType::Kind::Buffer:
-    return BuiltinWord::Kind::OfBuffer;
+    return BuiltinWord::Kind::BufferMember;
   default:
     return std::nullopt;
   }
@@ -179,9 +180,9 @@ static std::optional<BuiltinWord::Kind> builtinMembersOf(ApproximateType::Kind t
 std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
   ApproximateType whole = typeAt(last);
   // A type name has the type of a set, but the user wants the members of one of its values.
-  if (whole.kind == ApproximateType::Kind::Set && find(all.text(last), last, TypeKinds))
+  if (whole.kind == ApproximateType::Kind::Set && findDeclaration(scannedWords.text(last), last, TypeKinds))
     whole = withoutAliases(whole.element());
-  std::string path = all.spelling(beginOfPath(last), last + 1);
+  std::string path = scannedWords.spelling(firstTokenOfPath(last), last + 1);
   std::vector<VocabularyEntry> operators = operatorsOf(whole.kind, path), terms;
   if (whole.kind == ApproximateType::Kind::Option)
     whole = withoutAliases(whole.element());
@@ -189,21 +190,21 @@ std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
     if (word.kind == builtinMembersOf(whole.kind))
       terms.push_back(lsp::entryOf(word));
   // Check that the type is the library's, since the model may define its own with the same name.
-  const ScannedDeclaration *type = find(
+  const ScannedDeclaration *type = findDeclaration(
       whole.name, last,
       {ScannedDeclaration::Kind::Record, ScannedDeclaration::Kind::Enumeration, ScannedDeclaration::Kind::Component});
-  bool isPrimitive = type && all[type->position].isInLibrary;
+  bool isPrimitive = type && scannedWords[type->nameTokenIndex].isInLibrary;
   for (const ScannedDeclaration &one : declarations) {
-    if (one.name.empty() || whole.name.empty() || one.owner != whole.name)
+    if (one.name.empty() || whole.name.empty() || one.ownerName != whole.name)
       continue;
     if (isMemberOf(one, whole) && findMember(whole, one.name) == &one) {
       terms.push_back(entryOf(one));
     } else if (isPrimitive && one.kind == ScannedDeclaration::Kind::Function &&
-               find(one.name, last, one.kind) == &one) {
+               findDeclaration(one.name, last, one.kind) == &one) {
       // Offer the library's functions on this library type as if they were methods, rewriting `x.f` to `f(x)`.
       VocabularyEntry &call = terms.emplace_back(entryOf(one));
       call.replacementText = call.name + "(" + path + (StringRef(one.text).contains(',') ? ", " : ")");
-      call.filter = call.name;
+      call.filterText = call.name;
       call.hasSideEffect = true;
     }
   }
@@ -212,16 +213,16 @@ std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
 }
 
 std::optional<std::vector<VocabularyEntry>> Vocabulary::membersAt(size_t at) const {
-  if (all.text(at - 1) != ".")
+  if (scannedWords.text(at - 1) != ".")
     return std::nullopt;
   std::vector<VocabularyEntry> members = membersOf(at - 2);
   // Code cannot read another component's variables, so there `Component.` can only precede an operation.
-  if (isInCode(at - 1) && typeAt(at - 2).kind == ApproximateType::Kind::Component)
+  if (isInComponentOrFunction(at - 1) && typeAt(at - 2).kind == ApproximateType::Kind::Component)
     return std::nullopt;
-  if (!isInCode(at - 1))
+  if (!isInComponentOrFunction(at - 1))
     llvm::erase_if(members, std::mem_fn(&VocabularyEntry::hasSideEffect));
-  size_t first = beginOfPath(at - 2);
-  bool isData = find(all.text(first), first, ScannedDeclaration::Kind::Variable) != nullptr;
+  size_t first = firstTokenOfPath(at - 2);
+  bool isData = findDeclaration(scannedWords.text(first), first, ScannedDeclaration::Kind::Variable) != nullptr;
   return members.empty() && !isData ? std::nullopt : std::optional(std::move(members));
 }
 
@@ -237,72 +238,75 @@ std::string Vocabulary::describeMembers(size_t at) const {
 //===----------------------------------------------------------------------===//
 
 /// Returns the closing parenthesis of the `switch` whose braces enclose the token.
-std::optional<size_t> Vocabulary::subjectOfSwitch(size_t at) const {
-  std::optional<size_t> brace = all[at].enclosingBrace;
-  return brace && all.text(*brace - 1) == ")" ? std::optional(*brace - 1) : std::nullopt;
+std::optional<size_t> Vocabulary::endOfSwitchCondition(size_t at) const {
+  std::optional<size_t> brace = scannedWords[at].enclosingBrace;
+  return brace && scannedWords.text(*brace - 1) == ")" ? std::optional(*brace - 1) : std::nullopt;
 }
 
 std::vector<VocabularyEntry> Vocabulary::expectedTagsAt(size_t at) const {
-  StringRef last = all.text(at - 1);
+  StringRef last = scannedWords.text(at - 1);
   std::optional<size_t> subject;
   if (last == "case")
-    subject = subjectOfSwitch(at - 1);
-  else if (last == "=" && is_contained({"+", "-"}, all.text(at - 2))) // `+=` is two tokens.
+    subject = endOfSwitchCondition(at - 1);
+  else if (last == "=" && is_contained({"+", "-"}, scannedWords.text(at - 2))) // `+=` is two tokens.
     subject = at - 3;
   else if (is_contained({"is", "==", "!=", "=", ":=", "!"}, last))
     subject = at - 2;
   ApproximateType type = subject ? typeAt(*subject) : ApproximateType();
-  if (type.inner)
+  if (type.elementType)
     type = withoutAliases(type.element());
   std::vector<VocabularyEntry> tags;
   for (const ScannedDeclaration &one : declarations)
     if (is_contained({ScannedDeclaration::Kind::Tag, ScannedDeclaration::Kind::Enumerator}, one.kind) &&
-        !type.name.empty() && one.owner == type.name)
+        !type.name.empty() && one.ownerName == type.name)
       tags.push_back(entryOf(one));
   return tags;
 }
 
-std::vector<VocabularyEntry> Vocabulary::visibleAt(size_t at, ArrayRef<ScannedDeclaration::Kind> kinds) const {
+std::vector<VocabularyEntry> Vocabulary::declarationsVisibleAt(size_t at,
+                                                               ArrayRef<ScannedDeclaration::Kind> kinds) const {
   std::vector<VocabularyEntry> terms;
   for (const ScannedDeclaration &one : reverse(declarations))
-    if (is_contained(kinds, one.kind) && one.isVisibleAt(at) && one.position != at)
+    if (is_contained(kinds, one.kind) && one.isVisibleAt(at) && one.nameTokenIndex != at)
       terms.push_back(entryOf(one));
   return terms;
 }
 
-std::vector<StringRef> Vocabulary::internalNames() const {
+std::vector<StringRef> Vocabulary::libraryInternalNames() const {
   std::vector<StringRef> names;
   for (const ScannedDeclaration &one : declarations)
     if ((one.kind == ScannedDeclaration::Kind::Record || one.kind == ScannedDeclaration::Kind::Channel) &&
-        all[one.position].isInLibrary && all.commentAt(one.position).empty())
+        scannedWords[one.nameTokenIndex].isInLibrary && scannedWords.commentAt(one.nameTokenIndex).empty())
       names.push_back(one.name);
   for (const ScannedDeclaration &one : declarations)
-    if (!all[one.position].isInLibrary)
+    if (!scannedWords[one.nameTokenIndex].isInLibrary)
       llvm::erase(names, one.name);
   return names;
 }
 
-bool Vocabulary::isInCode(size_t at) const {
-  std::optional<size_t> brace = all[at].enclosingBrace;
-  while (brace && all[*brace].enclosingBrace)
-    brace = all[*brace].enclosingBrace;
-  return brace && (all.text(*brace - 1) == ")" || all.text(*brace - 2) == "component");
+bool Vocabulary::isInComponentOrFunction(size_t at) const {
+  std::optional<size_t> brace = scannedWords[at].enclosingBrace;
+  while (brace && scannedWords[*brace].enclosingBrace)
+    brace = scannedWords[*brace].enclosingBrace;
+  return brace && (scannedWords.text(*brace - 1) == ")" || scannedWords.text(*brace - 2) == "component");
 }
 
 /// Returns the built-in word at this token, or null. Most built-in words are not reserved, so the neighboring tokens
 /// decide.
 const BuiltinWord *Vocabulary::builtinAt(size_t at) const {
   using enum BuiltinWord::Kind;
-  StringRef word = all.text(at), next = all.text(at + 1);
-  bool isKeyword = all[at].kind == TextToken::Kind::Keyword;
+  StringRef word = scannedWords.text(at), next = scannedWords.text(at + 1);
+  bool isKeyword = scannedWords[at].kind == TextToken::Kind::Keyword;
   std::pair<BuiltinWord::Kind, bool> readings[] = {
-      {Effect, next == "("},
+      {FunctionWithEffect, next == "("},
       {Function, next == "("},
       {Quantifier, next == "[" && isKeyword},
-      {Statement, isInCode(at) && (isKeyword || next != ";")},
-      {Type, next == "<" || (word != "set" && (isKeyword || (all.isName(at + 1) && !all[at + 1].beginsLine)))},
-      {Value, (isKeyword || isInCode(at) || is_contained({"=", "==", "!="}, all.text(at - 1))) &&
-                  all.text(at - 2) != "repair"},
+      {Statement, isInComponentOrFunction(at) && (isKeyword || next != ";")},
+      {Type, next == "<" ||
+                 (word != "set" && (isKeyword || (scannedWords.isName(at + 1) && !scannedWords[at + 1].beginsLine)))},
+      {Value,
+       (isKeyword || isInComponentOrFunction(at) || is_contained({"=", "==", "!="}, scannedWords.text(at - 1))) &&
+           scannedWords.text(at - 2) != "repair"},
   };
   for (auto [kind, fits] : readings)
     if (const BuiltinWord *builtin = fits ? findBuiltin(kind, word) : nullptr)
@@ -310,37 +314,38 @@ const BuiltinWord *Vocabulary::builtinAt(size_t at) const {
   return nullptr;
 }
 
-std::optional<VocabularyEntry> Vocabulary::explain(size_t at, bool isInLabel) const {
+std::optional<VocabularyEntry> Vocabulary::describeToken(size_t at, bool isInLabel) const {
   using enum ScannedDeclaration::Kind;
-  if (!all.isName(at) || all.text(at + 1) == "->")
+  if (!scannedWords.isName(at) || scannedWords.text(at + 1) == "->")
     return std::nullopt;
-  StringRef name = all.text(at);
-  auto here =
-      find_if(declarations, [&](const ScannedDeclaration &one) { return one.position == at && one.kind != Prefix; });
+  StringRef name = scannedWords.text(at);
+  auto here = find_if(declarations,
+                      [&](const ScannedDeclaration &one) { return one.nameTokenIndex == at && one.kind != Prefix; });
   if (here != declarations.end())
     return entryOf(*here);
-  bool isCall = all.text(at + 1) == "(";
-  if (all.text(at - 1) == "." && all.text(at - 1).end() == name.begin()) {
+  bool isCall = scannedWords.text(at + 1) == "(";
+  if (scannedWords.text(at - 1) == "." && scannedWords.text(at - 1).end() == name.begin()) {
     for (VocabularyEntry &member : membersOf(at - 2))
       if (member.name == name)
         return std::move(member);
-    const ScannedDeclaration *called = isCall ? find(name, at, Function) : nullptr;
+    const ScannedDeclaration *called = isCall ? findDeclaration(name, at, Function) : nullptr;
     return called ? std::optional(entryOf(*called)) : std::nullopt;
   }
   for (VocabularyEntry &tag : expectedTagsAt(at))
-    if (tag.name == name && !isInLabel && !find(name, at, {Variable, Index}))
+    if (tag.name == name && !isInLabel && !findDeclaration(name, at, {Variable, Index}))
       return std::move(tag);
   const BuiltinWord *builtin = builtinAt(at);
-  if (builtin && all[at].kind == TextToken::Kind::Keyword)
+  if (builtin && scannedWords[at].kind == TextToken::Kind::Keyword)
     return lsp::entryOf(*builtin);
-  bool isTag = all.text(at + 1) == "{" || all.text(at - 1) == "is" || all.text(at + 2) == ":";
-  const ScannedDeclaration *declared = isTag && !isInLabel ? find(name, at, Tag) : nullptr;
+  bool isTag =
+      scannedWords.text(at + 1) == "{" || scannedWords.text(at - 1) == "is" || scannedWords.text(at + 2) == ":";
+  const ScannedDeclaration *declared = isTag && !isInLabel ? findDeclaration(name, at, Tag) : nullptr;
   if (!declared)
-    declared = isCall ? find(name, at, {Function, Component}) : find(name, at, {Variable, Index});
+    declared = isCall ? findDeclaration(name, at, {Function, Component}) : findDeclaration(name, at, {Variable, Index});
   if (!declared && !isCall)
-    declared = find(name, at, {Channel, Component, Record, Enumeration, Alias});
+    declared = findDeclaration(name, at, {Channel, Component, Record, Enumeration, Alias});
   if (!declared && !isCall && !isInLabel)
-    declared = find(name, at, {Tag, Enumerator});
+    declared = findDeclaration(name, at, {Tag, Enumerator});
   if (declared)
     return entryOf(*declared);
   return builtin ? std::optional(lsp::entryOf(*builtin)) : std::nullopt;

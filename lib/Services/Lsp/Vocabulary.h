@@ -1,7 +1,7 @@
 //===- Vocabulary.h - Words for completion and hover ----------------------===//
 //
-// Finds the members, union tags and built-in words that completion offers and hover explains. It works on tokens, so the
-// text may have syntax errors.
+// Finds the members, union tags and built-in words that completion offers and hover explains. It works on tokens, so
+// the text may have syntax errors.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +23,8 @@ struct VocabularyEntry {
   std::string usage, meaning;
   /// The text that replaces the whole path, for a function that other languages write as a method: `f(x)` for `x.f`.
   std::string replacementText = {};
-  std::string filter = {}; ///< The word by which the editor matches this entry while the user types, if it has a `replacementText`.
+  std::string filterText =
+      {}; ///< The word by which the editor matches this entry while the user types, if it has a `replacementText`.
   bool hasSideEffect = false; ///< True for a member or an operator with side effects, which no condition can use.
 };
 
@@ -36,28 +37,29 @@ public:
   /// `tokens` are the tokens of `document`. Takes time linear in the size of the document and its included files.
   Vocabulary(const Document &document, const ParsedText &parsed, llvm::ArrayRef<TextToken> tokens);
 
-  const Words &words() const { return all; }
+  const Words &words() const { return scannedWords; }
   /// Returns the first token of the path, such as `nodes[i].log`, that ends at `last`.
-  size_t beginOfPath(size_t last) const;
+  size_t firstTokenOfPath(size_t last) const;
   /// Returns true if the token is within the braces of a component or a function.
-  bool isInCode(size_t at) const;
+  bool isInComponentOrFunction(size_t at) const;
 
   /// Returns what can follow the dot before `at`, or nullopt if nothing is known about the path before the dot.
   std::optional<std::vector<VocabularyEntry>> membersAt(size_t at) const;
   /// Returns the tags that fit after `is`, `case`, a comparison, an assignment or a send, as far as the type is known.
   std::vector<VocabularyEntry> expectedTagsAt(size_t at) const;
   /// Returns the declarations of these kinds that are in scope, the innermost first.
-  std::vector<VocabularyEntry> visibleAt(size_t at, llvm::ArrayRef<ScannedDeclaration::Kind> kinds) const;
+  std::vector<VocabularyEntry> declarationsVisibleAt(size_t at, llvm::ArrayRef<ScannedDeclaration::Kind> kinds) const;
   /// Returns the library's internal types and channels, which are those without a comment.
-  std::vector<llvm::StringRef> internalNames() const;
-  /// Returns the hover entry for the token at `at`, if it is a declared name or a built-in word. `isInLabel` says that the
-  /// token is part of an action label, and so is not a union tag or an enumerator.
-  std::optional<VocabularyEntry> explain(size_t at, bool isInLabel) const;
+  std::vector<llvm::StringRef> libraryInternalNames() const;
+  /// Returns the hover entry for the token at `at`, if it is a declared name or a built-in word. `isInLabel` says that
+  /// the token is part of an action label, and so is not a union tag or an enumerator.
+  std::optional<VocabularyEntry> describeToken(size_t at, bool isInLabel) const;
   /// Returns a Markdown list of the members and operations of the value that this token names, or an empty string.
   std::string describeMembers(size_t at) const;
 
 private:
-  const ScannedDeclaration *find(llvm::StringRef name, size_t at, llvm::ArrayRef<ScannedDeclaration::Kind> kinds) const;
+  const ScannedDeclaration *findDeclaration(llvm::StringRef name, size_t at,
+                                            llvm::ArrayRef<ScannedDeclaration::Kind> kinds) const;
   const ScannedDeclaration *findMember(const ApproximateType &whole, llvm::StringRef name) const;
   bool isMemberOf(const ScannedDeclaration &member, const ApproximateType &whole) const;
   ApproximateType withoutAliases(ApproximateType type) const;
@@ -66,11 +68,11 @@ private:
   ApproximateType typeOfName(size_t at, size_t depth) const;
   ApproximateType typeOfCall(size_t close, size_t depth) const;
   std::vector<VocabularyEntry> membersOf(size_t last) const;
-  std::optional<size_t> subjectOfSwitch(size_t at) const;
+  std::optional<size_t> endOfSwitchCondition(size_t at) const;
   const BuiltinWord *builtinAt(size_t at) const;
   VocabularyEntry entryOf(const ScannedDeclaration &declared) const;
 
-  Words all;
+  Words scannedWords;
   std::vector<ScannedDeclaration> declarations;
 };
 

@@ -2,6 +2,8 @@
 
 #include "Words.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -9,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-static constexpr char Separator[] = ";";
+static constexpr char FileSeparator[] = ";";
 
 static void appendComment(std::string &comment, StringRef token) {
   if (token.consume_front("/*"))
@@ -19,7 +21,7 @@ static void appendComment(std::string &comment, StringRef token) {
 
 void Words::append(StringRef text, ArrayRef<TextToken> tokens, bool isLibrary) {
   if (!words.empty())
-    words.push_back({{TextToken::Kind::Operator, Separator}, /*beginsLine=*/true});
+    words.push_back({{TextToken::Kind::Operator, FileSeparator}, /*beginsLine=*/true});
   lastFileStart = words.size();
   size_t firstOfLine = lastFileStart;
   const char *previous = text.begin();
@@ -108,7 +110,7 @@ bool Words::isName(size_t at) const {
   return is_contained({Keyword, UpperName, LowerName}, (*this)[at].kind);
 }
 
-size_t Words::positionOf(const char *place) const {
+size_t Words::indexAtCursor(const char *place) const {
   size_t at = std::partition_point(words.begin() + static_cast<ptrdiff_t>(lastFileStart), words.end(),
                                    [&](const Word &word) { return word.text.end() < place; }) -
               words.begin();
@@ -124,9 +126,9 @@ std::string Words::spelling(size_t begin, size_t end) const {
 }
 
 StringRef Words::commentAt(size_t at) const {
-  // Search only a few tokens back for the start of the line, since a long line's comment rarely describes its later parts.
-  constexpr size_t MostWords = 24;
-  for (size_t back = 0; back < MostWords && back <= at && text(at - back) != "{"; ++back)
+  // Search only a few tokens back for the start of the line, since a long line's comment rarely describes its later
+  // parts.
+  for (size_t back = 0; back < tuning::MaxTokensBackToLineComment && back <= at && text(at - back) != "{"; ++back)
     if ((*this)[at - back].beginsLine)
       return (*this)[at - back].comment;
   return "";
@@ -137,8 +139,8 @@ size_t Words::endOfBlock(size_t at) const {
   return brace ? *words[*brace].matchingBracket : size();
 }
 
-bool Words::isBetweenFiles(size_t at) const {
-  return text(at).data() == Separator;
+bool Words::isFileSeparator(size_t at) const {
+  return text(at).data() == FileSeparator;
 }
 
 bool Words::beginsDefinition(size_t at) const {

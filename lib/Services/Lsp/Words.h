@@ -10,8 +10,8 @@
 
 namespace tenon::lsp {
 
-/// If the tokens begin with a function definition, returns the function's name, and otherwise an empty string. Only a type
-/// may precede the name, on the same line.
+/// If the tokens begin with a function definition, returns the function's name, and otherwise an empty string. Only a
+/// type may precede the name, on the same line.
 llvm::StringRef functionNameAt(llvm::ArrayRef<TextToken> tokens);
 /// Returns the indices of the tokens at which definitions seem to begin, in order and starting with 0.
 std::vector<size_t> definitionStartsIn(llvm::StringRef text, llvm::ArrayRef<TextToken> tokens);
@@ -40,17 +40,17 @@ public:
   /// Returns true for a name or a keyword.
   bool isName(size_t at) const;
   /// Returns true for a name, `]` or `)`: a token that `.member` or `[index]` can follow.
-  bool endsPath(size_t at) const { return isName(at) || text(at) == "]" || text(at) == ")"; }
+  bool canEndAccessPath(size_t at) const { return isName(at) || text(at) == "]" || text(at) == ")"; }
   /// Returns the index of the word at a cursor in the last file: the name that ends there, or else the first word that
   /// ends after it.
-  size_t positionOf(const char *place) const;
+  size_t indexAtCursor(const char *place) const;
   /// Returns the source text of the words in [begin, end), on one line.
   std::string spelling(size_t begin, size_t end) const;
   /// Returns the comment of the line that contains this word.
   llvm::StringRef commentAt(size_t at) const;
   /// Returns the index of the closing brace of the innermost block around `at`, or size() if there is none.
   size_t endOfBlock(size_t at) const;
-  bool isBetweenFiles(size_t at) const;
+  bool isFileSeparator(size_t at) const;
   /// Returns true if a definition begins here, even if brackets before it are unclosed.
   bool beginsDefinition(size_t at) const;
 

@@ -17,7 +17,7 @@ using namespace llvm;
 namespace tenon {
 
 void serializeMembers(Parcel &parcel, Alert::Place &place) {
-  parcel.serialize(place.file, place.line, place.column, place.endLine, place.endColumn, place.message, place.blame);
+  parcel.serialize(place.file, place.line, place.column, place.endLine, place.endColumn, place.message, place.faultKey);
 }
 
 void serializeMembers(Parcel &parcel, Alert::Step &step) {
@@ -25,7 +25,8 @@ void serializeMembers(Parcel &parcel, Alert::Step &step) {
 }
 
 void serializeMembers(Parcel &parcel, Alert &alert) {
-  parcel.serialize(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.abortsCheck);
+  parcel.serialize(alert.rule, alert.level, alert.message, alert.place, alert.relatedPlaces, alert.steps,
+                   alert.abortsCheck);
 }
 
 /// Returns true if the name is a real file, unlike standard input or a built-in library such as `<mutex>`.
@@ -46,7 +47,7 @@ static void addPlace(Alert &alert, Alert::Place place) {
   if (alert.place.file.empty())
     alert.place = std::move(place);
   else
-    alert.related.push_back(std::move(place));
+    alert.relatedPlaces.push_back(std::move(place));
 }
 
 //===----------------------------------------------------------------------===//
@@ -54,26 +55,26 @@ static void addPlace(Alert &alert, Alert::Place place) {
 //===----------------------------------------------------------------------===//
 
 static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isInCycle) {
-  std::string text = step.code                                         ? step.code->text
-                     : step.hiddenAction.empty() || !step.text.empty() ? step.shown()
+  std::string text = step.cSourceLine                                  ? step.cSourceLine->text
+                     : step.hiddenAction.empty() || !step.text.empty() ? step.textWithReads()
                                                                        : step.action + " (" + step.hiddenAction + ")";
   if (std::vector<std::string> values = describeValues(step.values, /*withInternal=*/false); !values.empty())
     text += "; " + join(values, ", ");
-  auto movers = map_range(step.movers, [&](const std::string &name) { return run.shown(name); });
-  std::string thread = step.movers.empty() || run.moversAreFunctions ? "" : run.shown(step.movers.front());
+  auto movers = map_range(step.movers, [&](const std::string &name) { return run.displayNameOf(name); });
+  std::string thread = step.movers.empty() || run.moversAreFunctions ? "" : run.displayNameOf(step.movers.front());
   if (!step.movers.empty())
     text = join(movers, ", ") + ": " + text;
 
   SourcePlace source;
-  if (step.code)
-    source = {.file = step.code->path, .line = step.code->line};
+  if (step.cSourceLine)
+    source = {.file = step.cSourceLine->path, .line = step.cSourceLine->line};
   // If several components take the step together, use the first statement that is in the user's code.
   auto own = find_if(step.statements, [](const Run::Statement &statement) {
     return !statement.isInternal && statement.source.line != 0 && canBeOpened(statement.source.file);
   });
   if (own != step.statements.end()) {
     source = own->source;
-    thread = run.shown(own->component);
+    thread = run.displayNameOf(own->component);
   }
   return {std::move(thread), alertPlaceOf(source, std::move(text)), isInCycle};
 }
@@ -86,37 +87,37 @@ static std::vector<Alert::Step> alertStepsOf(const Run &run) {
   for (const Run::Step &step : ArrayRef(run.cycle).drop_front(run.isIdleForever()))
     all.emplace_back(&step, true);
   // Drop the middle of a long run, since GitHub shows only a thousand steps and rejects a log with far more.
-  constexpr size_t KeptAtEachEnd = 499;
+  constexpr size_t MaxStepsAtEachEnd = 499;
   size_t leftOut = 0;
-  if (all.size() > 2 * KeptAtEachEnd + 1) {
-    for (const auto &entry : ArrayRef(all).drop_front(KeptAtEachEnd).drop_back(KeptAtEachEnd))
-      leftOut += entry.first->length();
-    all.erase(all.begin() + KeptAtEachEnd + 1, all.end() - KeptAtEachEnd);
+  if (all.size() > 2 * MaxStepsAtEachEnd + 1) {
+    for (const auto &entry : ArrayRef(all).drop_front(MaxStepsAtEachEnd).drop_back(MaxStepsAtEachEnd))
+      leftOut += entry.first->representedStepCount();
+    all.erase(all.begin() + MaxStepsAtEachEnd + 1, all.end() - MaxStepsAtEachEnd);
   }
   std::vector<Alert::Step> steps;
   for (auto [step, isInCycle] : all)
     steps.push_back(alertStepOf(*step, run, isInCycle));
   if (leftOut != 0)
-    steps[KeptAtEachEnd].place.message = "(" + countOf(leftOut, "step") + " are left out)";
+    steps[MaxStepsAtEachEnd].place.message = "(" + countWithNoun(leftOut, "step") + " are left out)";
   return steps;
 }
 
 /// Adds a location that is part of the fault itself. `what` becomes its `faultKey`, by which equal faults are merged.
-static void blame(Alert &alert, std::string what, Alert::Place place) {
-  place.blame = std::move(what);
+static void addFaultLocation(Alert &alert, std::string what, Alert::Place place) {
+  place.faultKey = std::move(what);
   addPlace(alert, std::move(place));
 }
 
-static void addRace(Alert &alert, ArrayRef<Run::Access> accesses, const Run &run) {
-  for (const Run::Access &access : accesses) {
+static void addRaceAccesses(Alert &alert, ArrayRef<Run::RacingAccess> accesses, const Run &run) {
+  for (const Run::RacingAccess &access : accesses) {
     std::string text = join(describeAccess(access, run), "; ");
     alert.message += "\n" + text;
-    blame(alert, "races on " + access.place, alertPlaceOf(access.source, text));
+    addFaultLocation(alert, "races on " + access.accessedName, alertPlaceOf(access.source, text));
   }
 }
 
 /// Returns the start positions of the model's statements that join a thread.
-static SmallPtrSet<const char *, 8> joinsOf(const ProgramSystem &system) {
+static SmallPtrSet<const char *, 8> joinStatementPositions(const ProgramSystem &system) {
   auto isLink = [&](VariableId id) {
     return id < system.variables.size() && system.variables[id].isShared && system.variables[id].linksThreads;
   };
@@ -132,40 +133,41 @@ static SmallPtrSet<const char *, 8> joinsOf(const ProgramSystem &system) {
 
 /// Sorts stuck threads so that those in a wait cycle come first. Within each group, threads that merely wait in a join
 /// come last.
-static void sortByBlame(std::vector<const Run::Leaf *> &stuck, const Run &run) {
+static void sortLikelyCausesFirst(std::vector<const Run::ComponentStatus *> &stuck, const Run &run) {
   SmallPtrSet<const char *, 8> joins;
   if (run.programs)
-    joins = joinsOf(*run.programs);
-  auto onlyJoins = [&](const Run::Leaf &leaf) {
+    joins = joinStatementPositions(*run.programs);
+  auto onlyJoins = [&](const Run::ComponentStatus &leaf) {
     if (run.programs)
       return joins.contains(leaf.source.range.Start.getPointer());
-    // In C, `partners` names what the thread waits for, which is another thread only in a join.
-    return any_of(run.leaves, [&](const Run::Leaf &other) { return is_contained(leaf.partners, other.name); });
+    // In C, `awaitedComponents` names what the thread waits for, which is another thread only in a join.
+    return any_of(run.componentStatuses,
+                  [&](const Run::ComponentStatus &other) { return is_contained(leaf.awaitedComponents, other.name); });
   };
-  auto rankOf = [&](const Run::Leaf *leaf) {
-    return std::pair(none_of(run.waitCycle, [&](size_t wait) { return run.waits[wait].thread == leaf->name; }),
+  auto rankOf = [&](const Run::ComponentStatus *leaf) {
+    return std::pair(none_of(run.waitCycle, [&](size_t wait) { return run.resourceWaits[wait].thread == leaf->name; }),
                      onlyJoins(*leaf));
   };
-  DenseMap<const Run::Leaf *, std::pair<bool, bool>> ranks;
-  for (const Run::Leaf *leaf : stuck)
+  DenseMap<const Run::ComponentStatus *, std::pair<bool, bool>> ranks;
+  for (const Run::ComponentStatus *leaf : stuck)
     ranks[leaf] = rankOf(leaf);
-  stable_sort(stuck, [&](const Run::Leaf *a, const Run::Leaf *b) { return ranks.lookup(a) < ranks.lookup(b); });
+  stable_sort(stuck, [&](const Run::ComponentStatus *a, const Run::ComponentStatus *b) {
+    return ranks.lookup(a) < ranks.lookup(b);
+  });
 }
 
-static void addStuckLeaves(Alert &alert, const Run &run) {
-  using enum Run::Leaf::Standing;
-  std::vector<const Run::Leaf *> stuck;
-  for (const Run::Leaf &leaf : run.leaves)
-    if (leaf.standing != Ended && leaf.standing != Idle)
+static void addStuckThreadLocations(Alert &alert, const Run &run) {
+  using enum Run::ComponentStatus::Kind;
+  std::vector<const Run::ComponentStatus *> stuck;
+  for (const Run::ComponentStatus &leaf : run.componentStatuses)
+    if (leaf.kind != Ended && leaf.kind != Idle)
       stuck.push_back(&leaf);
-  sortByBlame(stuck, run);
-  for (const Run::Leaf *leaf : stuck) {
-    StringRef verb = leaf->standing == Waits   ? " waits here"
-                     : leaf->standing == Spins ? " spins here"
-                                               : " has stopped here";
-    std::string obstacle = leaf->obstacle.empty() ? "" : " for " + leaf->obstacle;
-    blame(alert, "stuck " + keyOfWait(run, *leaf),
-          alertPlaceOf(leaf->source, run.shown(leaf->name) + verb.str() + obstacle));
+  sortLikelyCausesFirst(stuck, run);
+  for (const Run::ComponentStatus *leaf : stuck) {
+    StringRef verb = leaf->kind == Waits ? " waits here" : leaf->kind == Spins ? " spins here" : " has stopped here";
+    std::string obstacle = leaf->waitReason.empty() ? "" : " for " + leaf->waitReason;
+    addFaultLocation(alert, "stuck " + keyOfWait(run, *leaf),
+                     alertPlaceOf(leaf->source, run.displayNameOf(leaf->name) + verb.str() + obstacle));
   }
 }
 
@@ -179,10 +181,11 @@ static Alert::Place placeOfLastStep(const Run &run, StringRef consequence) {
   return place;
 }
 
-/// Appends a description of the counterexample's final state to the alert's message, and adds the source locations at fault.
-static void addEnding(Alert &alert, const Run &run, const Answer &result) {
+/// Appends a description of the counterexample's final state to the alert's message, and adds the source locations at
+/// fault.
+static void addFinalStateDescription(Alert &alert, const Run &run, const Answer &result) {
   if (!run.race.empty())
-    return addRace(alert, run.race, run);
+    return addRaceAccesses(alert, run.race, run);
   // A counterexample to a formula may end with stuck threads by coincidence. Describe them only if they are the fault.
   bool isAboutEnd =
       is_contained({CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Progress}, result.kind) || run.isIdleForever();
@@ -191,17 +194,20 @@ static void addEnding(Alert &alert, const Run &run, const Answer &result) {
     ending = run.describeEnding(/*complete=*/false);
   for (const std::string &line : ending)
     alert.message += "\n" + line;
-  blame(alert, "fails", alertPlaceOf(run.fault, result.reason));
+  addFaultLocation(alert, "fails", alertPlaceOf(run.faultLocation, result.reason));
   if (run.failure) {
     std::string kind = run.failure->kind ? std::to_string(static_cast<int>(*run.failure->kind)) : "ERROR";
-    blame(alert, "fails by " + kind, alertPlaceOf(run.failure->source, ending.empty() ? "" : ending.front()));
+    addFaultLocation(alert, "fails by " + kind,
+                     alertPlaceOf(run.failure->source, ending.empty() ? "" : ending.front()));
   } else if (run.condition) {
-    blame(alert, "is false: " + run.condition->text, alertPlaceOf(run.condition->source, run.condition->describe()));
+    addFaultLocation(alert, "is false: " + run.condition->text,
+                     alertPlaceOf(run.condition->source, run.condition->describe()));
     addPlace(alert, placeOfLastStep(run, "breaks `" + run.condition->text + "`"));
   } else if (isAboutEnd) {
-    addStuckLeaves(alert, run);
+    addStuckThreadLocations(alert, run);
   } else if (run.ending == Run::Ending::Error && alert.place.file.empty()) {
-    blame(alert, "violates " + run.culprit, placeOfLastStep(run, "violates " + run.shown(run.culprit)));
+    addFaultLocation(alert, "violates " + run.failingComponent,
+                     placeOfLastStep(run, "violates " + run.displayNameOf(run.failingComponent)));
   }
 }
 
@@ -212,7 +218,7 @@ static void addEnding(Alert &alert, const Run &run, const Answer &result) {
 /// Returns a line with the system, the question, the verdict and the reason.
 static std::string headlineOf(const Answer &result) {
   std::string text = result.system + ": `" + describeQuestion(result) + "` ";
-  text += result.word() == verdictName(Verdict::Holds) ? "holds" : "is " + result.word().str();
+  text += result.verdictText() == verdictName(Verdict::Holds) ? "holds" : "is " + result.verdictText().str();
   if (result.verdict != Verdict::Unknown && !result.meetsExpectation()) {
     if (result.expectation == Expectation::Vacuous)
       text += ", but was expected to be vacuous";
@@ -234,7 +240,7 @@ static Alert alertOfGoal(const Answer &result) {
     if (std::string inputs = join(describeValues(run->initialValues, /*withInternal=*/false), ", ");
         run->initialValuesAreInputs && !inputs.empty())
       alert.message += "\ninputs: " + inputs;
-    addEnding(alert, *run, result);
+    addFinalStateDescription(alert, *run, result);
     alert.steps = alertStepsOf(*run);
   }
   for (const std::string &note : result.notes)
@@ -243,30 +249,30 @@ static Alert alertOfGoal(const Answer &result) {
 }
 
 /// Returns the alert for an additional data race that the search has found. Unlike the first race, it has no trace.
-static Alert alertOfOtherRace(const Answer &result, ArrayRef<Run::Access> accesses) {
+static Alert alertOfOtherRace(const Answer &result, ArrayRef<Run::RacingAccess> accesses) {
   Alert alert{checkKindName(CheckKind::Race).str(),
               Alert::Level::Error,
-              result.system + ": there is also a data race on `" + accesses.front().place + "`",
+              result.system + ": there is also a data race on `" + accesses.front().accessedName + "`",
               {}};
-  addRace(alert, accesses, *result.counterexample);
+  addRaceAccesses(alert, accesses, *result.counterexample);
   return alert;
 }
 
-std::vector<Alert> faultsOf(const Answer &result) {
+std::vector<Alert> alertsOfAnswer(const Answer &result) {
   std::vector<Alert> alerts = {alertOfGoal(result)};
   if (result.counterexample)
-    for (const std::vector<Run::Access> &race : result.counterexample->otherRaces)
+    for (const std::vector<Run::RacingAccess> &race : result.counterexample->otherRaces)
       alerts.push_back(alertOfOtherRace(result, race));
   return alerts;
 }
 
-static void addGoal(Alert &alert, const Answer &result, const Alert::Place &goal) {
+static void addGoalLocation(Alert &alert, const Answer &result, const Alert::Place &goal) {
   // The goals of a C program are implicit, so its entry function is used only if the alert has no other place.
   bool isProgram = result.counterexample && result.counterexample->initialValuesAreInputs;
   if (alert.place.file.empty())
     alert.place = goal;
   else if (!isProgram && goal.line != 0 && (goal.line != alert.place.line || goal.file != alert.place.file))
-    alert.related.push_back({.file = goal.file, .line = goal.line, .message = GoalNote.str()});
+    alert.relatedPlaces.push_back({.file = goal.file, .line = goal.line, .message = GoalLocationMessage.str()});
 }
 
 static Alert::Place alertPlaceOf(const PlacedDiagnostic &diagnostic, std::string message = "") {
@@ -312,8 +318,8 @@ std::vector<Alert> alertsOf(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnos
       if (result.meetsExpectation() && result.certified != false)
         continue;
       Alert::Place goal = orInput(alertPlaceOf(result.source), report.file);
-      for (Alert &alert : faultsOf(result)) {
-        addGoal(alert, result, goal);
+      for (Alert &alert : alertsOfAnswer(result)) {
+        addGoalLocation(alert, result, goal);
         alerts.push_back(std::move(alert));
       }
     }

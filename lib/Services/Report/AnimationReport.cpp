@@ -20,7 +20,7 @@ static void writeEvent(json::OStream &json, size_t index, const Event &event, co
     json.attribute("hidden_action", toValidUtf8(event.hiddenAction));
   if (!shown.empty())
     json.attribute("shown", toValidUtf8(shown));
-  writeTexts(json, "movers", event.movers);
+  writeStringArray(json, "movers", event.movers);
 }
 
 static void writeValues(json::OStream &json, ArrayRef<Valuation> values) {
@@ -29,8 +29,8 @@ static void writeValues(json::OStream &json, ArrayRef<Valuation> values) {
   json.attributeEnd();
 }
 
-static void writePosition(json::OStream &json, ArrayRef<size_t> offered, const Animation &animation,
-                          Lowering &lowering) {
+static void writeCurrentState(json::OStream &json, ArrayRef<size_t> offered, const Animation &animation,
+                              Lowering &lowering) {
   json.attribute("length", animation.trace().size());
   writeObjects(json, "components", animation.statesWithParts(), [&](const auto &component) {
     json.attribute("name", toValidUtf8(component.first));
@@ -50,7 +50,7 @@ static void writePosition(json::OStream &json, ArrayRef<size_t> offered, const A
   if (animation.ending() == Run::Ending::Unfinished)
     return;
   Run run = animation.run();
-  locate(&run, lowering);
+  addSourceInfo(&run, lowering);
   writeEnding(json, run);
 }
 
@@ -61,16 +61,16 @@ void writeJson(const AnimationReply &reply, const Animation &animation, Lowering
     json.attribute("version", TENON_VERSION_STRING);
     json.attribute("system", toValidUtf8(reply.system));
     json.attribute("command", reply.command ? json::Value(toValidUtf8(*reply.command)) : json::Value(nullptr));
-    if (reply.refusal)
-      json.attribute("error", toValidUtf8(*reply.refusal));
-    writeObjects(json, "steps", reply.steps, [&](size_t index) {
+    if (reply.errorMessage)
+      json.attribute("error", toValidUtf8(*reply.errorMessage));
+    writeObjects(json, "steps", reply.stepIndices, [&](size_t index) {
       Run::Step step = animation.trace()[index];
-      locate(step, lowering);
+      addSourceInfo(step, lowering);
       writeEvent(json, index, step, step.text + step.traceNotes);
       writeValues(json, step.values);
-      json.attribute("sources", sourcesOf(step));
+      json.attribute("sources", sourceLocationsOf(step));
     });
-    writePosition(json, reply.moves, animation, lowering);
+    writeCurrentState(json, reply.enabledMoveIndices, animation, lowering);
     json.attribute("text", toValidUtf8(reply.text));
     writeDiagnostics(reply.diagnostics, json);
   });

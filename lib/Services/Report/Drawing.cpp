@@ -5,6 +5,7 @@
 #include "Placement.h"
 
 #include "tenon/Support/LabelSets.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -24,8 +25,8 @@ using Curve = std::array<Pixel, 4>;
 
 constexpr double LetterWidth = 0.61, LineHeight = 1.1; // As fractions of the font size.
 
-Pixel directionOf(Pixel way) {
-  return way / std::sqrt(norm(way) + 1e-9);
+Pixel unitVectorOf(Pixel displacement) {
+  return displacement / std::sqrt(norm(displacement) + 1e-9);
 }
 
 Pixel pointOn(const Curve &curve, double t) {
@@ -35,7 +36,7 @@ Pixel pointOn(const Curve &curve, double t) {
 
 /// Returns the point that lies `gap` outside a node's border in this direction. A node is a rectangle with semicircular
 /// ends.
-Pixel borderOf(const Drawing::Node &node, Pixel direction, double gap) {
+Pixel pointOutsideBorder(const Drawing::Node &node, Pixel direction, double gap) {
   double radius = Drawing::NodeHeight / 2, half = node.width / 2 - radius;
   double x = std::abs(direction.real()), y = std::abs(direction.imag());
   double reach = half * y > radius * x ? radius / y : half * x + std::sqrt(radius * radius - half * half * y * y);
@@ -47,35 +48,36 @@ class ArrowRouter {
 public:
   explicit ArrowRouter(Drawing &drawing) : drawing(drawing) {
     for (const Drawing::Node &node : drawing.nodes)
-      used.add(node.center, {node.width, Drawing::NodeHeight});
-    constexpr double Margin = 200, MaxCells = 4e6;
-    origin = {used.left - Margin, used.top - Margin};
-    double width = used.width() + 2 * Margin, height = used.height() + 2 * Margin;
-    cell = std::max(3.0, std::sqrt(width * height / MaxCells));
-    columns = static_cast<long>(width / cell);
-    rows = static_cast<long>(height / cell);
+      usedArea.add(node.center, {node.width, Drawing::NodeHeight});
+    constexpr double Margin = 200;
+    rasterOrigin = {usedArea.left - Margin, usedArea.top - Margin};
+    double width = usedArea.width() + 2 * Margin, height = usedArea.height() + 2 * Margin;
+    cellSize = std::max(3.0, std::sqrt(width * height / tuning::MaxDrawingRasterCells));
+    columns = static_cast<long>(width / cellSize);
+    rows = static_cast<long>(height / cellSize);
     raster.resize(columns * rows);
     for (const Drawing::Node &node : drawing.nodes)
-      cover(node.center, {node.width, Drawing::NodeHeight}, Text);
+      measureAndMarkOverlap(node.center, {node.width, Drawing::NodeHeight}, TextOverlapCost);
     for (Drawing::Arrow &arrow : drawing.arrows)
       route(arrow);
-    cover(borderOf(drawing.nodes.front(), -1, 8), {16, 8}, Text);
+    measureAndMarkOverlap(pointOutsideBorder(drawing.nodes.front(), -1, 8), {16, 8}, TextOverlapCost);
   }
 
-  static constexpr uint16_t Line = 1, Text = 2000;
+  static constexpr uint16_t LineOverlapCost = 1, TextOverlapCost = 2000;
 
   /// Places all labels. Stops and returns false at the first label whose overlap cost reaches `limit`.
   bool placeLabels(double limit) {
     return all_of(drawing.arrows, [&](Drawing::Arrow &arrow) { return placeLabel(arrow) < limit; });
   }
-  const Extent &extent() const { return used; }
+  const BoundingBox &extent() const { return usedArea; }
 
 private:
-  /// Returns the cost of a box overlapping what is already drawn, summed over its raster cells. If `ink` is nonzero, also marks those cells as occupied with that cost.
-  double cover(Pixel center, Pixel size, uint16_t ink = 0) {
+  /// Returns the cost of a box overlapping what is already drawn, summed over its raster cells. If `ink` is nonzero,
+  /// also marks those cells as occupied with that cost.
+  double measureAndMarkOverlap(Pixel center, Pixel size, uint16_t ink = 0) {
     if (ink)
-      used.add(center, size);
-    Pixel first = (center - size / 2.0 - origin) / cell, last = first + size / cell;
+      usedArea.add(center, size);
+    Pixel first = (center - size / 2.0 - rasterOrigin) / cellSize, last = first + size / cellSize;
     long left = std::max(0L, long(first.real())), right = std::min(columns - 1, long(last.real()));
     long top = std::max(0L, long(first.imag())), bottom = std::min(rows - 1, long(last.imag()));
     double cost = 0;
@@ -88,38 +90,38 @@ private:
     return cost;
   }
 
-  double cover(const Curve &curve, uint16_t ink = 0) {
-    int pieces = 2 + static_cast<int>((abs(curve[1] - curve[0]) + abs(curve[3] - curve[1])) / cell / (ink ? 1 : 2));
+  double measureAndMarkOverlap(const Curve &curve, uint16_t ink = 0) {
+    int pieces = 2 + static_cast<int>((abs(curve[1] - curve[0]) + abs(curve[3] - curve[1])) / cellSize / (ink ? 1 : 2));
     double cost = 0;
     for (int i = ink ? 0 : 2; i <= pieces; ++i)
-      cost += cover(pointOn(curve, static_cast<double>(i) / pieces), {}, ink);
+      cost += measureAndMarkOverlap(pointOn(curve, static_cast<double>(i) / pieces), {}, ink);
     return cost;
   }
 
   /// Returns the candidate curves for an arrow, best first. If there is a reverse arrow, the best curve bends left to
   /// leave room for it.
-  SmallVector<Curve, 8> curvesOf(const Drawing::Arrow &arrow) const {
+  SmallVector<Curve, 8> candidateCurvesOf(const Drawing::Arrow &arrow) const {
     const Drawing::Node &from = drawing.nodes[arrow.from], &to = drawing.nodes[arrow.to];
     SmallVector<Curve, 8> curves;
     if (arrow.from == arrow.to) {
       for (int eighth : {6, 2, 0, 7, 1, 5, 3, 4}) {
         double angle = eighth * std::numbers::pi / 4;
         Pixel out = std::polar(1.0, angle - 0.5), in = std::polar(1.0, angle + 0.5);
-        curves.push_back({borderOf(from, out, 0), borderOf(from, out, 36), borderOf(from, in, 36),
-                          borderOf(from, in, Drawing::ArrowHead)});
+        curves.push_back({pointOutsideBorder(from, out, 0), pointOutsideBorder(from, out, 36),
+                          pointOutsideBorder(from, in, 36), pointOutsideBorder(from, in, Drawing::ArrowHeadLength)});
       }
       return curves;
     }
-    Pixel way = to.center - from.center;
+    Pixel displacement = to.center - from.center;
     auto endsOf = [](const Drawing::Arrow &a) { return std::pair(a.from, a.to); };
-    bool hasWayBack = std::ranges::binary_search(drawing.arrows, std::pair(arrow.to, arrow.from), {}, endsOf);
-    for (double bend : {hasWayBack ? 16 : 0, 40, -40, 70, -70}) {
-      Pixel via = from.center + way / 2.0 + directionOf(way) * Pixel(0, -bend);
-      Pixel start = borderOf(from, directionOf(via - from.center), 0);
-      Pixel end = borderOf(to, directionOf(via - to.center), Drawing::ArrowHead);
+    bool hasReverseArrow = std::ranges::binary_search(drawing.arrows, std::pair(arrow.to, arrow.from), {}, endsOf);
+    for (double bend : {hasReverseArrow ? 16 : 0, 40, -40, 70, -70}) {
+      Pixel via = from.center + displacement / 2.0 + unitVectorOf(displacement) * Pixel(0, -bend);
+      Pixel start = pointOutsideBorder(from, unitVectorOf(via - from.center), 0);
+      Pixel end = pointOutsideBorder(to, unitVectorOf(via - to.center), Drawing::ArrowHeadLength);
       Pixel third = (end - start) / 3.0;
-      curves.push_back({start, start + directionOf(start - from.center) * abs(third),
-                        end + directionOf(end - to.center) * abs(third), end});
+      curves.push_back({start, start + unitVectorOf(start - from.center) * abs(third),
+                        end + unitVectorOf(end - to.center) * abs(third), end});
     }
     return curves;
   }
@@ -128,45 +130,46 @@ private:
     // Allow detours only in a small graph, since they would obscure the shape of a large one.
     bool mayDetour = arrow.from == arrow.to || drawing.nodes.size() < 50;
     double least = HUGE_VAL, detour = 0;
-    for (const Curve &curve : curvesOf(arrow)) {
-      double cost = mayDetour ? cover(curve) + detour : 0;
+    for (const Curve &curve : candidateCurvesOf(arrow)) {
+      double cost = mayDetour ? measureAndMarkOverlap(curve) + detour : 0;
       detour += arrow.from == arrow.to ? 0 : 4;
       if (cost < least) {
         least = cost;
         arrow.curve = curve;
       }
     }
-    cover(arrow.curve, Line);
-    cover(arrow.curve[3], {6, 6}, Line);
+    measureAndMarkOverlap(arrow.curve, LineOverlapCost);
+    measureAndMarkOverlap(arrow.curve[3], {6, 6}, LineOverlapCost);
   }
 
   double placeLabel(Drawing::Arrow &arrow) {
     size_t letters = 0;
-    for (const std::string &line : arrow.lines)
+    for (const std::string &line : arrow.labelLines)
       letters = std::max(letters, line.size());
-    Pixel size = drawing.labelFont * Pixel(LetterWidth * double(letters + 1), LineHeight * double(arrow.lines.size()));
+    Pixel size =
+        drawing.labelFontSize * Pixel(LetterWidth * double(letters + 1), LineHeight * double(arrow.labelLines.size()));
     double least = HUGE_VAL, handicap = 0;
     for (double side : {1, -1, 0})
       for (double t : {0.55, 0.4, 0.7, 0.25, 0.85}) {
         if (least <= (handicap += 0.25))
           break;
-        Pixel normal = directionOf(pointOn(arrow.curve, t + 0.01) - pointOn(arrow.curve, t)) * Pixel(0, -side);
+        Pixel normal = unitVectorOf(pointOn(arrow.curve, t + 0.01) - pointOn(arrow.curve, t)) * Pixel(0, -side);
         // Shift the label so that one of its corners or edge midpoints touches the curve.
         Pixel center = pointOn(arrow.curve, t) + 4.0 * normal +
                        Pixel(std::clamp(normal.real(), -0.5, 0.5) * size.real(),
                              std::clamp(normal.imag(), -0.5, 0.5) * size.imag());
-        if (double cost = cover(center, size) + handicap; cost < least) {
+        if (double cost = measureAndMarkOverlap(center, size) + handicap; cost < least) {
           least = cost;
-          arrow.label = center;
+          arrow.labelCenter = center;
         }
       }
-    return cover(arrow.label, size, Text);
+    return measureAndMarkOverlap(arrow.labelCenter, size, TextOverlapCost);
   }
 
   Drawing &drawing;
-  Extent used;
-  Pixel origin;
-  double cell;
+  BoundingBox usedArea;
+  Pixel rasterOrigin;
+  double cellSize;
   long columns, rows;
   std::vector<uint16_t> raster;
 };
@@ -174,12 +177,12 @@ private:
 } // namespace
 
 /// Returns the lines of an arrow's label. Several actions are written as a set, wrapped into short lines.
-static std::vector<std::string> arrowLines(const std::vector<std::string> &labels) {
-  constexpr size_t Letters = 20;
-  std::string text = labels.size() == 1 ? labels.front() : compactSet(labels);
+static std::vector<std::string> wrappedLabelLines(const std::vector<std::string> &labels) {
+  constexpr size_t MaxLabelLineLength = 20;
+  std::string text = labels.size() == 1 ? labels.front() : formatLabelSet(labels);
   std::vector<std::string> lines;
   for (StringRef word : split(text, ' '))
-    if (lines.empty() || lines.back().size() + word.size() >= Letters)
+    if (lines.empty() || lines.back().size() + word.size() >= MaxLabelLineLength)
       lines.push_back(word.str());
     else
       lines.back() += " " + word.str();
@@ -189,7 +192,7 @@ static std::vector<std::string> arrowLines(const std::vector<std::string> &label
 static Drawing unplacedDrawing(const Lts &lts, ArrayRef<std::string> names) {
   Drawing drawing;
   auto addNode = [&](const std::string &text) {
-    double width = double(text.size()) * LetterWidth * Drawing::NodeFont + 12;
+    double width = double(text.size()) * LetterWidth * Drawing::NodeFontSize + 12;
     drawing.nodes.push_back({text, std::max(Drawing::NodeHeight, width), {}});
   };
   for (StateId s = 0; s < lts.stateCount(); ++s) {
@@ -198,15 +201,16 @@ static Drawing unplacedDrawing(const Lts &lts, ArrayRef<std::string> names) {
     for (const Transition &t : lts.successors(s))
       labelsTo[std::min(t.target, lts.stateCount())].emplace_back(lts.alphabet().text(t.action));
     for (const auto &[target, labels] : labelsTo)
-      drawing.arrows.push_back({s, target, arrowLines(labels), {}, {}});
+      drawing.arrows.push_back({s, target, wrappedLabelLines(labels), {}, {}});
   }
   if (lts.hasError())
     addNode("ERROR");
   return drawing;
 }
 
-/// Returns the position of each state. If several states lead to ERROR, the ERROR node is left out of the layout and put below it afterwards, since it would pull those states together.
-static std::vector<Pixel> placesOfStates(const Drawing &drawing, StateId error) {
+/// Returns the position of each state. If several states lead to ERROR, the ERROR node is left out of the layout and
+/// put below it afterwards, since it would pull those states together.
+static std::vector<Pixel> positionsOfStates(const Drawing &drawing, StateId error) {
   bool isApart = count_if(drawing.arrows, [&](const Drawing::Arrow &arrow) { return arrow.to == error; }) > 1;
   std::vector<std::vector<uint32_t>> neighbors(isApart ? error : drawing.nodes.size());
   for (const Drawing::Arrow &arrow : drawing.arrows)
@@ -215,19 +219,19 @@ static std::vector<Pixel> placesOfStates(const Drawing &drawing, StateId error) 
       neighbors[arrow.to].push_back(arrow.from);
     }
   std::vector<Pixel> places = placeNodes(neighbors);
-  if (Extent extent(places); isApart)
+  if (BoundingBox extent(places); isApart)
     places.emplace_back(extent.left + extent.width() / 2, extent.bottom + 1.5);
   return places;
 }
 
 Drawing drawingOf(const Lts &lts, ArrayRef<std::string> names) {
-  constexpr double SlideWidth = 1100, SlideHeight = 620, LeastFont = 6, Step = 1.15;
+  constexpr double SlideWidth = 1100, SlideHeight = 620, MinFontSize = 6, ScaleFactor = 1.15;
   Drawing drawing = unplacedDrawing(lts, names);
-  std::vector<Pixel> places = placesOfStates(drawing, lts.stateCount());
+  std::vector<Pixel> places = positionsOfStates(drawing, lts.stateCount());
   double across = 0, down = 2 * Drawing::NodeHeight;
   for (const Drawing::Arrow &arrow : drawing.arrows)
     across = std::max(across, (drawing.nodes[arrow.from].width + drawing.nodes[arrow.to].width) / 2);
-  Extent extent(places);
+  BoundingBox extent(places);
   across = std::max(across + 36, down * 1.5 * extent.height() / (extent.width() + 1));
   // Enlarge the drawing until all labels fit. Once it fills a slide, shrink the labels instead.
   for (bool isDone = false; !isDone;) {
@@ -235,15 +239,15 @@ Drawing drawingOf(const Lts &lts, ArrayRef<std::string> names) {
       node.center = {place.real() * across, place.imag() * down};
     ArrowRouter router(drawing);
     double share = std::max(router.extent().width() / SlideWidth, router.extent().height() / SlideHeight);
-    bool isLast = drawing.labelFont < LeastFont || places.size() == 1;
-    double limit = share < 0.6 ? 4 * ArrowRouter::Line : ArrowRouter::Text;
+    bool isLast = drawing.labelFontSize < MinFontSize || places.size() == 1;
+    double limit = share < 0.6 ? 4 * ArrowRouter::LineOverlapCost : ArrowRouter::TextOverlapCost;
     isDone = router.placeLabels(isLast ? HUGE_VAL : limit);
     extent = router.extent();
     if (share < 1) {
-      across *= Step;
-      down = std::min(across, down * Step * (extent.width() > 2 * extent.height() ? Step : 1));
+      across *= ScaleFactor;
+      down = std::min(across, down * ScaleFactor * (extent.width() > 2 * extent.height() ? ScaleFactor : 1));
     } else if (!isDone) {
-      drawing.labelFont /= Step * Step;
+      drawing.labelFontSize /= ScaleFactor * ScaleFactor;
     }
   }
   Pixel margin(6, 6), shift = margin - Pixel(extent.left, extent.top);
@@ -251,7 +255,7 @@ Drawing drawingOf(const Lts &lts, ArrayRef<std::string> names) {
   for (Drawing::Node &node : drawing.nodes)
     node.center += shift;
   for (Drawing::Arrow &arrow : drawing.arrows) {
-    arrow.label += shift;
+    arrow.labelCenter += shift;
     for (Pixel &point : arrow.curve)
       point += shift;
   }
@@ -263,7 +267,7 @@ Drawing drawingOf(const Lts &lts, ArrayRef<std::string> names) {
 //===----------------------------------------------------------------------===//
 
 // Styles are written as attributes, which presentation programs support better than style sheets.
-static constexpr StringRef SvgInk = "#1b2129", SvgLine = "#6b7684", SvgBad = "#a81c1c";
+static constexpr StringRef SvgTextColor = "#1b2129", SvgLineColor = "#6b7684", SvgErrorColor = "#a81c1c";
 
 static void writeSvgText(StringRef text, Pixel center, double font, StringRef color, raw_ostream &os) {
   os << formatv(R"(<text x="{0:f1}" y="{1:f1}" font-size="{2:f1}" fill="{3}">)", center.real(),
@@ -274,10 +278,10 @@ static void writeSvgText(StringRef text, Pixel center, double font, StringRef co
 
 static void writeSvgArrow(const Curve &curve, StringRef color, raw_ostream &os) {
   auto text = [](Pixel point) { return formatv("{0:f1} {1:f1}", point.real(), point.imag()).str(); };
-  Pixel ahead = directionOf(curve[3] - curve[2]), aside = ahead * Pixel(0, 3.6);
+  Pixel ahead = unitVectorOf(curve[3] - curve[2]), aside = ahead * Pixel(0, 3.6);
   os << formatv(R"(<path d="M{0}C{1} {2} {3}" fill="none" stroke="{4}"/><path d="M{5}L{6}L{7}Z" fill="{4}"/>)",
                 text(curve[0]), text(curve[1]), text(curve[2]), text(curve[3]), color,
-                text(curve[3] + ahead * Drawing::ArrowHead), text(curve[3] + aside), text(curve[3] - aside))
+                text(curve[3] + ahead * Drawing::ArrowHeadLength), text(curve[3] + aside), text(curve[3] - aside))
      << '\n';
 }
 
@@ -291,10 +295,10 @@ static void writeSvgNode(const Drawing::Node &node, const Lts &lts, StateId stat
   };
   bool isError = state == lts.stateCount(), isBad = isError || lts.isDeadlock(state);
   if (lts.mayRest(state))
-    box(3, "none", SvgLine, lts.isIdle(state));
+    box(3, "none", SvgLineColor, lts.isIdle(state));
   StringRef fill = state == Lts::initial() ? "#ffd84d" : "#a9cbf5";
-  box(0, isBad ? "#ffc4c0" : fill, isBad ? SvgBad : SvgInk, isBad && !isError);
-  writeSvgText(node.text, node.center, Drawing::NodeFont, isBad ? SvgBad : SvgInk, os);
+  box(0, isBad ? "#ffc4c0" : fill, isBad ? SvgErrorColor : SvgTextColor, isBad && !isError);
+  writeSvgText(node.text, node.center, Drawing::NodeFontSize, isBad ? SvgErrorColor : SvgTextColor, os);
 }
 
 void writeSvg(const Lts &lts, ArrayRef<std::string> names, raw_ostream &os) {
@@ -305,15 +309,15 @@ void writeSvg(const Lts &lts, ArrayRef<std::string> names, raw_ostream &os) {
      << "\n<title>";
   printHTMLEscaped(lts.name(), os);
   os << "</title>\n<rect width=\"100%\" height=\"100%\" fill=\"white\"/>\n";
-  Pixel outside = borderOf(drawing.nodes.front(), -1, 20), head = outside + Drawing::ArrowHead;
-  writeSvgArrow({outside, outside, outside, head}, SvgInk, os);
+  Pixel outside = pointOutsideBorder(drawing.nodes.front(), -1, 20), head = outside + Drawing::ArrowHeadLength;
+  writeSvgArrow({outside, outside, outside, head}, SvgTextColor, os);
   for (const Drawing::Arrow &arrow : drawing.arrows)
-    writeSvgArrow(arrow.curve, arrow.to == lts.stateCount() ? "#d99090" : SvgLine, os);
+    writeSvgArrow(arrow.curve, arrow.to == lts.stateCount() ? "#d99090" : SvgLineColor, os);
   for (const Drawing::Arrow &arrow : drawing.arrows)
-    for (auto [i, line] : enumerate(arrow.lines)) {
-      double below = (double(i) - double(arrow.lines.size() - 1) / 2) * LineHeight * drawing.labelFont;
-      writeSvgText(line, arrow.label + Pixel(0, below), drawing.labelFont,
-                   arrow.to == lts.stateCount() ? SvgBad : SvgInk, os);
+    for (auto [i, line] : enumerate(arrow.labelLines)) {
+      double below = (double(i) - double(arrow.labelLines.size() - 1) / 2) * LineHeight * drawing.labelFontSize;
+      writeSvgText(line, arrow.labelCenter + Pixel(0, below), drawing.labelFontSize,
+                   arrow.to == lts.stateCount() ? SvgErrorColor : SvgTextColor, os);
     }
   for (auto [state, node] : enumerate(drawing.nodes))
     writeSvgNode(node, lts, static_cast<StateId>(state), os);

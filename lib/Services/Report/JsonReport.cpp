@@ -35,13 +35,14 @@ void writeDocument(raw_ostream &os, function_ref<void(json::OStream &)> members)
   os << '\n';
 }
 
-void writeTexts(json::OStream &json, StringRef key, ArrayRef<std::string> texts) {
+void writeStringArray(json::OStream &json, StringRef key, ArrayRef<std::string> texts) {
   json.attribute(key, json::Array(map_range(texts, toValidUtf8)));
 }
 
-/// Writes a JSON array with one element for each step in `parts`. A placeholder for omitted steps is expanded into those steps.
-static void writeColumn(json::OStream &json, StringRef key, ArrayRef<ArrayRef<Run::Step>> parts,
-                        function_ref<void(const Run::Step &)> writeElement) {
+/// Writes a JSON array with one element for each step in `parts`. A placeholder for omitted steps is expanded into
+/// those steps.
+static void writeArrayOverSteps(json::OStream &json, StringRef key, ArrayRef<ArrayRef<Run::Step>> parts,
+                                function_ref<void(const Run::Step &)> writeElement) {
   json.attributeArray(key, [&] {
     for (ArrayRef<Run::Step> steps : parts)
       forEachStep(steps, writeElement);
@@ -49,34 +50,34 @@ static void writeColumn(json::OStream &json, StringRef key, ArrayRef<ArrayRef<Ru
 }
 
 static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps) {
-  writeColumn(json, key, {steps}, [&](const Run::Step &step) { json.value(toValidUtf8(step.action)); });
+  writeArrayOverSteps(json, key, {steps}, [&](const Run::Step &step) { json.value(toValidUtf8(step.action)); });
 }
 
 using StepNames = std::vector<std::string> Run::Step::*;
 
-static void writeNames(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps, StepNames names) {
-  writeColumn(json, key, {steps},
-              [&](const Run::Step &step) { json.value(json::Array(map_range(step.*names, toValidUtf8))); });
+static void writeNameListPerStep(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps, StepNames names) {
+  writeArrayOverSteps(json, key, {steps},
+                      [&](const Run::Step &step) { json.value(json::Array(map_range(step.*names, toValidUtf8))); });
 }
 
 namespace {
 
 /// Determines which of a run's optional JSON arrays have any content.
-struct OptionalColumns {
-  explicit OptionalColumns(const Run &run) {
+struct OptionalStepArrays {
+  explicit OptionalStepArrays(const Run &run) {
     size_t position = 0;
     for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle)})
       forEachStep(steps, [&](const Run::Step &step) {
-        if (step.isAlone)
-          alone.push_back(position);
+        if (step.hasNoSyncPartner)
+          stepsWithoutPartner.push_back(position);
         ++position;
-        hasTexts |= !step.text.empty();
-        hasSources |= !step.statements.empty();
+        hasStepTexts |= !step.text.empty();
+        hasSourceLocations |= !step.statements.empty();
       });
   }
 
-  std::vector<size_t> alone;
-  bool hasTexts = false, hasSources = false;
+  std::vector<size_t> stepsWithoutPartner;
+  bool hasStepTexts = false, hasSourceLocations = false;
 };
 
 } // namespace
@@ -107,7 +108,7 @@ void writeJson(ArrayRef<Valuation> values, json::OStream &json) {
   json.object([&] {
     for (const Valuation &value : values)
       if (!value.isScratch)
-        json.attribute(value.variable, valueOf(value.value, value.item));
+        json.attribute(value.variable, valueOf(value.value, value.elementType));
   });
 }
 
@@ -119,47 +120,47 @@ static json::Value withPlace(json::Object object, const SourcePlace &place) {
   return json::Value(std::move(object));
 }
 
-json::Array sourcesOf(const Run::Step &step) {
+json::Array sourceLocationsOf(const Run::Step &step) {
   return json::Array(map_range(step.statements, [](const Run::Statement &statement) {
     return withPlace(json::Object{{"component", toValidUtf8(statement.component)}}, statement.source);
   }));
 }
 
 static void writeWaits(json::OStream &json, const Run &run) {
-  if (!run.waits.empty())
-    writeObjects(json, "waits", run.waits, [&](const Run::Wait &wait) {
+  if (!run.resourceWaits.empty())
+    writeObjects(json, "waits", run.resourceWaits, [&](const Run::ResourceWait &wait) {
       json.attribute("component", toValidUtf8(wait.thread));
       json.attribute("resource", toValidUtf8(wait.resource));
-      writeObjects(json, "held_by", wait.holders, [&](const Run::Wait::Holder &holder) {
+      writeObjects(json, "held_by", wait.holders, [&](const Run::ResourceWait::Holder &holder) {
         json.attribute("component", toValidUtf8(holder.name));
-        json.attribute("step", lengthOf(ArrayRef(run.trace).take_front(holder.step)));
+        json.attribute("step", lengthOf(ArrayRef(run.trace).take_front(holder.acquiringStep)));
       });
     });
   if (!run.waitCycle.empty())
     json.attribute("wait_cycle", json::Array(run.waitCycle));
 }
 
-static json::Value accessJson(const Run::Access &access) {
+static json::Value accessJson(const Run::RacingAccess &access) {
   return withPlace(json::Object{{"thread", toValidUtf8(access.thread)},
-                                {"place", toValidUtf8(access.place)},
+                                {"place", toValidUtf8(access.accessedName)},
                                 {"write", access.isWrite},
                                 {"atomic", access.isAtomic},
                                 {"statement", toValidUtf8(access.statement)},
-                                {"calls", json::Array(map_range(access.calls, toValidUtf8))},
-                                {"locks", json::Array(map_range(access.locks, toValidUtf8))}},
+                                {"calls", json::Array(map_range(access.callStack, toValidUtf8))},
+                                {"locks", json::Array(map_range(access.heldLocks, toValidUtf8))}},
                    access.source);
 }
 
 /// Writes the members `shown_names` and `changes`, which give names and values as the source spells them.
-static void writeWrittenForms(json::OStream &json, const Run &run) {
+static void writeSourceLevelSpellings(json::OStream &json, const Run &run) {
   json::Object names;
-  for (const auto &[name, shown] : run.shortNames)
+  for (const auto &[name, shown] : run.displayNames)
     if (name != shown)
       names[toValidUtf8(name)] = toValidUtf8(shown);
   if (!names.empty())
     json.attribute("shown_names", std::move(names));
   if (run.programs && !run.initialValues.empty())
-    writeColumn(json, "changes", {run.trace, run.cycle}, [&](const Run::Step &step) {
+    writeArrayOverSteps(json, "changes", {run.trace, run.cycle}, [&](const Run::Step &step) {
       json.value(json::Array(describeValues(step.values, /*withInternal=*/false)));
     });
 }
@@ -181,12 +182,12 @@ void writeEnding(json::OStream &json, const Run &run) {
     static constexpr const char *Outcomes[] = {"true", "false", "undefined"};
     json::Object values;
     for (const Valuation &value : condition->values)
-      values[value.variable] = valueOf(value.value, value.item);
+      values[value.variable] = valueOf(value.value, value.elementType);
     json.attribute("condition", withPlace(json::Object{{"text", toValidUtf8(condition->text)},
                                                        {"outcome", Outcomes[static_cast<size_t>(condition->outcome)]},
-                                                       {"part", toValidUtf8(condition->part)},
-                                                       {"indices", condition->indices},
-                                                       {"reads", json::Array(condition->reads)},
+                                                       {"part", toValidUtf8(condition->decidingPart)},
+                                                       {"indices", condition->quantifierValues},
+                                                       {"reads", json::Array(condition->decidingValues)},
                                                        {"values", std::move(values)}},
                                           condition->source));
   }
@@ -194,84 +195,84 @@ void writeEnding(json::OStream &json, const Run &run) {
     json.attribute("race", json::Array(map_range(run.race, accessJson)));
   if (!run.otherRaces.empty())
     json.attributeArray("other_races", [&] {
-      for (const std::vector<Run::Access> &race : run.otherRaces)
+      for (const std::vector<Run::RacingAccess> &race : run.otherRaces)
         json.value(json::Array(map_range(race, accessJson)));
     });
   json::Array leaves;
-  for (const Run::Leaf &leaf : run.leaves) {
+  for (const Run::ComponentStatus &leaf : run.componentStatuses) {
     json::Object entry{{"component", toValidUtf8(leaf.name)},
-                       {"standing", Standings[static_cast<size_t>(leaf.standing)]},
+                       {"standing", Standings[static_cast<size_t>(leaf.kind)]},
                        {"state", toValidUtf8(leaf.state)}};
     if (!leaf.statement.empty()) {
       entry["statement"] = toValidUtf8(leaf.statement);
-      entry["waits_for"] = toValidUtf8(leaf.obstacle);
+      entry["waits_for"] = toValidUtf8(leaf.waitReason);
     }
-    if (!leaf.offers.empty())
-      entry["offers"] = json::Array(map_range(leaf.offers, toValidUtf8));
+    if (!leaf.offeredActions.empty())
+      entry["offers"] = json::Array(map_range(leaf.offeredActions, toValidUtf8));
     leaves.push_back(withPlace(std::move(entry), leaf.source));
   }
   if (!leaves.empty())
     json.attribute("stuck", std::move(leaves));
   writeWaits(json, run);
-  if (!run.otherCulprits.empty())
-    writeTexts(json, "also_violated", run.otherCulprits);
-  if (!run.starving.empty())
-    writeTexts(json, "starving", run.starving);
+  if (!run.otherFailingComponents.empty())
+    writeStringArray(json, "also_violated", run.otherFailingComponents);
+  if (!run.neverOccurringNames.empty())
+    writeStringArray(json, "starving", run.neverOccurringNames);
 }
 
 void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
-  const OptionalColumns optional(counterexample);
+  const OptionalStepArrays optional(counterexample);
   bool hasCycle = !counterexample.cycle.empty();
   writeSteps(json, "trace", counterexample.trace);
   if (hasCycle)
     writeSteps(json, "cycle", counterexample.cycle);
-  writeNames(json, "movers", counterexample.trace, &Run::Step::movers);
+  writeNameListPerStep(json, "movers", counterexample.trace, &Run::Step::movers);
   if (hasCycle)
-    writeNames(json, "cycle_movers", counterexample.cycle, &Run::Step::movers);
-  if (optional.hasSources)
-    writeColumn(json, "sources", {counterexample.trace, counterexample.cycle},
-                [&](const Run::Step &step) { json.value(sourcesOf(step)); });
+    writeNameListPerStep(json, "cycle_movers", counterexample.cycle, &Run::Step::movers);
+  if (optional.hasSourceLocations)
+    writeArrayOverSteps(json, "sources", {counterexample.trace, counterexample.cycle},
+                        [&](const Run::Step &step) { json.value(sourceLocationsOf(step)); });
   writeEnding(json, counterexample);
-  if (optional.hasTexts)
-    writeColumn(json, "shown", {counterexample.trace, counterexample.cycle},
-                [&](const Run::Step &step) { json.value(toValidUtf8(step.shown())); });
-  if (!optional.alone.empty())
+  if (optional.hasStepTexts)
+    writeArrayOverSteps(json, "shown", {counterexample.trace, counterexample.cycle},
+                        [&](const Run::Step &step) { json.value(toValidUtf8(step.textWithReads())); });
+  if (!optional.stepsWithoutPartner.empty())
     json.attributeArray("alone", [&] {
-      for (size_t position : optional.alone)
+      for (size_t position : optional.stepsWithoutPartner)
         json.value(position);
     });
   if (withFluents)
-    writeNames(json, "fluents", counterexample.trace, &Run::Step::fluents);
+    writeNameListPerStep(json, "fluents", counterexample.trace, &Run::Step::fluents);
   if (withFluents && hasCycle)
-    writeNames(json, "cycle_fluents", counterexample.cycle, &Run::Step::fluents);
+    writeNameListPerStep(json, "cycle_fluents", counterexample.cycle, &Run::Step::fluents);
   if (counterexample.initialValues.empty())
     return;
   json.attributeBegin("initial_values");
   writeJson(counterexample.initialValues, json);
   json.attributeEnd();
   auto writeValues = [&](const Run::Step &step) { writeJson(step.values, json); };
-  writeColumn(json, "values", {counterexample.trace}, writeValues);
+  writeArrayOverSteps(json, "values", {counterexample.trace}, writeValues);
   if (hasCycle)
-    writeColumn(json, "cycle_values", {counterexample.cycle}, writeValues);
+    writeArrayOverSteps(json, "cycle_values", {counterexample.cycle}, writeValues);
 }
 
-static void writeEvidence(json::OStream &json, const Run &run, bool withFluents) {
+static void writeRunAndWord(json::OStream &json, const Run &run, bool withFluents) {
   auto writeRun = [&] {
     writeCounterexample(json, run, withFluents);
-    writeWrittenForms(json, run);
+    writeSourceLevelSpellings(json, run);
   };
-  if (!run.word)
+  if (!run.visibleLabels)
     return writeRun();
-  writeCounterexample(json, runOfWord(*run.word), withFluents);
+  writeCounterexample(json, runOfWord(*run.visibleLabels), withFluents);
   json.attributeObject("system_run", writeRun);
 }
 
 static void writeTerminalSets(json::OStream &json, const Answer &result) {
   json.attribute("terminal_set_count", static_cast<int64_t>(std::get<TerminalSets>(result.evidence).count));
   writeObjects(json, "terminal_sets", result.terminalSets(), [&](const TerminalSetReport &set) {
-    json.attribute("states", static_cast<int64_t>(set.states));
-    writeTexts(json, "actions", set.actions);
-    writeTexts(json, "missing", set.missing);
+    json.attribute("states", static_cast<int64_t>(set.stateCount));
+    writeStringArray(json, "actions", set.actions);
+    writeStringArray(json, "missing", set.missingActions);
     writeCounterexample(json, set.run, false);
   });
 }
@@ -279,18 +280,18 @@ static void writeTerminalSets(json::OStream &json, const Answer &result) {
 static void writeAssumptions(json::OStream &json, ArrayRef<AssumptionReport> assumptions) {
   writeObjects(json, "assumptions", assumptions, [&](const AssumptionReport &assumption) {
     json.attribute("name", assumption.automaton.name);
-    json.attribute("about", toValidUtf8(assumption.about));
-    json.attribute("states", static_cast<int64_t>(assumption.automaton.states));
-    json.attribute("transitions", static_cast<int64_t>(assumption.automaton.transitions));
-    writeTexts(json, "alphabet", assumption.automaton.alphabet);
+    json.attribute("about", toValidUtf8(assumption.satisfyingPart));
+    json.attribute("states", static_cast<int64_t>(assumption.automaton.stateCount));
+    json.attribute("transitions", static_cast<int64_t>(assumption.automaton.transitionCount));
+    writeStringArray(json, "alphabet", assumption.automaton.alphabet);
     json.attribute("source", toValidUtf8(assumption.automaton.source));
   });
 }
 
 static void writeAutomaton(json::OStream &json, const AutomatonReport &automaton) {
   json.attribute("name", automaton.name);
-  json.attribute("states", automaton.states);
-  json.attribute("transitions", automaton.transitions);
+  json.attribute("states", automaton.stateCount);
+  json.attribute("transitions", automaton.transitionCount);
   json.attribute("source", toValidUtf8(automaton.source));
 }
 
@@ -301,43 +302,43 @@ static void writeInterface(json::OStream &json, const InterfaceReport &report) {
     json.attribute("verdict", Outcomes[static_cast<size_t>(report.outcome)]);
     json.attribute("safe", report.safe);
     json.attribute("permissive", Permissive[static_cast<size_t>(report.permissive)]);
-    writeTexts(json, "alphabet", report.alphabet);
-    writeTexts(json, "internal", report.internal);
+    writeStringArray(json, "alphabet", report.alphabet);
+    writeStringArray(json, "internal", report.internalActions);
     if (report.automaton)
       writeAutomaton(json, *report.automaton);
-    if (report.allowed)
-      writeTexts(json, "wrongly_allowed", *report.allowed);
-    if (report.forbidden)
-      writeTexts(json, "wrongly_forbidden", *report.forbidden);
+    if (report.wronglyAllowedTrace)
+      writeStringArray(json, "wrongly_allowed", *report.wronglyAllowedTrace);
+    if (report.wronglyForbiddenTrace)
+      writeStringArray(json, "wrongly_forbidden", *report.wronglyForbiddenTrace);
     writeObjects(json, "predicates", report.predicates, [&](const InterfaceReport::Predicate &predicate) {
-      json.attribute("place", toValidUtf8(predicate.place));
+      json.attribute("place", toValidUtf8(predicate.programLocation));
       json.attribute("condition", toValidUtf8(predicate.condition));
     });
     if (report.bestSafe)
       json.attributeObject("best_safe", [&] { writeAutomaton(json, *report.bestSafe); });
     if (report.bestPermissive)
       json.attributeObject("best_permissive", [&] { writeAutomaton(json, *report.bestPermissive); });
-    if (report.difference)
-      writeTexts(json, "difference", *report.difference);
+    if (report.distinguishingTrace)
+      writeStringArray(json, "difference", *report.distinguishingTrace);
   });
 }
 
-static void writeControl(json::OStream &json, const ControlReport &report) {
+static void writeControllerReport(json::OStream &json, const ControlReport &report) {
   if (report.automaton)
     return json.attributeObject("controller", [&] {
       json.attribute("name", toValidUtf8(report.automaton->name));
-      json.attribute("states", report.automaton->states);
-      json.attribute("transitions", report.automaton->transitions);
-      writeTexts(json, "alphabet", report.automaton->alphabet);
+      json.attribute("states", report.automaton->stateCount);
+      json.attribute("transitions", report.automaton->transitionCount);
+      writeStringArray(json, "alphabet", report.automaton->alphabet);
       json.attribute("most_permissive", report.isMostPermissive);
-      writeTexts(json, "abandoned", report.abandoned);
+      writeStringArray(json, "abandoned", report.abandonedGoals);
       if (!report.automaton->source.empty())
         json.attribute("source", toValidUtf8(report.automaton->source));
     });
-  writeTexts(json, "goals_to_drop", report.goalsToDrop);
-  writeTexts(json, "actions_to_control", report.actionsToControl);
+  writeStringArray(json, "goals_to_drop", report.goalsToDrop);
+  writeStringArray(json, "actions_to_control", report.actionsToControl);
   json.attribute("position_count", report.positionCount);
-  writeObjects(json, "play", report.play, [&](const ControlReport::Position &position) {
+  writeObjects(json, "play", report.counterStrategy, [&](const ControlReport::Position &position) {
     json.attribute("turn", position.turn);
     if (!position.state.empty())
       json.attribute("state", toValidUtf8(position.state));
@@ -353,7 +354,7 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
     json.attribute("component", report.component);
     json.attribute("outcome", outcomeName(report.outcome));
     json.attribute("method", report.method);
-    json.attribute("states", static_cast<int64_t>(report.states));
+    json.attribute("states", static_cast<int64_t>(report.componentStateCount));
     writeObjects(json, "steps", report.steps, [&](const RepairStepReport &step) {
       json.attribute("trigger", step.trigger);
       json.attribute("trace", toValidUtf8(step.trace));
@@ -361,43 +362,43 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
         json.attribute("constraint", toValidUtf8(step.constraint));
       json.attribute("location", toValidUtf8(step.location));
     });
-    if (!report.cycle.empty())
-      writeTexts(json, "cycle", report.cycle);
+    if (!report.divergingCycle.empty())
+      writeStringArray(json, "cycle", report.divergingCycle);
     if (!report.diagnosis.empty())
-      writeTexts(json, "diagnosis", report.diagnosis);
+      writeStringArray(json, "diagnosis", report.diagnosis);
     if (report.source.empty())
       return;
     if (!report.alternatives.empty() && report.alternatives.front().kind)
       json.attribute("kind", repairKindName(*report.alternatives.front().kind));
-    writeTexts(json, "costs", report.costs);
-    writeTexts(json, "remarks", report.remarks);
+    writeStringArray(json, "costs", report.sideEffects);
+    writeStringArray(json, "remarks", report.remarks);
     json.attribute("source", toValidUtf8(report.source));
     json.attribute("diff", toValidUtf8(report.diff));
     writeObjects(json, "alternatives", report.alternatives, [&](const RepairReport::Alternative &alternative) {
       if (alternative.kind)
         json.attribute("kind", repairKindName(*alternative.kind));
-      writeTexts(json, "grounds", alternative.grounds);
-      writeTexts(json, "changes", alternative.changes);
-      json.attribute("lines", json::Array(alternative.lines));
-      writeTexts(json, "costs", alternative.costs);
-      if (!alternative.difference.empty())
-        json.attribute("difference", toValidUtf8(alternative.difference));
+      writeStringArray(json, "grounds", alternative.justification);
+      writeStringArray(json, "changes", alternative.changes);
+      json.attribute("lines", json::Array(alternative.changedLines));
+      writeStringArray(json, "costs", alternative.sideEffects);
+      if (!alternative.differenceFromBest.empty())
+        json.attribute("difference", toValidUtf8(alternative.differenceFromBest));
       json.attribute("source", toValidUtf8(alternative.source));
       json.attribute("diff", toValidUtf8(alternative.diff));
     });
   });
 }
 
-static void writeGap(json::OStream &json, const ContractReport::UnmetAssumption &unmetAssumption) {
+static void writeUnmetAssumption(json::OStream &json, const ContractReport::UnmetAssumption &unmetAssumption) {
   json.attributeObject("gap", [&] {
-    if (!unmetAssumption.mover.empty())
-      json.attribute("mover", toValidUtf8(unmetAssumption.mover));
-    writeTexts(json, "guarantees", unmetAssumption.guarantees);
+    if (!unmetAssumption.actingPart.empty())
+      json.attribute("mover", toValidUtf8(unmetAssumption.actingPart));
+    writeStringArray(json, "guarantees", unmetAssumption.guarantees);
     if (!unmetAssumption.assumingPart.empty())
       json.attribute("assumed_by", toValidUtf8(unmetAssumption.assumingPart));
     json.attribute("clause", toValidUtf8(unmetAssumption.clause));
-    writeTexts(json, "before", unmetAssumption.before);
-    writeTexts(json, "after", unmetAssumption.after);
+    writeStringArray(json, "before", unmetAssumption.valuesBefore);
+    writeStringArray(json, "after", unmetAssumption.valuesAfter);
   });
 }
 
@@ -405,12 +406,12 @@ static void writeContracts(json::OStream &json, const ContractReport &report) {
   json.attributeObject("contracts", [&] {
     writeObjects(json, "premises", report.premises, [&](const ContractReport::Premise &premise) {
       json.attribute("subject", toValidUtf8(premise.subject));
-      writeTexts(json, "copies", premise.copies);
-      writeTexts(json, "assumes", premise.assumptions);
-      writeTexts(json, "guarantees", premise.guarantees);
-      writeTexts(json, "follows", premise.followed);
-      writeTexts(json, "assumed_conditions", premise.assumedConditions);
-      writeTexts(json, "guaranteed_conditions", premise.guaranteedConditions);
+      writeStringArray(json, "copies", premise.copies);
+      writeStringArray(json, "assumes", premise.assumptions);
+      writeStringArray(json, "guarantees", premise.guarantees);
+      writeStringArray(json, "follows", premise.followedProtocols);
+      writeStringArray(json, "assumed_conditions", premise.assumedConditions);
+      writeStringArray(json, "guaranteed_conditions", premise.guaranteedConditions);
       json.attribute("verdict", verdictName(premise.verdict));
       json.attribute("method", premise.engine.empty() ? DirectMethod.str() : premise.engine);
       if (premise.verdict != Verdict::Unknown)
@@ -419,10 +420,10 @@ static void writeContracts(json::OStream &json, const ContractReport &report) {
     writeObjects(json, "reliances", report.dependencies, [&](const ContractReport::Dependency &reliance) {
       json.attribute("part", toValidUtf8(reliance.part));
       json.attribute("assumes", toValidUtf8(reliance.assumption));
-      json.attribute("on", toValidUtf8(reliance.on));
+      json.attribute("on", toValidUtf8(reliance.dependsOnPart));
     });
     if (report.unmetAssumption)
-      writeGap(json, *report.unmetAssumption);
+      writeUnmetAssumption(json, *report.unmetAssumption);
     if (!report.run)
       return;
     json.attributeArray("run", [&] {
@@ -430,33 +431,33 @@ static void writeContracts(json::OStream &json, const ContractReport &report) {
         json.value(toValidUtf8(step.hiddenAction.empty() ? step.action : step.hiddenAction));
     });
     json.attribute("real", report.isRealRun);
-    writeTexts(json, "refused_by", report.blockingParts);
+    writeStringArray(json, "refused_by", report.blockingParts);
   });
 }
 
-static void writeBranches(json::OStream &json, StringRef key, ArrayRef<ActionTree> branches) {
+static void writeActionTrees(json::OStream &json, StringRef key, ArrayRef<ActionTree> branches) {
   writeObjects(json, key, branches, [&](const ActionTree &branch) {
     json.attribute("action", toValidUtf8(branch.action));
-    writeBranches(json, "then", branch.then);
+    writeActionTrees(json, "then", branch.children);
   });
 }
 
-static void writeSizes(json::OStream &json, const SizeReport &report) {
+static void writeSizeReport(json::OStream &json, const SizeReport &report) {
   json.attributeObject("every", [&] {
-    json.attribute("constant", toValidUtf8(report.asked.constant));
-    json.attribute("from", report.asked.from);
-    if (report.asked.to)
-      json.attribute("to", *report.asked.to);
+    json.attribute("constant", toValidUtf8(report.requestedSizes.constant));
+    json.attribute("from", report.requestedSizes.from);
+    if (report.requestedSizes.to)
+      json.attribute("to", *report.requestedSizes.to);
     json.attribute("proved", report.isProved);
     if (report.checkedUpTo)
       json.attribute("up_to", *report.checkedUpTo);
-    if (report.at)
-      json.attribute("at", *report.at);
-    if (report.members == 0)
+    if (report.smallestViolatingSize)
+      json.attribute("at", *report.smallestViolatingSize);
+    if (report.threadsPerView == 0)
       return;
-    json.attribute("members", report.members);
-    json.attribute("views", report.views);
-    writeTexts(json, "grounds", report.grounds);
+    json.attribute("members", report.threadsPerView);
+    json.attribute("views", report.viewCount);
+    writeStringArray(json, "grounds", report.justification);
   });
 }
 
@@ -468,7 +469,8 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
     json.attribute("system", toValidUtf8(unqualifiedName(result.system)));
     if (unqualifiedName(result.system) != result.system)
       json.attribute("qualified_system", toValidUtf8(result.system));
-    json.attribute("property", result.property.empty() ? json::Value(nullptr) : json::Value(toValidUtf8(result.property)));
+    json.attribute("property",
+                   result.property.empty() ? json::Value(nullptr) : json::Value(toValidUtf8(result.property)));
     json.attribute("method", result.method.empty() ? DirectMethod.str() : result.method);
     if (!result.fairness.empty())
       json.attribute("fairness", result.fairness);
@@ -480,35 +482,35 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
                                : result.expectation == Expectation::Vacuous ? "vacuous"
                                                                             : "violated");
     json.attribute("as_wanted", result.meetsExpectation());
-    if (result.every)
-      writeSizes(json, *result.every);
+    if (result.sizeReport)
+      writeSizeReport(json, *result.sizeReport);
     if (result.vacuous)
       json.attribute("vacuous", true);
-    if (!result.without.empty())
-      writeTexts(json, "without", result.without);
+    if (!result.removedProperties.empty())
+      writeStringArray(json, "without", result.removedProperties);
     // Omit the counts of an undecided search, since they vary from run to run.
-    if (result.searched && result.verdict != Verdict::Unknown) {
+    if (result.hasStatistics && result.verdict != Verdict::Unknown) {
       writeCount(json, "states", result.statistics.manyStates, result.statistics.states);
       writeCount(json, "transitions", result.statistics.manyTransitions, result.statistics.transitions);
     }
     if (result.counterexample)
-      writeEvidence(json, *result.counterexample, result.kind == CheckKind::Ltl);
-    if (result.tree)
-      writeBranches(json, "tree", *result.tree);
+      writeRunAndWord(json, *result.counterexample, result.kind == CheckKind::Ltl);
+    if (result.counterexampleTree)
+      writeActionTrees(json, "tree", *result.counterexampleTree);
     if (!result.terminalSets().empty())
       writeTerminalSets(json, result);
     if (result.contracts())
       writeContracts(json, *result.contracts());
     if (result.control())
-      writeControl(json, *result.control());
+      writeControllerReport(json, *result.control());
     if (result.interface())
       writeInterface(json, *result.interface());
     if (result.kind == CheckKind::Equivalence && !result.notes.empty())
-      writeTexts(json, "costs", result.notes);
+      writeStringArray(json, "costs", result.notes);
     if (result.repair())
       writeRepair(json, *result.repair());
-    if (result.verdict == Verdict::Holds && !result.components.empty())
-      writeTexts(json, "needed_components", result.components);
+    if (result.verdict == Verdict::Holds && !result.componentsInProof.empty())
+      writeStringArray(json, "needed_components", result.componentsInProof);
     if (!result.assumptions.empty())
       writeAssumptions(json, result.assumptions);
     if (result.iterations)
@@ -598,16 +600,16 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
               json.attribute("table_load", result.statistics.tableLoad);
               std::vector<std::string> notes = result.notes;
               append_range(notes, result.verboseNotes);
-              writeTexts(json, "notes", notes);
-              if (!result.attempts.empty())
+              writeStringArray(json, "notes", notes);
+              if (!result.engineProgress.empty())
                 json.attributeObject("attempts", [&] {
-                  for (const Attempt &attempt : result.attempts)
+                  for (const EngineProgress &attempt : result.engineProgress)
                     json.attribute(attempt.engine, toValidUtf8(attempt.progress));
                 });
               if (result.work != 0)
                 json.attribute("work", static_cast<int64_t>(result.work));
               if (result.invariant() && !result.invariant()->lines.empty())
-                writeTexts(json, "invariant", result.invariant()->lines);
+                writeStringArray(json, "invariant", result.invariant()->lines);
             });
       });
     });
@@ -621,14 +623,14 @@ void writeStatisticsJson(StringRef file, ArrayRef<DefinitionStatistics> rows, Ar
     writeObjects(json, "definitions", rows, [&](const DefinitionStatistics &row) {
       json.attribute("name", toValidUtf8(row.name));
       json.attribute("kind", row.kind);
-      if (!row.known) {
+      if (!row.isComputed) {
         json.attribute("verdict", "unknown");
-        json.attribute("reason", row.reason);
+        json.attribute("reason", row.failureReason);
         return;
       }
       writeCount(json, "states", row.states);
       writeCount(json, "transitions", row.transitions);
-      json.attribute("alphabet", static_cast<int64_t>(row.alphabet));
+      json.attribute("alphabet", static_cast<int64_t>(row.alphabetSize));
       writeCount(json, "deadlock_states", row.deadlockStates);
       writeCount(json, "error_transitions", row.errorTransitions);
     });

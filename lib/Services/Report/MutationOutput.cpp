@@ -16,61 +16,61 @@ namespace tenon {
 /// Returns the summary line. `isFirst` means that only the first repair is shown.
 static std::string summary(const MutationReport &report, bool isFirst = false) {
   size_t repairs = report.repairs.size();
-  return (repairs ? countOf(repairs, "repair") : "") + (isFirst && repairs > 1 ? ", the first as a diff" : "") +
+  return (repairs ? countWithNoun(repairs, "repair") : "") + (isFirst && repairs > 1 ? ", the first as a diff" : "") +
          report.summary;
 }
 
 /// Writes which component is repaired for which property, the notes, and any refuted candidates that the report lists.
 static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream &os) {
-  if (report.isComponent() && !isQuiet)
+  if (report.isComponentRepair() && !isQuiet)
     os << report.system << "  repair " << report.component << " for " << report.property << "  "
        << (report.isVacuous ? "vacuous" : verdictName(report.verdict)) << '\n';
   if (!isQuiet)
     for (const std::string &note : report.notes)
       os << note << '\n';
-  for (const MutationReport::Refuted &refuted : report.refuted)
+  for (const MutationReport::RefutedCandidate &refuted : report.refutedCandidates)
     os << "refuted: " << refuted.changes << "\n  "
-       << (refuted.places.empty() ? "no place that may change affects the failure"
-                                  : "must change one of " + join(refuted.places, ", "))
+       << (refuted.suspectLocations.empty() ? "no place that may change affects the failure"
+                                            : "must change one of " + join(refuted.suspectLocations, ", "))
        << '\n';
 }
 
 /// Writes a title such as `repair 1: 2 changes, 68 of 68 passing runs as before`, and the repair's changes and costs.
 static void writeTitle(size_t number, const MutationReport &report, raw_ostream &os) {
   const MutationReport::Repair &repair = report.repairs[number - 1];
-  os << "repair " << number << ": " << countOf(repair.size, "change");
-  if (report.isSynchronization)
+  os << "repair " << number << ": " << countWithNoun(repair.changeCount, "change");
+  if (report.isSynchronizationRepair)
     os << '\n';
-  else if (report.tests)
+  else if (report.testCount)
     os << ", passes all tests\n";
   else
-    os << ", " << repair.keptRunCount << " of " << countOf(repair.runs, "passing run") << " as before"
-       << (repair.cut.empty() ? "" : "; " + repair.cut) << '\n';
+    os << ", " << repair.keptRunCount << " of " << countWithNoun(repair.passingRunCount, "passing run") << " as before"
+       << (repair.loopBoundNote.empty() ? "" : "; " + repair.loopBoundNote) << '\n';
   for (const std::string &change : repair.changes)
     os << "  " << change << '\n';
-  for (const std::string &ground : repair.grounds)
+  for (const std::string &ground : repair.justification)
     os << "  checked: " << ground << '\n';
-  for (const std::string &cost : repair.costs)
+  for (const std::string &cost : repair.drawbacks)
     os << "  but: " << cost << '\n';
 }
 
 static void writeStatistics(const MutationReport &report, raw_ostream &os) {
   const MutationStatistics &statistics = report.statistics;
-  if (report.isSynchronization) {
+  if (report.isSynchronizationRepair) {
     os << formatv("{0} edits proposed, {1} candidates checked; {2:F2} s\n", statistics.mutations, statistics.candidates,
                   statistics.seconds);
     return;
   }
-  if (report.isComponent() || report.tests) {
+  if (report.isComponentRepair() || report.testCount) {
     os << formatv("{0} candidates, {1} refuted by known runs, {2} checks; {3:F2} s\n", statistics.candidates,
                   statistics.refutedByRuns, statistics.solverCalls, statistics.seconds);
     return;
   }
   os << formatv("{0} units, {1} mutations, {2} constraints; {3} candidates, {4} refuted by known inputs, {5} calls of "
                 "Z3, {6} for constants; {7:F2} s to the first, {8:F2} s in all\n",
-                statistics.units, statistics.mutations, statistics.definitions, statistics.candidates,
-                statistics.refutedByRuns, statistics.solverCalls, statistics.constantCalls, statistics.secondsToFirst,
-                statistics.seconds);
+                statistics.mutableUnitCount, statistics.mutations, statistics.constraintCount, statistics.candidates,
+                statistics.refutedByRuns, statistics.solverCalls, statistics.constantSynthesisCalls,
+                statistics.secondsToFirstRepair, statistics.seconds);
 }
 
 void writeText(const MutationReport &report, const ReportOptions &options, raw_ostream &os) {
@@ -85,7 +85,7 @@ void writeText(const MutationReport &report, const ReportOptions &options, raw_o
     writeStatistics(report, os);
 }
 
-void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, raw_ostream &os) {
+void writeFirstRepairWithoutDiff(const MutationReport &report, const ReportOptions &options, raw_ostream &os) {
   const std::vector<MutationReport::Repair> &repairs = report.repairs;
   writeHeading(report, options.quiet, os);
   if (!options.quiet && !repairs.empty())
@@ -99,47 +99,47 @@ void writeTextOfFirst(const MutationReport &report, const ReportOptions &options
 static void writeResult(json::OStream &json, const MutationReport &report) {
   json.attribute("kind", "repair");
   json.attribute("system", report.system);
-  json.attribute("property", report.isComponent() ? json::Value(report.property) : nullptr);
-  json.attribute("method", report.isSynchronization ? "synchronization" : "mutation");
-  if (report.isComponent()) {
+  json.attribute("property", report.isComponentRepair() ? json::Value(report.property) : nullptr);
+  json.attribute("method", report.isSynchronizationRepair ? "synchronization" : "mutation");
+  if (report.isComponentRepair()) {
     json.attribute("component", report.component);
-    json.attribute("trivial_candidates", static_cast<int64_t>(report.trivial));
+    json.attribute("trivial_candidates", static_cast<int64_t>(report.unacceptableCount));
   }
   json.attribute("verdict", verdictName(report.verdict));
   json.attribute("as_wanted", report.verdict == Verdict::Holds && !report.isVacuous);
   if (report.isVacuous)
     json.attribute("vacuous", true);
   json.attribute("reason", summary(report));
-  if (report.tests) {
-    json.attribute("tests", static_cast<int64_t>(report.tests));
-    json.attribute("failing_tests", static_cast<int64_t>(report.failingTests));
+  if (report.testCount) {
+    json.attribute("tests", static_cast<int64_t>(report.testCount));
+    json.attribute("failing_tests", static_cast<int64_t>(report.failingTestCount));
   }
   if (!report.notes.empty())
-    writeTexts(json, "remarks", report.notes);
-  if (!report.references.empty())
-    writeTexts(json, "references", report.references);
+    writeStringArray(json, "remarks", report.notes);
+  if (!report.referenceFunctions.empty())
+    writeStringArray(json, "references", report.referenceFunctions);
   json.attribute("complete", report.isComplete);
-  json.attribute("finished_size", static_cast<int64_t>(report.exhaustedSize));
+  json.attribute("finished_size", static_cast<int64_t>(report.maxFullySearchedSize));
   writeObjects(json, "repairs", report.repairs, [&](const MutationReport::Repair &repair) {
-    json.attribute("size", static_cast<int64_t>(repair.size));
+    json.attribute("size", static_cast<int64_t>(repair.changeCount));
     json.attribute("same_runs", static_cast<int64_t>(repair.keptRunCount));
-    json.attribute("runs", static_cast<int64_t>(repair.runs));
-    if (!repair.cut.empty())
-      json.attribute("cut", toValidUtf8(repair.cut));
-    writeTexts(json, "places", repair.places);
-    if (report.isSynchronization) {
-      writeTexts(json, "changes", repair.changes);
-      writeTexts(json, "grounds", repair.grounds);
+    json.attribute("runs", static_cast<int64_t>(repair.passingRunCount));
+    if (!repair.loopBoundNote.empty())
+      json.attribute("cut", toValidUtf8(repair.loopBoundNote));
+    writeStringArray(json, "places", repair.changedLocations);
+    if (report.isSynchronizationRepair) {
+      writeStringArray(json, "changes", repair.changes);
+      writeStringArray(json, "grounds", repair.justification);
     }
-    if (report.isComponent() || report.isSynchronization)
-      writeTexts(json, "costs", repair.costs);
+    if (report.isComponentRepair() || report.isSynchronizationRepair)
+      writeStringArray(json, "costs", repair.drawbacks);
     json.attribute("diff", toValidUtf8(repair.diff));
   });
-  if (report.refuted.empty())
+  if (report.refutedCandidates.empty())
     return;
-  writeObjects(json, "refuted", report.refuted, [&](const MutationReport::Refuted &refuted) {
+  writeObjects(json, "refuted", report.refutedCandidates, [&](const MutationReport::RefutedCandidate &refuted) {
     json.attribute("changes", toValidUtf8(refuted.changes));
-    writeTexts(json, "must_change_one_of", refuted.places);
+    writeStringArray(json, "must_change_one_of", refuted.suspectLocations);
   });
 }
 
@@ -150,8 +150,8 @@ void writeJson(const MutationReport &report, json::OStream &json) {
 static void writeStatistics(json::OStream &json, const MutationStatistics &statistics) {
   auto number = [&](StringRef key, size_t value) { json.attribute(key, static_cast<int64_t>(value)); };
   json.attribute("seconds", statistics.seconds);
-  json.attribute("seconds_to_first", statistics.secondsToFirst);
-  number("units", statistics.units);
+  json.attribute("seconds_to_first", statistics.secondsToFirstRepair);
+  number("units", statistics.mutableUnitCount);
   number("mutations", statistics.mutations);
   number("candidates", statistics.candidates);
   number("refuted_by_runs", statistics.refutedByRuns);

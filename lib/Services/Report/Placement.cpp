@@ -2,6 +2,8 @@
 
 #include "Placement.h"
 
+#include "tenon/Support/Tuning.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <numbers>
@@ -14,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-using Places = std::vector<Drawing::Point>;
+using NodePositions = std::vector<Drawing::Point>;
 
 /// A layout constraint: `node` should lie at the distance `length` from the node `anchor`.
 struct Spring {
@@ -23,14 +25,16 @@ struct Spring {
 
 } // namespace
 
-/// Returns the layout's distance constraints, each with the shortest-path length between two nodes. In a large graph, only a few pivot nodes get constraints to all nodes, and the rest only to nearby ones.
+/// Returns the layout's distance constraints, each with the shortest-path length between two nodes. In a large graph,
+/// only a few pivot nodes get constraints to all nodes, and the rest only to nearby ones.
 static std::vector<Spring> springsOf(ArrayRef<std::vector<uint32_t>> neighbors) {
-  constexpr size_t NearSprings = 250'000, Pivots = 30;
   size_t count = neighbors.size();
   std::vector<Spring> springs;
   std::vector<uint32_t> seenFrom(count, UINT32_MAX);
   for (uint32_t anchor = 0; anchor < count; ++anchor) {
-    size_t most = anchor % (count / Pivots + 1) == 0 ? count : std::max(Pivots, NearSprings / count);
+    size_t most = anchor % (count / tuning::LayoutPivotCount + 1) == 0
+                      ? count
+                      : std::max(tuning::LayoutPivotCount, tuning::MaxLayoutNeighborConstraints / count);
     std::vector<Spring> queue{{anchor, anchor, 0}};
     seenFrom[anchor] = anchor;
     for (size_t next = 0; next < queue.size() && queue.size() < most; ++next)
@@ -43,13 +47,13 @@ static std::vector<Spring> springsOf(ArrayRef<std::vector<uint32_t>> neighbors) 
 }
 
 /// Moves `place` towards the distance `length` from `anchor`, by the fraction `share` of the difference.
-static void pull(Drawing::Point &place, Drawing::Point anchor, double length, double share) {
+static void moveTowardDistance(Drawing::Point &place, Drawing::Point anchor, double length, double share) {
   double x = place.real() - anchor.real() + 1e-6, y = place.imag() - anchor.imag();
   double factor = share * (length / std::sqrt(x * x + y * y) - 1);
   place = {place.real() + x * factor, place.imag() + y * factor};
 }
 
-static void turnAcross(Places &places) {
+static void rotateToHorizontal(NodePositions &places) {
   Drawing::Point center = std::reduce(places.begin(), places.end()) / static_cast<double>(places.size()), moment;
   double spread = 0;
   for (Drawing::Point &place : places) {
@@ -57,7 +61,8 @@ static void turnAcross(Places &places) {
     moment += place * place;
     spread += norm(place);
   }
-  // Rotate the principal axis to the horizontal. A circular layout has no such axis, so use the direction of the first node instead.
+  // Rotate the principal axis to the horizontal. A circular layout has no such axis, so use the direction of the first
+  // node instead.
   Drawing::Point turn = std::polar(1.0, abs(moment) > spread / 10 ? -arg(moment) / 2 : -arg(places.front()));
   if ((places.front() * turn).real() > 0)
     turn = -turn;
@@ -66,8 +71,8 @@ static void turnAcross(Places &places) {
 }
 
 /// Folds a long, thin layout, such as that of a counter, into rows that are joined by semicircles.
-static void meander(Places &places) {
-  Extent extent(places);
+static void foldIntoRows(NodePositions &places) {
+  BoundingBox extent(places);
   double pitch = 2 * extent.height() + 1.5, bend = std::numbers::pi * pitch / 2;
   double rows = std::round(std::sqrt(extent.width() / pitch));
   if (rows < 2)
@@ -84,19 +89,19 @@ static void meander(Places &places) {
 }
 
 /// Moves overlapping nodes apart. Overlaps arise when the graph of a product is projected into two dimensions.
-static void pushApart(Places &places) {
-  Extent extent(places);
+static void separateOverlappingNodes(NodePositions &places) {
+  BoundingBox extent(places);
   double room = (extent.width() + 1) * (extent.height() + 1) / static_cast<double>(places.size());
   std::vector<Drawing::Point *> order;
   for (Drawing::Point &place : places)
     order.push_back(&(place /= std::min(0.9, 0.6 * std::sqrt(room))));
-  for (int round = 0; round < 30; ++round) {
+  for (int iteration = 0; iteration < 30; ++iteration) {
     stable_sort(order, [](Drawing::Point *a, Drawing::Point *b) { return a->real() < b->real(); });
     for (auto a = order.begin(); a != order.end(); ++a)
       for (auto b = a + 1; b != order.end() && (*b)->real() < (*a)->real() + 1; ++b)
         if (norm(**a - **b) < 1) {
-          pull(**a, **b, 1, 0.5);
-          pull(**b, **a, 1, 1);
+          moveTowardDistance(**a, **b, 1, 0.5);
+          moveTowardDistance(**b, **a, 1, 1);
         }
   }
 }
@@ -104,27 +109,28 @@ static void pushApart(Places &places) {
 std::vector<Drawing::Point> placeNodes(ArrayRef<std::vector<uint32_t>> neighbors) {
   std::vector<Spring> springs = springsOf(neighbors);
   std::minstd_rand random(neighbors.size());
-  Places places(neighbors.size());
+  NodePositions places(neighbors.size());
   double diameter = 1;
   for (const Spring &spring : springs)
     diameter = std::max<double>(diameter, spring.length);
   for (Drawing::Point &place : places)
     place = std::polar(1.0, static_cast<double>(random()));
   llvm::shuffle(springs.begin(), springs.end(), random);
-  int rounds = places.size() < 100 ? 200 : 30;
-  for (int round = 1; round <= rounds; ++round) {
-    double heat = diameter * diameter * std::pow(0.02 / diameter / diameter, static_cast<double>(round) / rounds);
+  int iterations = places.size() < 100 ? 200 : 30;
+  for (int iteration = 1; iteration <= iterations; ++iteration) {
+    double heat =
+        diameter * diameter * std::pow(0.02 / diameter / diameter, static_cast<double>(iteration) / iterations);
     for (const Spring &spring : springs)
-      pull(places[spring.node], places[spring.anchor], spring.length,
-           std::min(0.9, heat / spring.length / spring.length));
+      moveTowardDistance(places[spring.node], places[spring.anchor], spring.length,
+                         std::min(0.9, heat / spring.length / spring.length));
   }
-  turnAcross(places);
+  rotateToHorizontal(places);
   // Straighten a chain directly, since gradient descent does so only slowly.
   if (diameter + 1 == static_cast<double>(places.size()))
     for (Drawing::Point &place : places)
       place.imag(0);
-  meander(places);
-  pushApart(places);
+  foldIntoRows(places);
+  separateOverlappingNodes(places);
   return places;
 }
 

@@ -8,10 +8,10 @@
 namespace tenon {
 
 /// The smallest rectangle around some points.
-struct Extent {
+struct BoundingBox {
   double left = HUGE_VAL, right = -HUGE_VAL, top = HUGE_VAL, bottom = -HUGE_VAL;
 
-  explicit Extent(llvm::ArrayRef<Drawing::Point> points = {}) {
+  explicit BoundingBox(llvm::ArrayRef<Drawing::Point> points = {}) {
     for (Drawing::Point point : points)
       add(point);
   }
@@ -25,7 +25,8 @@ struct Extent {
   double height() const { return bottom - top; }
 };
 
-/// Computes a 2D layout of an undirected graph by stress minimization, using stochastic gradient descent with a fixed seed. Nodes end up at least about 1 apart, the layout's longer axis is horizontal, and node 0 is in the left half.
+/// Computes a 2D layout of an undirected graph by stress minimization, using stochastic gradient descent with a fixed
+/// seed. Nodes end up at least about 1 apart, the layout's longer axis is horizontal, and node 0 is in the left half.
 std::vector<Drawing::Point> placeNodes(llvm::ArrayRef<std::vector<uint32_t>> neighbors);
 
 } // namespace tenon

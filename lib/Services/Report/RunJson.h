@@ -8,8 +8,9 @@
 namespace tenon {
 
 /// Returns the component, file and line of each statement of a step.
-llvm::json::Array sourcesOf(const Run::Step &step);
-/// Writes the JSON members that describe a run's final state, such as `ending`, `failure` and `stuck`. An unfinished run has none.
+llvm::json::Array sourceLocationsOf(const Run::Step &step);
+/// Writes the JSON members that describe a run's final state, such as `ending`, `failure` and `stuck`. An unfinished
+/// run has none.
 void writeEnding(llvm::json::OStream &json, const Run &run);
 
 } // namespace tenon

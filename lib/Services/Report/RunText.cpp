@@ -19,7 +19,9 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns a key for detecting counterexamples that would print the same, or an empty string for one that is always printed. The key includes the system's name, except for deadlocks, since a composition often has the same deadlock as one of its parts.
+/// Returns a key for detecting counterexamples that would print the same, or an empty string for one that is always
+/// printed. The key includes the system's name, except for deadlocks, since a composition often has the same deadlock
+/// as one of its parts.
 static std::string keyOfRun(const Run &run, const Answer &result) {
   bool isIdleForever = run.isIdleForever();
   bool ends =
@@ -31,27 +33,27 @@ static std::string keyOfRun(const Run &run, const Answer &result) {
   for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(isIdleForever)}) {
     key += '\n';
     for (const Run::Step &step : steps)
-      key += join_items(' ', step.shown(), step.hiddenAction, join(step.movers, ","), textOf(step.values), step.lines(),
-                        ";");
+      key += join_items(' ', step.textWithReads(), step.hiddenAction, join(step.movers, ","), textOf(step.values),
+                        step.describeSourceLines(), ";");
   }
   return key + textOf(run.initialValues) + join(run.describeEnding(/*complete=*/true), "\n");
 }
 
 /// Returns the earlier result that has shown the same fault. Otherwise records the fault as shown, and returns null.
-const Answer *RunWriter::findEarlierResult(const Run &run, const Answer &result, bool isAboutEnd) {
+const Answer *RunWriter::findResultWithSameFault(const Run &run, const Answer &result, bool isAboutEnd) {
   if (std::string key = keyOfRun(run, result); !key.empty())
-    if (const Answer *owner = runs.try_emplace(key, &result).first->second; owner != &result)
+    if (const Answer *owner = firstResultOfRunKey.try_emplace(key, &result).first->second; owner != &result)
       return owner;
   std::set<std::string> parts = keysOfFault(run, isAboutEnd);
   if (parts.empty() || run.trace.empty() || !result.terminalSets().empty())
     return nullptr;
   // An LTL violation lies in the run's steps, so an earlier run with the same ending does not explain it.
   bool isSameKind = run.failure || result.kind != CheckKind::Ltl;
-  for (const ShownFault &fault : faults)
+  for (const ShownFault &fault : shownFaults)
     if (isSameKind && fault.result != &result && fault.result->system == result.system &&
-        std::ranges::includes(fault.parts, parts))
+        std::ranges::includes(fault.faultKeys, parts))
       return fault.result;
-  faults.push_back({&result, std::move(parts)});
+  shownFaults.push_back({&result, std::move(parts)});
   return nullptr;
 }
 
@@ -61,9 +63,9 @@ void RunWriter::writeSentences(ArrayRef<std::string> lines) {
 }
 
 static std::string namesOfCulprits(const Run &run) {
-  std::string names = run.shown(run.culprit);
-  for (const std::string &other : run.otherCulprits)
-    names += " and " + run.shown(other);
+  std::string names = run.displayNameOf(run.failingComponent);
+  for (const std::string &other : run.otherFailingComponents)
+    names += " and " + run.displayNameOf(other);
   return names;
 }
 
@@ -72,26 +74,27 @@ static std::string namesOfCulprits(const Run &run) {
 void RunWriter::writeFault(const Run &run, bool isAboutEnd) {
   if (isAboutEnd || run.failure || run.condition || !run.race.empty())
     writeSentences(run.describeEnding(options.verbose));
-  else if (!run.culprit.empty() && !run.trace.empty() && run.trace.back().name != LabelTable::Tau)
-    writeSentences(namesOfCulprits(run) + (run.otherCulprits.empty() ? " fails" : " fail") + " at the last step, `" +
-                   run.trace.back().written() + "`");
+  else if (!run.failingComponent.empty() && !run.trace.empty() && run.trace.back().labelId != LabelTable::Tau)
+    writeSentences(namesOfCulprits(run) + (run.otherFailingComponents.empty() ? " fails" : " fail") +
+                   " at the last step, `" + run.trace.back().textWithoutReads() + "`");
 }
 
-/// Returns the rows of an abbreviated trace, numbered by their positions in the full run, which counts the omitted steps too.
+/// Returns the rows of an abbreviated trace, numbered by their positions in the full run, which counts the omitted
+/// steps too.
 static std::vector<TraceRow> numberedRows(const Run &run, ArrayRef<Run::Step> steps) {
-  std::vector<TraceRow> rows = foldedRows(run, steps);
+  std::vector<TraceRow> rows = abbreviatedRows(run, steps);
   size_t hidden = 0;
   for (TraceRow &row : rows) {
     row.step += hidden;
-    if (row.omittedSteps != 0)
-      hidden += row.omittedSteps - 1;
+    if (row.omittedStepCount != 0)
+      hidden += row.omittedStepCount - 1;
   }
   return rows;
 }
 
 /// Writes every step of a run, in chunks, so that the rows of a long run are never all in memory.
 static void writeAllSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os) {
-  forEachPiece(steps, [&](ArrayRef<Run::Step> piece, size_t first) {
+  forEachStepChunk(steps, [&](ArrayRef<Run::Step> piece, size_t first) {
     std::vector<TraceRow> rows = rowsOfSteps(run, piece, /*verbose=*/true);
     for (TraceRow &row : rows)
       row.step += first;
@@ -114,10 +117,10 @@ void RunWriter::writeTrace(const Run &run, StringRef title) {
     bool isWhole =
         options.verbose || (shown.size() == steps.size() && none_of(shown, std::mem_fn(&TraceRow::mayJoinPrevious)));
     // The length is unknown if a very long C run has a placeholder step, without code, in place of its middle.
-    bool isCounted =
-        !run.initialValuesAreInputs || all_of(run.trace, [](const Run::Step &step) { return step.code != nullptr; });
+    bool isCounted = !run.initialValuesAreInputs ||
+                     all_of(run.trace, [](const Run::Step &step) { return step.cSourceLine != nullptr; });
     std::string length =
-        isWhole || !isCounted ? "" : " " + countOf(all, "step") + optionAdvice(" (--verbose shows all)");
+        isWhole || !isCounted ? "" : " " + countWithNoun(all, "step") + optionAdvice(" (--verbose shows all)");
     writeSentences(words.str() + ":" + (all == 0 ? " the initial state" : length));
   };
   writeTitle(title, rows, trace);
@@ -143,45 +146,47 @@ void RunWriter::writeRun(const Run &run, StringRef title, bool isAboutEnd) {
   writeTrace(run, title);
 }
 
-/// Returns true if a counterexample of this kind may be reordered to have fewer context switches, because only its final state and the order of its visible actions matter.
-static bool allowsOtherOrder(CheckKind kind) {
+/// Returns true if a counterexample of this kind may be reordered to have fewer context switches, because only its
+/// final state and the order of its visible actions matter.
+static bool allowsReorderingSteps(CheckKind kind) {
   return is_contained({CheckKind::Safety, CheckKind::Invariant, CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Race,
                        CheckKind::Reachability},
                       kind);
 }
 
-void RunWriter::writeUnlessShown(const Run &run, const Answer &result, StringRef title, bool isAboutEnd) {
-  if (!run.starving.empty())
-    writeSentences("starving: " + compactSet(run.starving));
-  if (const Answer *earlier = findEarlierResult(run, result, isAboutEnd); earlier && !options.verbose) {
+void RunWriter::writeRunOrBackReference(const Run &run, const Answer &result, StringRef title, bool isAboutEnd) {
+  if (!run.neverOccurringNames.empty())
+    writeSentences("starving: " + formatLabelSet(run.neverOccurringNames));
+  if (const Answer *earlier = findResultWithSameFault(run, result, isAboutEnd); earlier && !options.verbose) {
     writeSentences(title.str() + ": see `" + earlier->system + " " + describeQuestion(*earlier) + "` above");
   } else if (result.terminalSets().empty()) {
-    writeRun(allowsOtherOrder(result.kind) ? withFewerSwitches(run) : run, title, isAboutEnd);
-  } else { // For a terminal set, the trace comes before the fault, since its title identifies the set and says what is wrong.
+    writeRun(allowsReorderingSteps(result.kind) ? withFewerContextSwitches(run) : run, title, isAboutEnd);
+  } else { // For a terminal set, the trace comes before the fault, since its title identifies the set and says what is
+           // wrong.
     writeTrace(run, title);
     writeFault(run, isAboutEnd);
   }
 }
 
 void RunWriter::writeTerminalSets(const Answer &result) {
-  constexpr size_t ListedSets = 3;
+  constexpr size_t MaxListedTerminalSets = 3;
   uint64_t count = std::get<TerminalSets>(result.evidence).count;
   for (auto [number, set] : enumerate(result.terminalSets())) {
     std::string title = "trace to terminal set";
     if (count > 1)
       title += formatv(" {0} of {1}", number + 1, count).str();
-    if (set.states == 0)
+    if (set.stateCount == 0)
       title = "trace to a part that is never left";
     else if (set.actions.empty())
       title += ", where nothing happens any more";
     else
-      title += ", " + countOf(set.states, "state") + " with actions " + compactSet(set.actions);
-    if (!set.missing.empty())
-      title += ", without " + compactSet(set.missing);
-    writeUnlessShown(set.run, result, title, /*isAboutEnd=*/true);
+      title += ", " + countWithNoun(set.stateCount, "state") + " with actions " + formatLabelSet(set.actions);
+    if (!set.missingActions.empty())
+      title += ", without " + formatLabelSet(set.missingActions);
+    writeRunOrBackReference(set.run, result, title, /*isAboutEnd=*/true);
     // Show only the first few sets, since the others are usually similar and harder to read.
-    if (!options.verbose && number + 1 == ListedSets && count > ListedSets) {
-      writeSentences(countOf(count - ListedSets, "more terminal set") +
+    if (!options.verbose && number + 1 == MaxListedTerminalSets && count > MaxListedTerminalSets) {
+      writeSentences(countWithNoun(count - MaxListedTerminalSets, "more terminal set") +
                      optionAdvice(" (--verbose and --format=json show more)"));
       break;
     }
@@ -216,10 +221,10 @@ void RunWriter::writeCounterexample(const Answer &result) {
     return writeTerminalSets(result);
   const Run &run = *result.counterexample;
   std::string title = titleOfTrace(result.kind, run);
-  if (!run.culprit.empty())
+  if (!run.failingComponent.empty())
     title += (result.kind == CheckKind::Reachability ? ", and to ERROR in " : " in ") + namesOfCulprits(run);
-  writeUnlessShown(run, result, title,
-                   result.kind == CheckKind::Deadlock || result.kind == CheckKind::Stuck || run.isIdleForever());
+  writeRunOrBackReference(run, result, title,
+                          result.kind == CheckKind::Deadlock || result.kind == CheckKind::Stuck || run.isIdleForever());
 }
 
 } // namespace tenon

@@ -123,10 +123,10 @@ class SarifWriter {
 public:
   explicit SarifWriter(raw_ostream &os) : json(os, 2) {
     // If the current folder cannot be resolved, the paths stay as they were given.
-    if (sys::fs::real_path(".", root))
-      root.clear();
-    else if (!root.ends_with("/"))
-      root += '/';
+    if (sys::fs::real_path(".", sourceRootPath))
+      sourceRootPath.clear();
+    else if (!sourceRootPath.ends_with("/"))
+      sourceRootPath += '/';
   }
 
   void writeLog(ArrayRef<Alert> alerts);
@@ -139,17 +139,17 @@ private:
   void writeArtifact(StringRef file);
   void writePlace(const Alert::Place &place);
 
-  static constexpr StringRef RootName = "%SRCROOT%";
+  static constexpr StringRef SourceRootUriBaseId = "%SRCROOT%";
 
   json::OStream json;
   std::vector<SarifRule> rules = allSarifRules();
-  SmallString<128> root; ///< The real path of the current folder, with a trailing slash.
+  SmallString<128> sourceRootPath; ///< The real path of the current folder, with a trailing slash.
 };
 
 } // namespace
 
 void SarifWriter::writeArtifact(StringRef file) {
-  SmallString<128> path(sys::path::is_absolute(file) ? "" : root.str());
+  SmallString<128> path(sys::path::is_absolute(file) ? "" : sourceRootPath.str());
   path += file;
   SmallString<128> real;
   if (!sys::fs::is_regular_file(path) || sys::fs::real_path(path, real)) {
@@ -157,10 +157,10 @@ void SarifWriter::writeArtifact(StringRef file) {
     sys::path::remove_dots(real, /*remove_dot_dot=*/true);
   }
   StringRef name = real;
-  bool isBelowRoot = !root.empty() && name.consume_front(root);
+  bool isBelowRoot = !sourceRootPath.empty() && name.consume_front(sourceRootPath);
   json.attribute("uri", sys::path::is_absolute(name) ? fileUri(name) : relativeUri(name));
   if (isBelowRoot)
-    json.attribute("uriBaseId", RootName);
+    json.attribute("uriBaseId", SourceRootUriBaseId);
 }
 
 void SarifWriter::writePlace(const Alert::Place &place) {
@@ -213,9 +213,9 @@ void SarifWriter::writeAlert(const Alert &alert) {
   if (!alert.place.file.empty())
     writeObjects(json, "locations", ArrayRef(alert.place), [&](const Alert::Place &place) { writePlace(place); });
   // Number the related locations, since the SARIF schema forbids two equal ones.
-  if (!alert.related.empty())
-    writeObjects(json, "relatedLocations", alert.related, [&](const Alert::Place &place) {
-      json.attribute("id", &place - alert.related.data() + 1);
+  if (!alert.relatedPlaces.empty())
+    writeObjects(json, "relatedLocations", alert.relatedPlaces, [&](const Alert::Place &place) {
+      json.attribute("id", &place - alert.relatedPlaces.data() + 1);
       writePlace(place);
     });
   if (!alert.steps.empty())
@@ -256,8 +256,9 @@ void SarifWriter::writeLog(ArrayRef<Alert> alerts) {
   auto writeRun = [&] {
     json.attributeObject("tool", [&] { writeTool(); });
     json.attributeArray("invocations", [&] { json.object([&] { writeInvocation(alerts); }); });
-    if (!root.empty())
-      json.attribute("originalUriBaseIds", json::Object{{RootName, json::Object{{"uri", fileUri(root)}}}});
+    if (!sourceRootPath.empty())
+      json.attribute("originalUriBaseIds",
+                     json::Object{{SourceRootUriBaseId, json::Object{{"uri", fileUri(sourceRootPath)}}}});
     json.attribute("columnKind", "utf16CodeUnits");
     writeObjects(json, "results", alerts, [&](const Alert &alert) { writeAlert(alert); });
   };

@@ -19,35 +19,38 @@ class TraceTable {
 public:
   TraceTable(std::vector<TraceRow> all, size_t marginWidth, size_t width, raw_ostream &os)
       : rows(std::move(all)), marginWidth(marginWidth), width(width), os(os),
-        threadWidth(widthOf(&TraceRow::thread, width / 4)), placeWidth(widthOf(&TraceRow::place, width / 4)),
-        actionWidth(widthOf(&TraceRow::actionText, width / 2)), moversWidth(widthOf(&TraceRow::thread, width / 2)),
-        effectsWidth(widthOf(&TraceRow::effects, width / 2)) {
-    fitRows();
+        threadWidth(widthOfColumn(&TraceRow::thread, width / 4)),
+        placeWidth(widthOfColumn(&TraceRow::sourceLineText, width / 4)),
+        actionWidth(widthOfColumn(&TraceRow::actionText, width / 2)),
+        participantsWidth(widthOfColumn(&TraceRow::thread, width / 2)),
+        effectsWidth(widthOfColumn(&TraceRow::effects, width / 2)) {
+    shortenAndMergeRows();
     effectsColumn = columnOfEffects();
   }
 
   ArrayRef<TraceRow> fittedRows() const { return rows; }
 
-  /// Writes the row of a statement. The thread comes first, so that context switches stand out. The statement and its effects, which may be long, come last.
+  /// Writes the row of a statement. The thread comes first, so that context switches stand out. The statement and its
+  /// effects, which may be long, come last.
   void writeStatement(StringRef margin, const TraceRow &row, bool namesThread) const;
   /// Writes a row with the action first, as in the traces of LTSA.
   void writeAction(StringRef margin, const TraceRow &row) const;
 
 private:
-  size_t widthOf(std::string TraceRow::*cell, size_t most) const;
-  std::string startOfRow(StringRef margin) const;
-  std::string startOfStatement(StringRef margin, StringRef thread, StringRef place) const;
+  size_t widthOfColumn(std::string TraceRow::*cell, size_t most) const;
+  std::string rowPrefix(StringRef margin) const;
+  std::string statementRowPrefix(StringRef margin, StringRef thread, StringRef place) const;
   bool fitsOneLine(const TraceRow &row) const;
-  void fitRows();
+  void shortenAndMergeRows();
   size_t columnOfEffects() const;
 
-  static constexpr StringLiteral EffectsMark = "// ";
-  static constexpr size_t Gap = 2;
+  static constexpr StringLiteral EffectsPrefix = "// ";
+  static constexpr size_t ColumnGap = 2;
 
   std::vector<TraceRow> rows;
   const size_t marginWidth, width;
   raw_ostream &os;
-  const size_t threadWidth, placeWidth, actionWidth, moversWidth, effectsWidth;
+  const size_t threadWidth, placeWidth, actionWidth, participantsWidth, effectsWidth;
   size_t effectsColumn = 0;
 };
 
@@ -59,33 +62,35 @@ static std::string padded(StringRef cell, size_t width) {
          std::string(width == 0 && cell.empty() ? 0 : std::max(width, columnsOf(cell)) - columnsOf(cell) + 2, ' ');
 }
 
-size_t TraceTable::widthOf(std::string TraceRow::*cell, size_t most) const {
+size_t TraceTable::widthOfColumn(std::string TraceRow::*cell, size_t most) const {
   size_t widest = 0;
   for (const TraceRow &row : rows)
     widest = std::max(widest, std::min(columnsOf(row.*cell), most));
   return widest;
 }
 
-std::string TraceTable::startOfRow(StringRef margin) const {
+std::string TraceTable::rowPrefix(StringRef margin) const {
   return std::string(4 + marginWidth - columnsOf(margin), ' ') + margin.str() + "  ";
 }
 
-std::string TraceTable::startOfStatement(StringRef margin, StringRef thread, StringRef place) const {
-  return startOfRow(margin) + padded(thread, threadWidth) + padded(place, placeWidth);
+std::string TraceTable::statementRowPrefix(StringRef margin, StringRef thread, StringRef place) const {
+  return rowPrefix(margin) + padded(thread, threadWidth) + padded(place, placeWidth);
 }
 
 bool TraceTable::fitsOneLine(const TraceRow &row) const {
-  size_t effects = row.effects.empty() ? 0 : Gap + EffectsMark.size() + columnsOf(row.effects);
-  return columnsOf(startOfStatement("", row.thread, row.place)) + columnsOf(row.actionText) + effects <= width;
+  size_t effects = row.effects.empty() ? 0 : ColumnGap + EffectsPrefix.size() + columnsOf(row.effects);
+  return columnsOf(statementRowPrefix("", row.thread, row.sourceLineText)) + columnsOf(row.actionText) + effects <=
+         width;
 }
 
-/// Replaces overlong rows with their short form, and merges consecutive rows of the same source line if the result fits on one line.
-void TraceTable::fitRows() {
+/// Replaces overlong rows with their short form, and merges consecutive rows of the same source line if the result fits
+/// on one line.
+void TraceTable::shortenAndMergeRows() {
   std::vector<TraceRow> all = std::exchange(rows, {});
   for (TraceRow &row : all) {
-    if (row.brief && !fitsOneLine(row)) {
-      row.actionText = row.brief->actionText;
-      row.effects = row.brief->effects;
+    if (row.shortForm && !fitsOneLine(row)) {
+      row.actionText = row.shortForm->actionText;
+      row.effects = row.shortForm->effects;
     }
     if (row.mayJoinPrevious) {
       TraceRow joined = row;
@@ -100,15 +105,16 @@ void TraceTable::fitRows() {
   }
 }
 
-/// Returns the column at which the `// x = 1` effect comments are aligned. It follows the longest statement that still leaves room for the longest such comment.
+/// Returns the column at which the `// x = 1` effect comments are aligned. It follows the longest statement that still
+/// leaves room for the longest such comment.
 size_t TraceTable::columnOfEffects() const {
-  const size_t start = startOfStatement("", "", "").size();
+  const size_t start = statementRowPrefix("", "", "").size();
   size_t last = width, column = 0;
   auto fits = [&](const TraceRow &row) { return !row.effects.empty() && fitsOneLine(row); };
   for (const TraceRow &row : make_filter_range(rows, fits))
-    last = std::min(last, width - EffectsMark.size() - columnsOf(row.effects));
+    last = std::min(last, width - EffectsPrefix.size() - columnsOf(row.effects));
   for (const TraceRow &row : make_filter_range(rows, fits))
-    if (size_t end = start + columnsOf(row.actionText) + Gap; end <= last)
+    if (size_t end = start + columnsOf(row.actionText) + ColumnGap; end <= last)
       column = std::max(column, end);
   return column;
 }
@@ -121,40 +127,40 @@ static size_t longestWordOf(StringRef text) {
 }
 
 void TraceTable::writeStatement(StringRef margin, const TraceRow &row, bool namesThread) const {
-  constexpr size_t LeastRoom = 24;
-  std::string start = startOfStatement(margin, namesThread ? row.thread : "", row.place);
-  size_t indentation = startOfStatement("", "", "").size() + Gap;
-  if (indentation +
-          std::max({LeastRoom, longestWordOf(row.actionText), longestWordOf(row.effects) + EffectsMark.size()}) >
+  constexpr size_t MinStatementWidth = 24;
+  std::string start = statementRowPrefix(margin, namesThread ? row.thread : "", row.sourceLineText);
+  size_t indentation = statementRowPrefix("", "", "").size() + ColumnGap;
+  if (indentation + std::max({MinStatementWidth, longestWordOf(row.actionText),
+                              longestWordOf(row.effects) + EffectsPrefix.size()}) >
       width)
-    indentation = startOfRow("").size() + Gap;
+    indentation = rowPrefix("").size() + ColumnGap;
   size_t firstWord = columnsOf(StringRef(row.actionText).split(' ').first);
-  if (columnsOf(start) + std::max(firstWord, std::min(columnsOf(row.actionText), LeastRoom)) > width) {
+  if (columnsOf(start) + std::max(firstWord, std::min(columnsOf(row.actionText), MinStatementWidth)) > width) {
     writeWrapped(start, width, os);
     start.assign(indentation, ' ');
   }
-  const size_t used = columnsOf(start), end = used + columnsOf(row.actionText) + Gap;
+  const size_t used = columnsOf(start), end = used + columnsOf(row.actionText) + ColumnGap;
   os << start;
   if (row.effects.empty())
     return writeWrapped(row.actionText, used, indentation, width, os);
-  const std::string effects = EffectsMark.str() + row.effects;
+  const std::string effects = EffectsPrefix.str() + row.effects;
   if (end + columnsOf(effects) <= width) {
     size_t column = std::clamp(effectsColumn, end, width - columnsOf(effects));
-    (os << row.actionText).indent(column - end + Gap) << effects << '\n';
+    (os << row.actionText).indent(column - end + ColumnGap) << effects << '\n';
   } else {
     writeWrapped(row.actionText, used, indentation, width, os);
     os.indent(indentation);
-    writeWrapped(effects, indentation, indentation + EffectsMark.size(), width, os);
+    writeWrapped(effects, indentation, indentation + EffectsPrefix.size(), width, os);
   }
 }
 
 void TraceTable::writeAction(StringRef margin, const TraceRow &row) const {
-  const std::string start = startOfRow(margin);
-  std::string aligned = padded(row.actionText, actionWidth) + padded(row.thread, moversWidth) +
-                        padded(row.effects, effectsWidth) + row.place;
+  const std::string start = rowPrefix(margin);
+  std::string aligned = padded(row.actionText, actionWidth) + padded(row.thread, participantsWidth) +
+                        padded(row.effects, effectsWidth) + row.sourceLineText;
   if (columnsOf(start) + columnsOf(StringRef(aligned).rtrim()) > width)
-    aligned = padded(row.actionText, actionWidth) + padded(row.thread, 0) + padded(row.effects, 0) + row.place;
-  writeWrapped(StringRef(aligned).rtrim(), columnsOf(start), columnsOf(start) + Gap, width, os << start);
+    aligned = padded(row.actionText, actionWidth) + padded(row.thread, 0) + padded(row.effects, 0) + row.sourceLineText;
+  writeWrapped(StringRef(aligned).rtrim(), columnsOf(start), columnsOf(start) + ColumnGap, width, os << start);
 }
 
 void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &options, raw_ostream &os,
@@ -168,13 +174,13 @@ void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &
     marginWidth = std::max(marginWidth, columnsOf(marginOf(row)));
   const TraceTable table(std::move(rows), marginWidth, widthOfTrace(options), os);
   auto writeGap = [&](size_t steps) {
-    writeWrapped("     ...  " + countOf(steps, "step") + " left out" + optionAdvice(" (--verbose shows all)"),
+    writeWrapped("     ...  " + countWithNoun(steps, "step") + " left out" + optionAdvice(" (--verbose shows all)"),
                  options.width, os);
   };
   auto write = [&](ArrayRef<TraceRow> part) {
     for (auto [i, row] : enumerate(part))
-      if (row.omittedSteps != 0)
-        writeGap(row.omittedSteps);
+      if (row.omittedStepCount != 0)
+        writeGap(row.omittedStepCount);
       else if (areStatements)
         table.writeStatement(marginOf(row), row, options.verbose || i == 0 || row.thread != part[i - 1].thread);
       else
@@ -182,13 +188,13 @@ void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &
   };
 
   // Omit the middle of a very long trace, since its ends are more informative.
-  constexpr size_t LongTrace = 200;
+  constexpr size_t MaxPrintedRows = 200;
   ArrayRef<TraceRow> all = table.fittedRows();
-  if (options.verbose || all.size() <= LongTrace)
+  if (options.verbose || all.size() <= MaxPrintedRows)
     return write(all);
-  ArrayRef<TraceRow> front = all.take_front(LongTrace / 2), back = all.take_back(LongTrace / 2);
+  ArrayRef<TraceRow> front = all.take_front(MaxPrintedRows / 2), back = all.take_back(MaxPrintedRows / 2);
   write(front);
-  writeGap(back.front().step - front.back().step - std::max<size_t>(front.back().omittedSteps, 1));
+  writeGap(back.front().step - front.back().step - std::max<size_t>(front.back().omittedStepCount, 1));
   write(back);
 }
 

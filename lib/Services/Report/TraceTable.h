@@ -14,7 +14,8 @@ inline size_t widthOfTrace(const ReportOptions &options) {
   return options.width == 0 ? 80 : options.width;
 }
 
-/// Writes the rows of a trace as a table. Each row begins with its step number, or with `margins[row.step]` if `margins` is not empty.
+/// Writes the rows of a trace as a table. Each row begins with its step number, or with `margins[row.step]` if
+/// `margins` is not empty.
 void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &options, llvm::raw_ostream &os,
                llvm::ArrayRef<std::string> margins = {});
 

@@ -12,6 +12,7 @@
 #include "tenon/Services/Report/Drawing.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
@@ -33,7 +34,7 @@ std::optional<size_t> Automata::addText(std::string text, size_t transitions) {
   return texts.size() - 1;
 }
 
-static std::string object(function_ref<void(json::OStream &)> write) {
+static std::string jsonObjectText(function_ref<void(json::OStream &)> write) {
   std::string text;
   raw_string_ostream os(text);
   json::OStream json(os);
@@ -76,24 +77,24 @@ static void writeNumbers(json::OStream &json, StringRef key, ArrayRef<uint32_t> 
 namespace {
 
 /// An automaton's transitions, grouped by source state, with the number of transitions of each state.
-struct Rows {
-  std::vector<uint32_t> counts, actions, targets;
+struct TransitionTable {
+  std::vector<uint32_t> transitionCountOfState, actions, targets;
 
   void write(json::OStream &json) const {
-    json.attribute("states", static_cast<int64_t>(counts.size()));
+    json.attribute("states", static_cast<int64_t>(transitionCountOfState.size()));
     json.attribute("transitions", static_cast<int64_t>(actions.size()));
-    json.attribute("rows", packed(counts));
-    json.attribute("actions", packed(actions));
-    json.attribute("targets", packed(targets));
+    json.attribute("rows", encodeNumbersAsBase64(transitionCountOfState));
+    json.attribute("actions", encodeNumbersAsBase64(actions));
+    json.attribute("targets", encodeNumbersAsBase64(targets));
   }
 };
 
 } // namespace
 
 static void writeLts(const Lts &lts, json::OStream &json) {
-  Rows rows;
+  TransitionTable rows;
   for (StateId s = 0; s < lts.stateCount(); ++s) {
-    rows.counts.push_back(static_cast<uint32_t>(lts.successors(s).size()));
+    rows.transitionCountOfState.push_back(static_cast<uint32_t>(lts.successors(s).size()));
     for (const Transition &t : lts.successors(s)) {
       rows.actions.push_back(t.action);
       rows.targets.push_back(t.target == ErrorState ? lts.stateCount() : t.target);
@@ -117,15 +118,15 @@ static void writeLts(const Lts &lts, json::OStream &json) {
 static void writeDrawing(const Drawing &drawing, json::OStream &json) {
   auto point = [](Drawing::Point p) { return json::Value{std::lround(p.real()), std::lround(p.imag())}; };
   json.attribute("size", point(drawing.size));
-  json.attribute("font", static_cast<int64_t>(drawing.labelFont));
+  json.attribute("font", static_cast<int64_t>(drawing.labelFontSize));
   json.attributeArray("nodes", [&] {
     for (const Drawing::Node &node : drawing.nodes)
       json.value({point(node.center), std::lround(node.width)});
   });
   json.attributeArray("arrows", [&] {
     for (const Drawing::Arrow &arrow : drawing.arrows)
-      json.value({arrow.from, arrow.to, json::Array(map_range(arrow.curve, point)), point(arrow.label),
-                  json::Array(map_range(arrow.lines, toValidUtf8))});
+      json.value({arrow.from, arrow.to, json::Array(map_range(arrow.curve, point)), point(arrow.labelCenter),
+                  json::Array(map_range(arrow.labelLines, toValidUtf8))});
   });
 }
 
@@ -136,13 +137,15 @@ void Automata::addMember(size_t number, StringRef key, StringRef value) {
 /// Adds the minimized LTS and returns its index, or nullopt if minimizing costs too much. A page is rebuilt after each
 /// edit, so the work is limited both per automaton and per page.
 std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
-  constexpr size_t FewTransitions = 500, MaxTransitions = 50'000;
-  constexpr Work MaxWork = 5 * WorkPerMillisecond, MaxPageWork = 4 * MaxWork;
-  if (lts.transitionCount() > (minimizing < MaxPageWork ? MaxTransitions : FewTransitions))
+  constexpr Work MaxPageWork = 4 * tuning::MaxMinimizeWorkPerAutomaton;
+  if (lts.transitionCount() >
+      (minimizing < MaxPageWork ? tuning::MaxTransitionsMinimizedForPage : tuning::MaxTransitionsMinimizedLate))
     return std::nullopt;
   Budget budget;
   budget.inherit(lowering->theBudget());
-  budget.onWork = [&, end = minimizing + MaxWork](Work work) { return (minimizing += work) <= end; };
+  budget.onWork = [&, end = minimizing + tuning::MaxMinimizeWorkPerAutomaton](Work work) {
+    return (minimizing += work) <= end;
+  };
   std::optional<Lts> minimal = expectedToStdOptional(minimized(lts, Equivalence::Weak, budget));
   if (!minimal)
     return std::nullopt;
@@ -150,7 +153,7 @@ std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
     return number;
   size_t next = texts.size();
   std::optional<size_t> own =
-      addText(object([&](json::OStream &json) { writeLts(*minimal, json); }), minimal->transitionCount());
+      addText(jsonObjectText([&](json::OStream &json) { writeLts(*minimal, json); }), minimal->transitionCount());
   if (own == next)
     addMember(next, "minimal", std::to_string(next));
   return own;
@@ -159,21 +162,22 @@ std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
 /// Adds an automaton with its minimized form. A small automaton also gets a precomputed drawing, while the browser lays
 /// out larger ones on demand.
 std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, ArrayRef<std::string> locals) {
-  constexpr size_t MaxDrawnTransitions = 20'000;
   size_t next = texts.size();
   std::optional<size_t> number = addText(std::move(text), lts.transitionCount());
   if (number != next)
     return number;
-  if (lts.stateCount() <= maxDrawnStates && drawnTransitions + lts.transitionCount() <= MaxDrawnTransitions) {
+  if (lts.stateCount() <= maxDrawnStates &&
+      drawnTransitions + lts.transitionCount() <= tuning::MaxPredrawnPageTransitions) {
     drawnTransitions += lts.transitionCount();
-    addMember(next, "drawing", object([&](json::OStream &json) { writeDrawing(drawingOf(lts, locals), json); }));
+    addMember(next, "drawing",
+              jsonObjectText([&](json::OStream &json) { writeDrawing(drawingOf(lts, locals), json); }));
   }
   if (std::optional<size_t> minimal = addMinimal(lts, next))
     addMember(next, "minimal", std::to_string(*minimal));
   return number;
 }
 
-static std::vector<std::string> localsOf(ArrayRef<SourceState> written) {
+static std::vector<std::string> localProcessNamesOf(ArrayRef<SourceState> written) {
   std::vector<std::string> locals;
   for (const SourceState &state : written)
     locals.push_back(state.name);
@@ -181,12 +185,12 @@ static std::vector<std::string> localsOf(ArrayRef<SourceState> written) {
 }
 
 std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<SourceState> written) {
-  std::vector<std::string> locals = localsOf(written);
+  std::vector<std::string> locals = localProcessNamesOf(written);
   std::vector<SMRange> ranges;
   for (StateId s = 0; s < written.size(); ++s)
     for (const Transition &t : lts.successors(s))
       ranges.push_back(rangeOfAction(written[s], lts.alphabet().path(t.action), *lowering->theModel().labels));
-  std::string text = object([&](json::OStream &json) {
+  std::string text = jsonObjectText([&](json::OStream &json) {
     writeLts(lts, json);
     if (written.empty())
       return;
@@ -201,7 +205,7 @@ std::optional<size_t> Automata::addNamed(const Lts &lts) {
 }
 
 /// Returns the title of a component, or null if it is a shared memory whose variables are all compiler-generated.
-static json::Value titleOfPart(const Component &part) {
+static json::Value titleOfComponent(const Component &part) {
   if (!part.origin || !part.origin->leaf)
     return toValidUtf8(part.name);
   const ProgramSystem &system = *part.origin->system;
@@ -215,26 +219,26 @@ static json::Value titleOfPart(const Component &part) {
 }
 
 std::optional<size_t> Automata::add(const ComposedStates &composed, const Network &network) {
-  constexpr StateId MaxNamedStates = 10'000;
   size_t width = network.components.size();
-  std::string text = object([&](json::OStream &json) {
+  std::string text = jsonObjectText([&](json::OStream &json) {
     writeLts(composed.lts, json);
     json.attributeArray("components", [&] {
       for (const Component &component : network.components)
         json.value(toValidUtf8(component.name));
     });
-    json.attribute("part_titles", json::Array(map_range(network.components, titleOfPart)));
+    json.attribute("part_titles", json::Array(map_range(network.components, titleOfComponent)));
     json.attributeArray("part_locals", [&] {
       for (const Component &component : network.components)
-        json.value(component.lts->stateCount() <= MaxNamedStates ? namesOfStates(*component.lts, *lowering)
-                                                                 : std::vector<std::string>());
+        json.value(component.lts->stateCount() <= tuning::MaxNamedComponentStates
+                       ? namesOfStates(*component.lts, *lowering)
+                       : std::vector<std::string>());
     });
     json.attributeArray("vectors", [&] {
       for (size_t c = 0; c < width; ++c) {
         std::vector<uint32_t> states;
         for (size_t s = 0; s < composed.lts.stateCount(); ++s)
           states.push_back(composed.componentStates[s * width + c]);
-        json.value(packed(states));
+        json.value(encodeNumbersAsBase64(states));
       }
     });
   });
@@ -284,7 +288,8 @@ static std::string labelOfTransition(const ProgramTransition &transition, Term g
 static std::string shownLabelOf(const ProgramTransition &transition, const ProgramSystem &system, StringRef prefix) {
   auto nameOf = [&](VariableId id) {
     const ProgramVariable &variable = system.variables[id];
-    return !prefix.empty() && variable.name.starts_with(prefix) ? shownColumn(variable) : shownColumn(system, id);
+    return !prefix.empty() && variable.name.starts_with(prefix) ? displayNameOfColumn(variable)
+                                                                : displayNameOfColumn(system, id);
   };
   Term guard = transition.action.guard;
   auto isHidden = [&](VariableId id) {
@@ -302,16 +307,16 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
     name.consume_front(prefix);
     return name.str();
   };
-  Rows rows;
+  TransitionTable rows;
   std::vector<std::string> labels{"tau"}, shownLabels{"tau"};
   StringMap<uint32_t> actionOf;
   for (Location location = 0; location < program.locations.size(); ++location) {
-    ArrayRef<ProgramTransition> transitions = program.from(location);
-    rows.counts.push_back(0);
+    ArrayRef<ProgramTransition> transitions = program.transitionsFrom(location);
+    rows.transitionCountOfState.push_back(0);
     for (const ProgramTransition &transition : transitions) {
       if (transition.onlyPassesValue)
         continue;
-      ++rows.counts.back();
+      ++rows.transitionCountOfState.back();
       std::string text = labelOfTransition(transition, transition.action.guard, *system.labels, nameOf);
       auto [known, isNew] = actionOf.try_emplace(text, static_cast<uint32_t>(labels.size()));
       if (text == "tau") {
@@ -325,23 +330,23 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
                                                             : transition.to);
     }
   }
-  std::string text = object([&](json::OStream &json) {
+  std::string text = jsonObjectText([&](json::OStream &json) {
     rows.write(json);
     if (program.initial != 0 && program.initial != ErrorLocation)
       json.attribute("initial", program.initial);
-    writeTexts(json, "labels", labels);
+    writeStringArray(json, "labels", labels);
     if (shownLabels != labels)
-      writeTexts(json, "shown_labels", shownLabels);
+      writeStringArray(json, "shown_labels", shownLabels);
     json.attributeArray("names", [&] {
       for (const ProgramLocation &location : program.locations)
         json.value(toValidUtf8(location.name));
     });
     if (!written.empty())
-      json.attribute("locals", json::Array(localsOf(written)));
+      json.attribute("locals", json::Array(localProcessNamesOf(written)));
     writeLocations(program, json);
     writeLines(rangesOf(program, written, *system.labels), lowering->theDiagnostics().sourceManager(), json);
     writeAlphabet(json, alphabetOf(program), *system.labels);
-    if (json::Value source = sourceOf(program, component, lowering->theDiagnostics().sourceManager());
+    if (json::Value source = sourcePositionsJson(program, component, lowering->theDiagnostics().sourceManager());
         source != nullptr)
       json.attribute("source", source);
   });

@@ -9,8 +9,8 @@
 
 namespace tenon {
 
-/// Writes the JSON member `faults`, with the source lines at fault in the counterexample of each violated goal. Each data
-/// race of a C program gets its own entry.
+/// Writes the JSON member `faults`, with the source lines at fault in the counterexample of each violated goal. Each
+/// data race of a C program gets its own entry.
 void writeFaults(llvm::ArrayRef<Answer> results, llvm::json::OStream &json);
 
 /// Writes the JSON member `rejections`, with the events at which logs were rejected, unless there are none.

@@ -4,15 +4,15 @@
 
 #include "SourceLines.h"
 
-#include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/SystemModel.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/Components/ShownNames.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/LabelMaps.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -27,8 +27,8 @@ namespace tenon {
 /// Returns true if a shared variable is hidden from the user: it starts or joins threads, or is a copy of a buffer that
 /// the sequence chart shows separately.
 static bool isInternal(const ProgramVariable &variable) {
-  return variable.linksThreads ||
-         (variable.isScratch && variable.written && variable.written->type.innermost().is(DataType::Kind::Queue));
+  return variable.linksThreads || (variable.isScratch && variable.sourcePath &&
+                                   variable.sourcePath->variableType.innermostElement().is(DataType::Kind::Queue));
 }
 
 std::string titleOfProgram(const ProgramSystem &system, size_t number) {
@@ -48,8 +48,8 @@ std::string titleOfProgram(const ProgramSystem &system, size_t number) {
   return "bookkeeping";
 }
 
-/// Adds two members to a component's JSON object `lane`: `declarations`, with its variables as the source declares them,
-/// and `roots`, which maps each lowered variable to its declared name.
+/// Adds two members to a component's JSON object `lane`: `declarations`, with its variables as the source declares
+/// them, and `roots`, which maps each lowered variable to its declared name.
 static void addDeclarations(const ProgramSystem &system, size_t number, json::Object &lane) {
   if (programAt(system, number).isBuffer)
     return;
@@ -60,14 +60,14 @@ static void addDeclarations(const ProgramSystem &system, size_t number, json::Ob
       continue;
     std::string name = toValidUtf8(declaredName(variable));
     roots[toValidUtf8(variable.name)] = name;
-    const ColumnPath *written = variable.written.get();
+    const ColumnPath *written = variable.sourcePath.get();
     // Skip auxiliary variables, except for the waiters of a condition variable that is declared on its own.
-    if (variable.isScratch && !(written && written->isCond && written->root == name))
+    if (variable.isScratch && !(written && written->isCond && written->variableName == name))
       continue;
     std::string type = !written           ? printType(variable)
                        : written->isMutex ? "mutex"
                        : written->isCond  ? "cond"
-                                          : toValidUtf8(written->type.name());
+                                          : toValidUtf8(written->variableType.name());
     if (std::string text = join_items("", name, ": ", type); !is_contained(declarations, text))
       declarations.push_back(std::move(text));
   }
@@ -77,22 +77,21 @@ static void addDeclarations(const ProgramSystem &system, size_t number, json::Ob
 }
 
 static void addTitles(const ProgramSystem &system, size_t number, json::Object &lane) {
-  constexpr size_t MaxElements = 1024;
   json::Object titles, elements;
   json::Array pieces;
   for (VariableId id = 0; id < system.variables.size(); ++id) {
     const ProgramVariable &variable = system.variables[id];
-    if (variable.component != number || variable.isScratch || !variable.written)
+    if (variable.component != number || variable.isScratch || !variable.sourcePath)
       continue;
-    DataType type = variable.written->type;
-    if (variable.written->isChosen || type.mayHaveUnusedSlots() || holdsPrimitive(type))
+    DataType type = variable.sourcePath->variableType;
+    if (variable.sourcePath->isChooseVariable || type.mayHaveUnusedSlots() || containsLibraryPrimitive(type))
       pieces.push_back(toValidUtf8(variable.name));
-    if (std::string title = shownColumn(system, id); title != variable.name)
+    if (std::string title = displayNameOfColumn(system, id); title != variable.name)
       titles[toValidUtf8(variable.name)] = toValidUtf8(title);
-    Valuation valuation = valuationOf(system, id, leastValue(variable));
+    Valuation valuation = valuationOf(system, id, valueNearestZero(variable));
     size_t count = valuation.value.elements.size();
-    if (count > MaxElements || variable.written->isMutex || type.mayHaveUnusedSlots() ||
-        type.innermost().is(DataType::Kind::Queue))
+    if (count > tuning::MaxNamedArrayElements || variable.sourcePath->isMutex || type.mayHaveUnusedSlots() ||
+        type.innermostElement().is(DataType::Kind::Queue))
       continue;
     // A set is stored as one flag per member, and all flags have the set's name, so drop repeated names.
     std::vector<std::string> names;
@@ -112,15 +111,15 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     lane["elements"] = std::move(elements);
 }
 
-static bool isInsidePrimitive(const ProgramVariable &variable) {
-  return variable.written && isHiddenMember(*variable.written);
+static bool isMemberOfSyncPrimitive(const ProgramVariable &variable) {
+  return variable.sourcePath && isHiddenMember(*variable.sourcePath);
 }
 
-static json::Value usesOf(const Program &user, size_t memory, const ProgramSystem &system) {
+static json::Value sharedAccessesJson(const Program &user, size_t memory, const ProgramSystem &system) {
   std::set<std::string> reads, writes;
   auto note = [&](VariableId id, std::set<std::string> &names) {
     if (system.variables[id].component == memory && !isInternal(system.variables[id]) &&
-        !isInsidePrimitive(system.variables[id]))
+        !isMemberOfSyncPrimitive(system.variables[id]))
       names.insert(toValidUtf8(system.variables[id].name));
   };
   for (const ProgramTransition &access : user.transitions) {
@@ -134,16 +133,17 @@ static json::Value usesOf(const Program &user, size_t memory, const ProgramSyste
   return json::Object{{"reads", json::Array(reads)}, {"writes", json::Array(writes)}};
 }
 
-json::Value laneOf(const ProgramSystem &system, size_t number) {
+json::Value laneJsonOf(const ProgramSystem &system, size_t number) {
   const Program &program = programAt(system, number);
   json::Array variables, lengths, partners, uses;
   for (const ProgramVariable &variable : system.variables)
-    if (variable.component == number && !variable.isScratch && !isInsidePrimitive(variable)) {
+    if (variable.component == number && !variable.isScratch && !isMemberOfSyncPrimitive(variable)) {
       variables.push_back(toValidUtf8(variable.name));
-      if (variable.queues)
+      if (variable.channelQueuesType)
         lengths.push_back(toValidUtf8(variable.name));
     }
-  json::Object lane{{"variables", std::move(variables)}, {"prefix", program.isShared ? "" : toValidUtf8(program.name + ".")}};
+  json::Object lane{{"variables", std::move(variables)},
+                    {"prefix", program.isShared ? "" : toValidUtf8(program.name + ".")}};
   addTitles(system, number, lane);
   addDeclarations(system, number, lane);
   if (!lengths.empty())
@@ -157,12 +157,12 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
     lane["library"] = true;
   if (program.isBuffer || program.isShared) {
     auto isOwn = [&](LabelId channel) { return binary_search(program.channels, channel); };
-    auto isUse = [&](const ProgramTransition &step) { return is_contained(step.memories, number); };
+    auto isUse = [&](const ProgramTransition &step) { return is_contained(step.sharedVariableOwners, number); };
     for (auto [other, partner] : enumerate(system.components))
       if (other != number && (any_of(partner.channels, isOwn) || any_of(partner.transitions, isUse))) {
         partners.push_back(other);
         if (program.isShared)
-          uses.push_back(usesOf(partner, number, system));
+          uses.push_back(sharedAccessesJson(partner, number, system));
       }
     if (program.isShared)
       lane["uses"] = std::move(uses);
@@ -187,24 +187,24 @@ public:
     unsigned id = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0;
     if (id == 0)
       return std::nullopt;
-    auto [known, isNew] = numbers.try_emplace(range.Start.getPointer(), all.size());
+    auto [known, isNew] = indexByStartPosition.try_emplace(range.Start.getPointer(), spanArray.size());
     if (isNew) {
       StringRef text(range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()));
-      all.push_back(spanOf(text.take_front(text.find_first_of("\r\n")), sources));
+      spanArray.push_back(spanOf(text.take_front(text.find_first_of("\r\n")), sources));
     }
     return known->second;
   }
 
-  json::Array all;
+  json::Array spanArray;
 
 private:
   const SourceMgr &sources;
-  DenseMap<const char *, size_t> numbers;
+  DenseMap<const char *, size_t> indexByStartPosition;
 };
 
 } // namespace
 
-json::Value sourceOf(const Program &program, const ComponentModel *component, const SourceMgr &sources) {
+json::Value sourcePositionsJson(const Program &program, const ComponentModel *component, const SourceMgr &sources) {
   SMRange whole = component && !component->isAutomaton ? component->definitionRange : SMRange();
   unsigned id = whole.isValid() ? sources.FindBufferContainingLoc(whole.Start) : 0;
   if (id == 0)
@@ -220,7 +220,7 @@ json::Value sourceOf(const Program &program, const ComponentModel *component, co
     done.push_back(spans.numberOf(transition.range));
   for (Location location = 0; location < program.locations.size(); ++location) {
     std::vector<size_t> here;
-    for (const ProgramTransition &transition : program.from(location))
+    for (const ProgramTransition &transition : program.transitionsFrom(location))
       if (std::optional<size_t> span = isEverywhere(transition) ? std::nullopt : spans.numberOf(transition.range);
           span && !is_contained(here, *span))
         here.push_back(*span);
@@ -231,7 +231,7 @@ json::Value sourceOf(const Program &program, const ComponentModel *component, co
   }
   return json::Object{
       {"definition", json::Array{id, sources.FindLineNumber(whole.Start, id), sources.FindLineNumber(whole.End, id)}},
-      {"spans", std::move(spans.all)},
+      {"spans", std::move(spans.spanArray)},
       {"next", std::move(next)},
       {"done", std::move(done)}};
 }
@@ -240,10 +240,10 @@ json::Value sourceOf(const Program &program, const ComponentModel *component, co
 // Starvation
 //===----------------------------------------------------------------------===//
 
-static void markOwners(const ir::Expr &expression, std::vector<bool> &owners) {
+static void markComponentsReadBy(const ir::Expr &expression, std::vector<bool> &owners) {
   walk(expression, {.expression = [&](const ir::Expr &e) {
-         if (e.variable && e.variable->storage == ir::Storage::Observed && e.variable->leaf < owners.size())
-           owners[e.variable->leaf] = true;
+         if (e.variable && e.variable->storage == ir::Storage::Observed && e.variable->ownerLeaf < owners.size())
+           owners[e.variable->ownerLeaf] = true;
        }});
 }
 
@@ -258,7 +258,7 @@ static DenseMap<LabelId, std::vector<size_t>> lanesOfActions(const Run &run) {
   else
     for (auto [lane, component] : enumerate(run.network->components))
       for (LabelId rule : component.lts->alphabet().labels())
-        lanes[run.network->table->plain(run.network->visible(rule))].push_back(lane);
+        lanes[run.network->table->plain(run.network->visibleLabelOf(rule))].push_back(lane);
   return lanes;
 }
 
@@ -285,9 +285,9 @@ std::vector<std::vector<std::string>> starvedActionsIn(const Run &run, ArrayRef<
     } else if (const SystemModel *data = fluent->condition && run.programs ? model.findSystem(system) : nullptr) {
       DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
       if (ir::ExprRef condition = bindCondition(*fluent->condition, *data, unheard))
-        markOwners(*condition, isConcerned);
+        markComponentsReadBy(*condition, isConcerned);
     } else {
-      for (LabelId label : fluent->starting)
+      for (LabelId label : fluent->initiatingLabels)
         markAction(label);
     }
     for (size_t lane = 0; lane < starved.size(); ++lane)

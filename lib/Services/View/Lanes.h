@@ -23,7 +23,7 @@ std::string titleOfProgram(const ProgramSystem &system, size_t number);
 /// - `elements`, with the element names of each array that is not very long.
 /// - `declarations`, with the variables as declared in the source, and `roots`, with the declared name for each lowered
 ///   shared variable.
-llvm::json::Value laneOf(const ProgramSystem &system, size_t number);
+llvm::json::Value laneJsonOf(const ProgramSystem &system, size_t number);
 
 /// Returns the source positions of a C-like component's program as JSON, or null for a component of another kind:
 ///
@@ -31,10 +31,11 @@ llvm::json::Value laneOf(const ProgramSystem &system, size_t number);
 ///   spans        its statements, each as a source file ID, a line, and a range of byte offsets in that line
 ///   next         for each location, the indices of the statements that the component can execute next
 ///   done         for each transition, the index of its statement, or null
-llvm::json::Value sourceOf(const Program &program, const ComponentModel *component, const llvm::SourceMgr &sources);
+llvm::json::Value sourcePositionsJson(const Program &program, const ComponentModel *component,
+                                      const llvm::SourceMgr &sources);
 
-/// Distributes the `missing` actions and fluents, which never occur in the run's cycle, among the run's components. Each
-/// component (a program, or else an LTS of the network) gets those that involve its actions or variables.
+/// Distributes the `missing` actions and fluents, which never occur in the run's cycle, among the run's components.
+/// Each component (a program, or else an LTS of the network) gets those that involve its actions or variables.
 std::vector<std::vector<std::string>> starvedActionsIn(const Run &run, llvm::ArrayRef<std::string> missing,
                                                        llvm::StringRef system, Lowering &lowering);
 

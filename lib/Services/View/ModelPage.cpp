@@ -26,7 +26,7 @@ public:
   ModelPageWriter(Workspace &workspace, StringRef fileName, const ModelPageOptions &wanted)
       : workspace(workspace), frontend(workspace.frontend()), lowering(workspace.lowering()), file(fileName),
         options(wanted), automata(lowering, wanted.maxTransitions, wanted.maxDrawnStates),
-        systems(lowering, automata, wanted, workspace.options().check.meaning.reading) {}
+        systems(lowering, automata, wanted, workspace.options().check.semantics.constraintSemantics) {}
 
   std::string data(ArrayRef<Answer> results, ArrayRef<SMRange> neverRun);
 
@@ -117,7 +117,7 @@ static Answer failedRepair(const RepairQuestion &question, Error error) {
 void ModelPageWriter::writeRepair(const Goal &goal, json::OStream &json) const {
   RepairTask task = RepairTask::of(goal);
   if (task.method == RepairMethod::Mutation) {
-    Expected<MutationReport> report = workspace.mutate(task, options.repair, options.mutation);
+    Expected<MutationReport> report = workspace.listMutationRepairs(task, options.repair, options.mutation);
     return report ? writeJson(*report, json) : writeJson(failedRepair(task.question, report.takeError()), json);
   }
   Expected<Answer> result = workspace.repair(task, options.repair);
@@ -137,7 +137,7 @@ void ModelPageWriter::writeRepairs(json::OStream &json) const {
 // The page
 //===----------------------------------------------------------------------===//
 
-bool propertyIsCulprit(const Answer &result, const Model &model) {
+bool propertyNamesFailedComponent(const Answer &result, const Model &model) {
   if (result.kind != CheckKind::Safety || !result.counterexample || result.isDefaultProperty ||
       !model.goalsAbout(result.system, result.property).empty())
     return false;
@@ -157,12 +157,12 @@ static void writeNumbersOf(ArrayRef<Answer> results, StringRef key, json::OStrea
 
 /// A run at another size has its own components.
 void ModelPageWriter::writeRuns(const Answer &result, size_t number, json::OStream &json) {
-  const Model *sized = modelOfRuns(result);
+  const Model *sized = modelOfCounterexample(result);
   if (!sized)
     return Runs(systems).write(result, number, json);
   DiagnosticEngine unheard(frontend.sourceManager());
   Lowering other(*sized, unheard, lowering.theBudget(), lowering.language());
-  Systems own(other, automata, options, workspace.options().check.meaning.reading);
+  Systems own(other, automata, options, workspace.options().check.semantics.constraintSemantics);
   automata.setLowering(other);
   Runs(own).write(result, number, json);
   automata.setLowering(lowering);
@@ -179,7 +179,7 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> ne
         writeJson(result, json);
     });
     writeNumbersOf(results, "naming_culprits", json,
-                   [&](const Answer &one) { return propertyIsCulprit(one, lowering.theModel()); });
+                   [&](const Answer &one) { return propertyNamesFailedComponent(one, lowering.theModel()); });
     writeNumbersOf(results, "foreign_counts", json, std::mem_fn(&Answer::hasCountsOfOtherGoal));
     json.attribute("never_run", spansOf(neverRun, frontend.sourceManager()));
     json.attributeArray("runs", [&] {

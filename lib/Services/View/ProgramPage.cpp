@@ -19,8 +19,8 @@ namespace tenon {
 
 static MutationReport repairsForPage(CFrontend &frontend, ArrayRef<seq::SourceFile> texts,
                                      const ProgramPageOptions &options, const Budget &budget) {
-  constexpr size_t UsualAlternatives = 3;
-  size_t alternatives = options.mutation.maxRepairs ? options.mutation.maxRepairs : UsualAlternatives;
+  constexpr size_t DefaultRepairCount = 3;
+  size_t alternatives = options.mutation.maxRepairs ? options.mutation.maxRepairs : DefaultRepairCount;
   if (frontend.program().hasThreads)
     return seq::repairSynchronization(frontend, {options.check.threads, alternatives}, budget);
   seq::MutationRepairResult repaired = seq::repairByMutation(frontend.program(), options.mutation, budget);
@@ -30,13 +30,13 @@ static MutationReport repairsForPage(CFrontend &frontend, ArrayRef<seq::SourceFi
 Page programPage(seq::ProgramReader &reader, ArrayRef<std::string> files, const ProgramPageOptions &options,
                  const Budget &budget) {
   const SourceMgr &sources = reader.diagnostics().sourceManager();
-  CFrontend *frontend = reader.trees();
+  CFrontend *frontend = reader.frontendWithSyntaxTrees();
   std::vector<unsigned> buffers;
   std::vector<seq::SourceFile> texts = frontend ? seq::sourceFilesOf(*frontend) : std::vector<seq::SourceFile>();
   buffers.reserve(sources.getNumBuffers());
   for (const seq::SourceFile &file : texts)
     buffers.push_back(sources.FindBufferContainingLoc(SMLoc::getFromPointer(file.text.data())));
-  for (unsigned buffer = 1; !reader.builtIn() && buffer <= sources.getNumBuffers(); ++buffer)
+  for (unsigned buffer = 1; !reader.builtInFrontendIfChosen() && buffer <= sources.getNumBuffers(); ++buffer)
     if (!is_contained(buffers, buffer))
       buffers.push_back(buffer);
   std::string name = join(files, " ");

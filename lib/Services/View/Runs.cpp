@@ -6,8 +6,8 @@
 #include "StateCells.h"
 
 #include "tenon/Check/Runs/AccessText.h"
-#include "tenon/Check/Runs/Exchange.h"
 #include "tenon/Check/Runs/MessageTransfers.h"
+#include "tenon/Check/Runs/SequenceChartRow.h"
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Lower/Finite/FiniteProgram.h"
 #include "tenon/Lower/Processes/StateNames.h"
@@ -23,17 +23,18 @@ namespace tenon {
 
 static void writeNames(json::OStream &json, StringRef key, ArrayRef<std::string> names) {
   if (!names.empty())
-    writeTexts(json, key, names);
+    writeStringArray(json, key, names);
 }
 
 /// Writes which elements of arrays and sets a step has changed. For other variables, the new value suffices.
-static void writeChanged(const Run::Step &step, json::OStream &json) {
+static void writeChangedElements(const Run::Step &step, json::OStream &json) {
   json::Object changed, named;
   for (const Valuation &value : step.values) {
-    if (value.named)
-      named[toValidUtf8(value.variable)] = json::Array(map_range(*value.named, toValidUtf8));
-    else if (!value.isScratch && (value.changed || value.queues))
-      changed[toValidUtf8(value.variable)] = json::Array(map_range(describeValues(value, /*withInternal=*/true), toValidUtf8));
+    if (value.textsWithMemberNames)
+      named[toValidUtf8(value.variable)] = json::Array(map_range(*value.textsWithMemberNames, toValidUtf8));
+    else if (!value.isScratch && (value.changedTexts || value.queueTexts))
+      changed[toValidUtf8(value.variable)] =
+          json::Array(map_range(describeValues(value, /*withInternal=*/true), toValidUtf8));
   }
   if (!named.empty())
     json.attribute("named_changes", std::move(named));
@@ -51,17 +52,17 @@ static void writeShownValues(const Run &run, json::OStream &json) {
   json.attribute("shown_values", std::move(shown));
 }
 
-/// Writes which steps remain visible when the trace is folded (shortened for display). Steps are numbered from 1, through
-/// the trace and then the cycle.
-static void writeKeptSteps(const Run &run, json::OStream &json) {
+/// Writes which steps remain visible when the trace is folded (shortened for display). Steps are numbered from 1,
+/// through the trace and then the cycle.
+static void writeFoldedTrace(const Run &run, json::OStream &json) {
   auto write = [&](ArrayRef<Run::Step> steps, size_t first) {
-    std::vector<KeptStep> kept = keptSteps(run, steps);
+    std::vector<ShownStep> kept = stepsOfAbbreviatedTrace(run, steps);
     if (kept.empty())
       for (size_t position = 0; position < steps.size(); ++position)
         kept.push_back({position, {}});
-    for (const KeptStep &step : kept)
+    for (const ShownStep &step : kept)
       if (!steps[step.position].isInitialChoice)
-        json.value(json::Array{first + step.position, toValidUtf8(step.counters)});
+        json.value(json::Array{first + step.position, toValidUtf8(step.loopCountersText)});
   };
   json.attributeArray("kept", [&] {
     write(run.trace, 1);
@@ -71,44 +72,45 @@ static void writeKeptSteps(const Run &run, json::OStream &json) {
 
 static void writeSteps(const Run &run, json::OStream &json) {
   writeObjects(json, "steps", concat<const Run::Step>(run.trace, run.cycle), [&](const Run::Step &step) {
-    json.attribute("action", toValidUtf8(step.text.empty() ? step.action : step.shown()));
+    json.attribute("action", toValidUtf8(step.text.empty() ? step.action : step.textWithReads()));
     if (!step.hiddenAction.empty() && step.text.empty())
       json.attribute("hidden", toValidUtf8(step.hiddenAction));
-    if (const auto &code = step.code)
-      json.attribute("code",
-                     json::Object{{"file", toValidUtf8(code->file)}, {"line", code->line}, {"text", toValidUtf8(code->text)}});
+    if (const auto &code = step.cSourceLine)
+      json.attribute(
+          "code",
+          json::Object{{"file", toValidUtf8(code->file)}, {"line", code->line}, {"text", toValidUtf8(code->text)}});
     writeNames(json, "movers", step.movers);
-    if (step.isAlone)
+    if (step.hasNoSyncPartner)
       json.attribute("alone", true);
     writeNames(json, "fluents", step.fluents);
-    if (std::string lines = step.lines(); !lines.empty())
+    if (std::string lines = step.describeSourceLines(); !lines.empty())
       json.attribute("lines", toValidUtf8(lines));
     if (step.values.empty())
       return;
     json.attribute("changes", toValidUtf8(join(describeValues(step.values, /*withInternal=*/false), ", ")));
-    writeChanged(step, json);
+    writeChangedElements(step, json);
     json.attributeBegin("values");
     writeJson(step.values, json);
     json.attributeEnd();
   });
-  writeKeptSteps(run, json);
+  writeFoldedTrace(run, json);
   if (!run.cycle.empty())
     json.attribute("cycle", static_cast<int64_t>(run.trace.size()));
-  if (!run.culprit.empty())
-    json.attribute("culprit", toValidUtf8(run.culprit));
+  if (!run.failingComponent.empty())
+    json.attribute("culprit", toValidUtf8(run.failingComponent));
   if (run.failure || run.condition)
     writeNames(json, "ending", run.describeEnding(/*complete=*/true));
   if (!run.race.empty())
-    writeObjects(json, "race", run.race, [&](const Run::Access &access) {
+    writeObjects(json, "race", run.race, [&](const Run::RacingAccess &access) {
       json.attribute("thread", toValidUtf8(access.thread));
       json.attribute("text", toValidUtf8(join(describeAccess(access, run), "; ")));
-      json.attribute("access", toValidUtf8((access.isWrite ? "writes " : "reads ") + access.place));
+      json.attribute("access", toValidUtf8((access.isWrite ? "writes " : "reads ") + access.accessedName));
       json.attribute("line", access.source.line);
     });
-  writeNames(json, "starving", run.starving);
-  if (!run.shortNames.empty())
+  writeNames(json, "starving", run.neverOccurringNames);
+  if (!run.displayNames.empty())
     json.attributeObject("short_names", [&] {
-      for (const auto &[name, shown] : run.shortNames)
+      for (const auto &[name, shown] : run.displayNames)
         json.attribute(toValidUtf8(name), toValidUtf8(shown));
     });
   if (run.initialValuesAreInputs)
@@ -141,13 +143,13 @@ struct RunLanes {
     std::string name;
     std::vector<std::string> states = {};
   };
-  std::vector<Lane> all;
-  std::vector<std::optional<Exchange>> exchanges;
+  std::vector<Lane> lanes;
+  std::vector<std::optional<SequenceChartRow>> exchanges;
 
   Lane &add(StringRef name, std::optional<size_t> automaton, bool isMonitor, bool isProperty);
   void addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems);
   void write(const Run &run, json::OStream &json);
-  void writeWaits(const Run &run, json::OStream &json) const;
+  void writeWaitForGraph(const Run &run, json::OStream &json) const;
 };
 
 } // namespace
@@ -160,7 +162,7 @@ RunLanes::Lane &RunLanes::add(StringRef name, std::optional<size_t> automaton, b
     component["monitor"] = true;
   if (isProperty)
     component["property"] = true;
-  return all.emplace_back(Lane{std::move(component), name.str()});
+  return lanes.emplace_back(Lane{std::move(component), name.str()});
 }
 
 /// Adds the sequence chart's column for one LTS of the run's network.
@@ -173,39 +175,41 @@ void RunLanes::addProcess(const Run &run, uint32_t number, bool isMonitor, Syste
   auto nameOf = [&](StateId s) { return s == ErrorState ? "ERROR" : lts.end() == s ? "END" : std::to_string(s); };
   lane.states.push_back(nameOf(Lts::initial()));
   for (auto [step, exchange] : zip(concat<const Run::Step>(run.trace, run.cycle), exchanges)) {
-    const auto *mover = find(step.inNetwork.movers, number);
-    if (mover == step.inNetwork.movers.end()) {
+    const auto *mover = find(step.networkStep.movers, number);
+    if (mover == step.networkStep.movers.end()) {
       lane.states.push_back(lane.states.back());
       continue;
     }
-    lane.states.push_back(nameOf(step.inNetwork.targets[static_cast<size_t>(mover - step.inNetwork.movers.begin())]));
+    lane.states.push_back(
+        nameOf(step.networkStep.targets[static_cast<size_t>(mover - step.networkStep.movers.begin())]));
     if (!exchange) {
       exchange.emplace().isHidden = !step.hiddenAction.empty();
-      exchange->text = exchange->isHidden ? step.hiddenAction : step.shown();
-      exchange->kind = step.inNetwork.visibleLabel == LabelTable::Tau ? Exchange::Kind::Local : Exchange::Kind::Action;
+      exchange->text = exchange->isHidden ? step.hiddenAction : step.textWithReads();
+      exchange->kind = step.networkStep.visibleLabel == LabelTable::Tau ? SequenceChartRow::Kind::Local
+                                                                        : SequenceChartRow::Kind::Action;
     }
-    exchange->lanes.push_back(static_cast<uint32_t>(all.size() - 1));
+    exchange->participants.push_back(static_cast<uint32_t>(lanes.size() - 1));
   }
 }
 
-void RunLanes::writeWaits(const Run &run, json::OStream &json) const {
+void RunLanes::writeWaitForGraph(const Run &run, json::OStream &json) const {
   StringMap<size_t> numbers;
-  for (auto [number, lane] : enumerate(all))
+  for (auto [number, lane] : enumerate(lanes))
     numbers.try_emplace(lane.name, number);
   json::Array waits;
-  for (const Run::Wait &wait : run.waits) {
-    auto hasLane = [&](const Run::Wait::Holder &holder) { return numbers.contains(holder.name); };
+  for (const Run::ResourceWait &wait : run.resourceWaits) {
+    auto hasLane = [&](const Run::ResourceWait::Holder &holder) { return numbers.contains(holder.name); };
     if (!numbers.contains(wait.thread) || !all_of(wait.holders, hasLane))
       return;
     json::Array holders;
-    for (const Run::Wait::Holder &holder : wait.holders)
-      holders.push_back(json::Object{{"lane", numbers.lookup(holder.name)}, {"step", holder.step + 1}});
-    auto leaf = find_if(run.leaves, [&](const Run::Leaf &one) {
+    for (const Run::ResourceWait::Holder &holder : wait.holders)
+      holders.push_back(json::Object{{"lane", numbers.lookup(holder.name)}, {"step", holder.acquiringStep + 1}});
+    auto leaf = find_if(run.componentStatuses, [&](const Run::ComponentStatus &one) {
       return one.name == wait.thread && one.source.range.Start == wait.statement;
     });
     json::Object entry{{"lane", numbers.lookup(wait.thread)},
-                       {"statement", leaf == run.leaves.end() ? "" : toValidUtf8(leaf->statement)},
-                       {"resource", toValidUtf8(run.shown(wait.resource))},
+                       {"statement", leaf == run.componentStatuses.end() ? "" : toValidUtf8(leaf->statement)},
+                       {"resource", toValidUtf8(run.displayNameOf(wait.resource))},
                        {"holders", std::move(holders)}};
     if (numbers.contains(wait.resource))
       entry["resource_lane"] = numbers.lookup(wait.resource);
@@ -220,77 +224,79 @@ void RunLanes::writeWaits(const Run &run, json::OStream &json) const {
 void RunLanes::write(const Run &run, json::OStream &json) {
   static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
   json.attributeArray("components", [&] {
-    for (Lane &lane : all)
+    for (Lane &lane : lanes)
       json.value(std::move(lane.component));
   });
   json.attributeArray("states", [&] {
     for (size_t step = 0; step <= exchanges.size(); ++step)
       json.array([&] {
-        for (const Lane &lane : all)
+        for (const Lane &lane : lanes)
           json.value(lane.states[step]);
       });
   });
   json.attribute("exchanges", json::Array(exchanges));
-  writeWaits(run, json);
-  // Match the run's final component states (`leaves`) to lanes in order, since several components may have the same name.
+  writeWaitForGraph(run, json);
+  // Match the run's final component states (`leaves`) to lanes in order, since several components may have the same
+  // name.
   json.attributeArray("leaves", [&] {
-    auto next = all.begin();
-    for (const Run::Leaf &leaf : run.leaves) {
+    auto next = lanes.begin();
+    for (const Run::ComponentStatus &leaf : run.componentStatuses) {
       auto isNamed = [&](const Lane &lane) { return lane.name == leaf.name; };
-      auto lane = std::find_if(next, all.end(), isNamed);
-      if (lane == all.end() && (lane = find_if(all, isNamed)) == all.end())
+      auto lane = std::find_if(next, lanes.end(), isNamed);
+      if (lane == lanes.end() && (lane = find_if(lanes, isNamed)) == lanes.end())
         continue;
       next = std::next(lane);
       json.object([&] {
-        json.attribute("lane", lane - all.begin());
-        json.attribute("standing", Standings[static_cast<size_t>(leaf.standing)]);
+        json.attribute("lane", lane - lanes.begin());
+        json.attribute("standing", Standings[static_cast<size_t>(leaf.kind)]);
         json.attribute("statement", toValidUtf8(leaf.statement));
-        writeTexts(json, "for", leaf.obstacle.empty() ? ArrayRef(leaf.offers) : ArrayRef(leaf.obstacle));
+        writeStringArray(json, "for",
+                         leaf.waitReason.empty() ? ArrayRef(leaf.offeredActions) : ArrayRef(leaf.waitReason));
       });
     }
   });
 }
 
-static void addProgram(const Run &run, uint32_t number, RunLanes::Lane &lane) {
+static void fillProgramLane(const Run &run, uint32_t number, RunLanes::Lane &lane) {
   const Program &program = programAt(*run.programs, number);
   auto nameOf = [&](Location at) {
     return at == ErrorLocation ? "ERROR" : program.locations[at].end ? "END" : toValidUtf8(program.locations[at].name);
   };
-  lane.component["lane"] = laneOf(*run.programs, number);
+  lane.component["lane"] = laneJsonOf(*run.programs, number);
   lane.states.push_back(nameOf(program.initial));
   for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
-    const auto *arrival = find_if(step.arrivals, [&](auto one) { return one.first == number; });
-    lane.states.push_back(arrival == step.arrivals.end() ? lane.states.back() : nameOf(arrival->second));
+    const auto *arrival = find_if(step.newLocations, [&](auto one) { return one.first == number; });
+    lane.states.push_back(arrival == step.newLocations.end() ? lane.states.back() : nameOf(arrival->second));
   }
 }
 
-static void writeReceipts(ArrayRef<MessageTransfer> receipts, json::OStream &json) {
+static void writeMessageTransfers(ArrayRef<MessageTransfer> receipts, json::OStream &json) {
   if (!receipts.empty())
     writeObjects(json, "receipts", receipts, [&](const MessageTransfer &receipt) {
-      json.attribute("sent", receipt.sent + 1);
-      json.attribute("received", receipt.received + 1);
+      json.attribute("sent", receipt.sendingStep + 1);
+      json.attribute("received", receipt.receivingStep + 1);
       json.attribute("from", receipt.from);
       json.attribute("to", receipt.to);
-      json.attribute("lane", receipt.memory);
+      json.attribute("lane", receipt.containerOwner);
       json.attribute("container", toValidUtf8(receipt.container));
       json.attribute("text", toValidUtf8(receipt.text));
     });
 }
 
-/// Writes the sequence chart of a run in a system with data. If the run was found in a network of LTSs, the columns keep
-/// the LTSs' names, and a property automaton at the front of that network gets a column too.
+/// Writes the sequence chart of a run in a system with data. If the run was found in a network of LTSs, the columns
+/// keep the LTSs' names, and a property automaton at the front of that network gets a column too.
 void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &json) {
   const ProgramSystem &system = *run.programs;
   ArrayRef<Component> searched = run.network ? ArrayRef(run.network->components) : ArrayRef<Component>();
   ArrayRef<SystemLeaf> leaves = systems.model().findSystem(result.system)->leaves;
-  RunLanes lanes{{}, exchangesOf(run)};
+  RunLanes lanes{{}, chartRowsOf(run)};
   for (uint32_t i = 0, count = static_cast<uint32_t>(initialPlace(system).size()); i < count; ++i) {
     const auto *own = find_if(searched, [&](const Component &one) { return one.origin && one.origin->leaf == i; });
     bool isMonitor = i == system.components.size();
-    addProgram(run, i,
-               lanes.add(own == searched.end() ? programAt(system, i).name : own->name,
-                         systems.add(system, i, result.system), isMonitor,
-                         !isMonitor && i < leaves.size() && leaves[i].isProperty));
+    fillProgramLane(run, i,
+                    lanes.add(own == searched.end() ? programAt(system, i).name : own->name,
+                              systems.add(system, i, result.system), isMonitor,
+                              !isMonitor && i < leaves.size() && leaves[i].isProperty));
   }
   for (uint32_t i = 0; i < searched.size() && !searched[i].origin; ++i)
     lanes.addProcess(run, i, /*isMonitor=*/true, systems);
@@ -299,18 +305,18 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
   DeclaredVariables declared(system);
   json.attribute("cells", stateCellsOf(run, declared));
   std::vector<MessageTransfer> receipts = messageTransfersOf(run, declared, systems.theLowering().theBudget());
-  append_range(receipts, threadTransfersOf(run));
-  std::ranges::stable_sort(receipts, {}, &MessageTransfer::received);
-  writeReceipts(receipts, json);
+  append_range(receipts, spawnAndJoinArrowsOf(run));
+  std::ranges::stable_sort(receipts, {}, &MessageTransfer::receivingStep);
+  writeMessageTransfers(receipts, json);
   if (!run.unexpandedSystem)
     systems.writeStepping(result.system, system, system.reading, json);
 }
 
-/// Writes the sequence chart of a run in a network of LTSs. In the run's network, the components before those of `system`
-/// are shown as monitors. The components after them never move, and are omitted.
+/// Writes the sequence chart of a run in a network of LTSs. In the run's network, the components before those of
+/// `system` are shown as monitors. The components after them never move, and are omitted.
 void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &json) {
   Network own = *run.network;
-  ArrayRef<Component> part = run.partOf(system), shown(run.network->components.data(), part.end());
+  ArrayRef<Component> part = run.componentsOfSystem(system), shown(run.network->components.data(), part.end());
   own.components = part;
   RunLanes lanes;
   lanes.exchanges.resize(run.trace.size() + run.cycle.size());
@@ -329,7 +335,7 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
   const SystemModel *data = systems.model().findSystem(result.system);
   bool isContract = result.kind == CheckKind::Contract;
   if (run.programs && data &&
-      (!isContract || (data->isAlone && data->leaves.size() == run.programs->components.size())))
+      (!isContract || (data->isDefinitionInIsolation && data->leaves.size() == run.programs->components.size())))
     writeOnPrograms(result, withChoicesExpanded(run, systems.theLowering().theBudget()).value_or(run), json);
   else if (isContract && run.network)
     writeOnNetwork(run, *run.network, json);
@@ -342,17 +348,17 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
 }
 
 void Runs::write(const Answer &result, size_t number, json::OStream &json) {
-  constexpr size_t MaxSets = 10;
+  constexpr size_t MaxShownTerminalSets = 10;
   auto add = [&](const Run &run, ArrayRef<std::string> missing) {
     json.object([&] {
       json.attribute("result", static_cast<int64_t>(number));
       writeOne(result, run, missing, json);
     });
   };
-  for (const TerminalSetReport &set : result.terminalSets().take_front(MaxSets))
-    add(set.run, set.missing);
+  for (const TerminalSetReport &set : result.terminalSets().take_front(MaxShownTerminalSets))
+    add(set.run, set.missingActions);
   if (result.terminalSets().empty() && result.counterexample)
-    add(*result.counterexample, result.counterexample->starving);
+    add(*result.counterexample, result.counterexample->neverOccurringNames);
 }
 
 /// Writes which threads of a C program are stuck, and what each waits for. Threads are numbered in the order of their
@@ -361,14 +367,14 @@ static void writeWaitingThreads(const Run &run, json::OStream &json) {
   RunLanes lanes;
   StringMap<size_t> numbers;
   for (const Run::Step &step : run.trace)
-    if (numbers.try_emplace(step.movers.front(), lanes.all.size()).second)
+    if (numbers.try_emplace(step.movers.front(), lanes.lanes.size()).second)
       lanes.add(step.movers.front(), std::nullopt, /*isMonitor=*/false, /*isProperty=*/false);
-  lanes.writeWaits(run, json);
-  writeObjects(json, "leaves", run.leaves, [&](const Run::Leaf &leaf) {
+  lanes.writeWaitForGraph(run, json);
+  writeObjects(json, "leaves", run.componentStatuses, [&](const Run::ComponentStatus &leaf) {
     json.attribute("lane", numbers.lookup(leaf.name));
     json.attribute("standing", "waits");
     json.attribute("statement", toValidUtf8(leaf.statement));
-    json.attribute("for", json::Array{toValidUtf8(leaf.obstacle)});
+    json.attribute("for", json::Array{toValidUtf8(leaf.waitReason)});
   });
 }
 
@@ -376,7 +382,7 @@ void Runs::writePlain(const Run &run, size_t number, json::OStream &json) {
   json.object([&] {
     json.attribute("result", static_cast<int64_t>(number));
     writeSteps(run, json);
-    if (run.initialValuesAreInputs && !run.leaves.empty())
+    if (run.initialValuesAreInputs && !run.componentStatuses.empty())
       writeWaitingThreads(run, json);
   });
 }

@@ -13,11 +13,12 @@ using namespace llvm;
 namespace tenon {
 
 SMRange rangeOfAction(const SourceState &state, LabelPath label, const LabelTable &labels) {
-  if (all_of(state.offers, [&](const SourceState::Offer &offer) { return offer.range.Start == state.range.Start; }))
+  if (all_of(state.outgoingActions,
+             [&](const SourceState::OutgoingAction &offer) { return offer.range.Start == state.range.Start; }))
     return state.range;
   for (LabelPath rest = label; !rest.empty(); rest = rest.drop_front()) {
     std::optional<LabelId> own = labels.find(rest);
-    for (const SourceState::Offer &offer : state.offers)
+    for (const SourceState::OutgoingAction &offer : state.outgoingActions)
       if (offer.label == own)
         return offer.range;
   }
@@ -31,8 +32,8 @@ void writeLines(ArrayRef<SMRange> ranges, const SourceMgr &sources, json::OStrea
     files.push_back(id);
     lines.push_back(id == 0 ? 0 : sources.FindLineNumber(range.Start, id));
   }
-  json.attribute("files", packed(files));
-  json.attribute("lines", packed(lines));
+  json.attribute("files", encodeNumbersAsBase64(files));
+  json.attribute("lines", encodeNumbersAsBase64(lines));
 }
 
 json::Array spanOf(StringRef text, const SourceMgr &sources) {

@@ -14,8 +14,8 @@ namespace tenon {
 /// label was also relabeled, falls back to the range of the state's first action.
 llvm::SMRange rangeOfAction(const SourceState &state, LabelPath label, const LabelTable &labels);
 
-/// Writes the JSON members `files` and `lines`, as packed arrays with the source file ID and the line of each range. Both
-/// are 0 for a range that is in no source file.
+/// Writes the JSON members `files` and `lines`, as packed arrays with the source file ID and the line of each range.
+/// Both are 0 for a range that is in no source file.
 void writeLines(llvm::ArrayRef<llvm::SMRange> ranges, const llvm::SourceMgr &sources, llvm::json::OStream &json);
 
 /// Splits ranges at line ends. Each piece is an array of a source file ID, a line, and two byte offsets in that line.

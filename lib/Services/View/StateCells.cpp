@@ -2,9 +2,9 @@
 
 #include "StateCells.h"
 
-#include "tenon/Check/Runs/Stepping.h"
-#include "tenon/Support/Numbers.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Numbers.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -16,63 +16,63 @@ namespace {
 class CellHistories {
 public:
   CellHistories(const DeclaredVariable &variable, const ProgramSystem &system, ArrayRef<DataValue> state)
-      : variable(variable), system(system), initial(variable.valueIn(state)), now(initial) {
-    constexpr size_t FewCells = 256;
-    std::vector<VariableCell> all = variable.cells();
-    isPartial = all.size() > FewCells;
-    for (size_t i = 0; !isPartial && i < all.size(); ++i)
+      : variable(variable), system(system), initialValue(variable.valueIn(state)), currentValue(initialValue) {
+    std::vector<VariablePart> all = variable.parts();
+    omitsUnchangedCells = all.size() > tuning::MaxFullyListedVariableParts;
+    for (size_t i = 0; !omitsUnchangedCells && i < all.size(); ++i)
       entryOf(all[i]);
   }
 
-  void follow(size_t position, ArrayRef<DataValue> state) {
-    std::vector<Rational> before = std::exchange(now, variable.valueIn(state));
-    for (uint64_t scalar = 0; scalar < now.size(); ++scalar)
-      if (now[scalar] != before[scalar]) {
-        VariableCell cell = variable.cellAt(scalar);
-        entryOf(cell).getArray("values")->push_back(json::Array{position, textIn(cell, now)});
+  void recordChanges(size_t position, ArrayRef<DataValue> state) {
+    std::vector<Rational> before = std::exchange(currentValue, variable.valueIn(state));
+    for (uint64_t scalar = 0; scalar < currentValue.size(); ++scalar)
+      if (currentValue[scalar] != before[scalar]) {
+        VariablePart cell = variable.partAt(scalar);
+        entryOf(cell).getArray("values")->push_back(json::Array{position, cellValueJson(cell, currentValue)});
         scalar = cell.offset + cell.type.scalarCount() - 1;
       }
   }
 
-  json::Object &entryOf(const VariableCell &cell);
+  json::Object &entryOf(const VariablePart &cell);
 
-  std::map<uint64_t, json::Object> entries; ///< The JSON entry of each cell, by the cell's offset.
+  std::map<uint64_t, json::Object> entryByOffset; ///< The JSON entry of each cell, by the cell's offset.
 
 private:
-  json::Value textIn(const VariableCell &cell, ArrayRef<Rational> value) const {
-    if (system.variables[variable.columns.front()].written->isMutex)
+  json::Value cellValueJson(const VariablePart &cell, ArrayRef<Rational> value) const {
+    if (system.variables[variable.columns.front()].sourcePath->isMutex)
       return isTrue(value[cell.offset]) ? "held" : "free";
-    if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.in(value)))
+    if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.sliceOf(value)))
       return json::Array(map_range(namedTextsOf(cell.type, *members), toValidUtf8));
-    return toValidUtf8(namedTextOf(cell.type, cell.in(value)));
+    return toValidUtf8(namedTextOf(cell.type, cell.sliceOf(value)));
   }
 
   const DeclaredVariable &variable;
   const ProgramSystem &system;
-  std::vector<Rational> initial, now;
-  bool isPartial = false;
+  std::vector<Rational> initialValue, currentValue;
+  bool omitsUnchangedCells = false;
 };
 
 } // namespace
 
-json::Object &CellHistories::entryOf(const VariableCell &cell) {
-  json::Object &entry = entries[cell.offset];
+json::Object &CellHistories::entryOf(const VariablePart &cell) {
+  json::Object &entry = entryByOffset[cell.offset];
   if (!entry.empty())
     return entry;
-  auto own = find_if(variable.positions, [&](ArrayRef<uint32_t> column) { return binary_search(column, cell.offset); });
-  const ProgramVariable &column = system.variables[variable.columns[own - variable.positions.begin()]];
+  auto own =
+      find_if(variable.scalarPositions, [&](ArrayRef<uint32_t> column) { return binary_search(column, cell.offset); });
+  const ProgramVariable &column = system.variables[variable.columns[own - variable.scalarPositions.begin()]];
   json::Array values;
-  values.push_back(json::Array{0, textIn(cell, initial)});
+  values.push_back(json::Array{0, cellValueJson(cell, initialValue)});
   entry = json::Object{{"lane", column.component},
                        {"variable", toValidUtf8(column.name)},
-                       {"root", toValidUtf8(variable.root)},
+                       {"root", toValidUtf8(variable.name)},
                        {"path", toValidUtf8(cell.path)},
                        {"values", std::move(values)}};
-  if (variable.type.isArray() && !isPartial) {
+  if (variable.type.isArray() && !omitsUnchangedCells) {
     entry["index"] = cell.offset / variable.type.element().scalarCount();
     entry["size"] = variable.type.size();
   }
-  if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.in(initial));
+  if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.sliceOf(initialValue));
       members && members->isOrdered)
     entry["ordered"] = true;
   return entry;
@@ -96,20 +96,20 @@ json::Array stateCellsOf(const Run &run, const DeclaredVariables &declared) {
       state[ids.at(value.variable)] = value.value;
     for (const Valuation &value : step.values)
       if (auto history = histories.find(declared.find(ids.at(value.variable))); history != histories.end())
-        history->second.follow(position, state);
+        history->second.recordChanges(position, state);
   }
   for (VariableElement element : run.condition ? ArrayRef(run.condition->readElements) : ArrayRef<VariableElement>())
     if (auto history = histories.find(declared.find(element.first)); history != histories.end()) {
-      json::Object &entry = history->second.entryOf(declared.cellOf(element));
+      json::Object &entry = history->second.entryOf(declared.partOf(element));
       if (!entry.try_emplace("decides", true).second)
         continue;
-      if (std::vector<std::string> some = declared.membersRead(element, run.condition->readElements, state);
+      if (std::vector<std::string> some = declared.textsOfReadMembers(element, run.condition->readElements, state);
           !some.empty())
         entry["deciding_members"] = json::Array(map_range(some, toValidUtf8));
     }
   json::Array cells;
   for (auto &[variable, history] : histories)
-    for (auto &[offset, entry] : history.entries)
+    for (auto &[offset, entry] : history.entryByOffset)
       cells.push_back(std::move(entry));
   return cells;
 }

@@ -11,7 +11,8 @@
 namespace tenon {
 
 /// Returns the JSON member `cells` (see View/page/data.d.ts): the history along the run of each scalar variable, array
-/// element or record field. Of a large variable, includes only the parts that change or that the violated condition reads.
+/// element or record field. Of a large variable, includes only the parts that change or that the violated condition
+/// reads.
 llvm::json::Array stateCellsOf(const Run &run, const DeclaredVariables &declared);
 
 } // namespace tenon

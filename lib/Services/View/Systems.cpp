@@ -13,6 +13,7 @@
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -28,23 +29,22 @@ namespace tenon {
 
 /// Whether shared variables that are used together have far more values than any graph could hold.
 static bool isWideMemory(const SystemLeaf &leaf) {
-  constexpr int64_t ManyValues = int64_t(1) << 40;
   if (!leaf.component || !leaf.component->isShared)
     return false;
   DynamicAPInt values(1);
   for (const VariableModel &column : leaf.component->variables)
-    for (uint64_t i = 0; column.type.isFinite() && i < column.type.scalarCount() && values <= ManyValues; ++i)
-      values *= column.type.innermost().valueCount();
-  return values > ManyValues;
+    for (uint64_t i = 0;
+         column.type.isFinite() && i < column.type.scalarCount() && values <= tuning::WideSharedMemoryValues; ++i)
+      values *= column.type.innermostElement().valueCount();
+  return values > tuning::WideSharedMemoryValues;
 }
 
 bool Systems::hasLargeParts(const SystemModel &data) {
-  constexpr Work ShortTry = 30 * WorkPerMillisecond;
   if (isShownByLabels(data, lowering))
     return false;
   // By itself, a memory takes all values that any order of accesses gives it. For a wide one, these are rarely few.
-  if (options.maxStates <= ModelPageOptions::DefaultStates && any_of(data.leaves, isWideMemory))
-    return !lowering.hasQuickParts(data, ShortTry);
+  if (options.maxStates <= ModelPageOptions::DefaultMaxStates && any_of(data.leaves, isWideMemory))
+    return !lowering.hasQuickParts(data, tuning::PageWorkForWideMemory);
   return !lowering.hasSmallParts(data, options.maxComponentTransitions);
 }
 
@@ -98,7 +98,8 @@ std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, S
   std::vector<SourceState> written;
   if (number >= source.leaves.size())
     written = sourceStatesOf(program.name, program.locations.size(), lowering);
-  else if (LtsRef lts = source.leaves[number].component ? nullptr : lowering.process(source.leaves[number]).value_or(nullptr))
+  else if (LtsRef lts =
+               source.leaves[number].component ? nullptr : lowering.process(source.leaves[number]).value_or(nullptr))
     written = sourceStatesOf(lts->name(), program.locations.size(), lowering);
   return automata.add(program, system, isLeaf ? program.name + "." : "", written,
                       isLeaf && number < source.leaves.size() ? source.leaves[number].component : nullptr);
@@ -134,10 +135,9 @@ Systems::Place Systems::place(const DefinitionRef &definition) {
 /// What a definition's modifiers make of it is no product any more.
 Systems::Place Systems::composition(StringRef name, const Network &network) {
   // The work for a state grows with the square of the parts, and nobody has written DEFAULT or may want to see it.
-  constexpr uint64_t FewParts = 10;
   uint64_t most = options.maxStates, parts = network.components.size();
-  if (parts > FewParts && !model().findComposite(name) && !asked.contains(name))
-    most = most / parts * FewParts / parts * FewParts;
+  if (parts > tuning::MaxComponentsAtFullPageLimit && !model().findComposite(name) && !asked.contains(name))
+    most = most / parts * tuning::MaxComponentsAtFullPageLimit / parts * tuning::MaxComponentsAtFullPageLimit;
   Expected<std::optional<ComposedStates>> composed = composeUpTo(network, most, lowering.theBudget());
   if (!composed)
     return {std::nullopt, toString(composed.takeError())};
@@ -181,7 +181,7 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
     for (const Component &component : network.components) {
       std::vector<LabelId> labels = component.lts->alphabet().labels();
       for (LabelId label : labels)
-        if (network.visible(label) == LabelTable::Tau)
+        if (network.visibleLabelOf(label) == LabelTable::Tau)
           hidden.insert(label);
       json.object([&] {
         json.attribute("name", toValidUtf8(component.name));
@@ -219,11 +219,11 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
         json.attribute("name", toValidUtf8(component.name));
         if (source.leaves[number].isProperty)
           json.attribute("property", true);
-        if (std::optional<uint32_t> parent = source.leaves[number].parent)
+        if (std::optional<uint32_t> parent = source.leaves[number].parentLeafIndex)
           json.attribute("parent", *parent);
         writePlace(place(add(system, number, source.name)), json);
         writeAlphabet(component, *system.labels, json);
-        json.attribute("lane", laneOf(system, number));
+        json.attribute("lane", laneJsonOf(system, number));
         json.attributeArray("variables", [&] {
           for (const ProgramVariable &variable : system.variables)
             if (variable.component == number && !variable.isScratch)
@@ -293,12 +293,10 @@ void Systems::writeStepping(StringRef name, const ProgramSystem &system, Constra
   json.attributeEnd();
 }
 
-static constexpr size_t MaxLevels = 100'000;
-
 void Systems::writeSystem(StringRef name, json::OStream &json) {
   json.object([&] {
     json.attribute("name", toValidUtf8(name));
-    if (nesting > MaxLevels && !asked.contains(name))
+    if (nesting > tuning::MaxPageNestingTotal && !asked.contains(name))
       return json.attribute("reason", "the page is full of nested composites" +
                                           optionAdvice("; --system " + toValidUtf8(name) + " asks for this one"));
     Lowered<ProgramSystem> data = program(name);
@@ -312,8 +310,8 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
     if (data) {
       writeProgram(*data, *model().findSystem(name), json);
       // The table has thousands of states of all components, which is too much for a large DEFAULT that nobody wants.
-      constexpr size_t ManyParts = 32;
-      if (data->components.size() <= ManyParts || model().findComposite(name) || asked.contains(name))
+      if (data->components.size() <= tuning::MaxComponentsForPageStepping || model().findComposite(name) ||
+          asked.contains(name))
         writeStepping(name, *data, reading, json);
     } else if (parts) {
       writeNetwork(*parts, json);
@@ -343,7 +341,7 @@ void Systems::write(ArrayRef<Answer> results, json::OStream &json) {
     if (model().definitions.size() == 1)
       return true;
     const SystemModel *system = model().findSystem(name);
-    return system && any_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
+    return system && any_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.parentLeafIndex.has_value(); });
   };
   bool hasComposite = false;
   json.attributeArray("systems", [&] {

@@ -15,20 +15,21 @@ namespace tenon {
 
 constexpr StringLiteral DraftFileName = "contracts";
 
-static bool readBeside(Workspace &both, const Workspace &model, StringRef text) {
+static bool loadModelWithDraft(Workspace &both, const Workspace &model, StringRef text) {
   const SourceMgr &sources = model.frontend().sourceManager();
   StringRef file = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
   return both.frontend().parseText(model.text(), file) && both.frontend().parseText(text, DraftFileName) &&
          both.analyze();
 }
 
-static std::vector<unsigned> wrongLinesOfDraft(const Workspace &both) {
+static std::vector<unsigned> draftLinesWithErrors(const Workspace &both) {
   const SourceMgr &sources = both.frontend().sourceManager();
   std::vector<unsigned> lines;
   for (const Diagnostic &diagnostic : both.diagnostics().all()) {
     if (diagnostic.severity != Severity::Error)
       continue;
-    // Look at the notes too. If the error lies inside a function or an invariant, only a note points to its use in the draft.
+    // Look at the notes too. If the error lies inside a function or an invariant, only a note points to its use in the
+    // draft.
     for (const Diagnostic &part : concat<const Diagnostic>(ArrayRef(diagnostic), diagnostic.notes))
       if (unsigned file = sources.FindBufferContainingLoc(part.range.Start);
           file != 0 && sources.getMemoryBuffer(file)->getBufferIdentifier() == DraftFileName)
@@ -37,7 +38,8 @@ static std::vector<unsigned> wrongLinesOfDraft(const Workspace &both) {
   return lines;
 }
 
-static std::optional<ContractDraft> readBack(StringRef contracts, Workspace &workspace, ArrayRef<Question> questions) {
+static std::optional<ContractDraft> proveWithDraftText(StringRef contracts, Workspace &workspace,
+                                                       ArrayRef<Question> questions) {
   std::string text;
   for (const Question &question : questions)
     text += "// Contracts for `check " +
@@ -51,11 +53,11 @@ static std::optional<ContractDraft> readBack(StringRef contracts, Workspace &wor
   else
     text = "// The proof needs no contracts.\n";
   Workspace both(workspace.options(), workspace.lowering().theBudget());
-  if (!readBeside(both, workspace, text))
+  if (!loadModelWithDraft(both, workspace, text))
     return std::nullopt;
   ContractDraft draft;
   for (const Question &question : questions) {
-    Question asked = both.question(question.system, question.aim, question.property);
+    Question asked = both.question(question.system, question.goalKind, question.property);
     asked.method = *workspace.options().check.engines->findMethod(ContractsMethod);
     asked.expectation = question.expectation;
     std::vector<Answer> answers = both.ask(asked);
@@ -71,20 +73,22 @@ static std::optional<ContractDraft> readBack(StringRef contracts, Workspace &wor
 namespace {
 
 /// The result of checking each drafted contract as a standalone goal.
-struct OwnVerdicts {
-  std::string rest; ///< The draft without the contracts that are violated or vacuous.
+struct StandaloneCheckResult {
+  std::string remainingContracts; ///< The draft without the contracts that are violated or vacuous.
   std::vector<std::string> notes;
-  std::string violated; ///< The name of a definition whose drafted contract is violated, or empty.
+  std::string violatedDefinition; ///< The name of a definition whose drafted contract is violated, or empty.
 };
 
 } // namespace
 
-/// Checks each drafted contract as a standalone goal. A thread's contract is checked in the file's first system that spawns the thread. If the thread never starts there, the check uses the declared initial values. The contract was not inferred for those, so it may fail.
-static OwnVerdicts checkByThemselves(StringRef contracts, Workspace &workspace) {
-  OwnVerdicts verdicts;
+/// Checks each drafted contract as a standalone goal. A thread's contract is checked in the file's first system that
+/// spawns the thread. If the thread never starts there, the check uses the declared initial values. The contract was
+/// not inferred for those, so it may fail.
+static StandaloneCheckResult checkContractsStandalone(StringRef contracts, Workspace &workspace) {
+  StandaloneCheckResult verdicts;
   Workspace both(workspace.options(), workspace.lowering().theBudget());
-  if (!readBeside(both, workspace, contracts))
-    return {.rest = contracts.str(), .notes = {}, .violated = {}};
+  if (!loadModelWithDraft(both, workspace, contracts))
+    return {.remainingContracts = contracts.str(), .notes = {}, .violatedDefinition = {}};
   const SourceMgr &sources = both.frontend().sourceManager();
   unsigned draftFile = both.frontend().files().back().bufferId;
   StringRef text = sources.getMemoryBuffer(draftFile)->getBuffer();
@@ -95,30 +99,32 @@ static OwnVerdicts checkByThemselves(StringRef contracts, Workspace &workspace) 
       if (result.meetsExpectation())
         continue;
       verdicts.notes.push_back("the contract of " + result.system +
-                               " carries this proof, but as a goal by itself it is " + result.word().str());
+                               " carries this proof, but as a goal by itself it is " + result.verdictText().str());
       fails |= isDrafted && result.verdict != Verdict::Unknown;
       if (isDrafted && result.verdict == Verdict::Violated)
-        verdicts.violated = result.system;
+        verdicts.violatedDefinition = result.system;
     }
     if (fails) {
-      verdicts.rest.append(copied, goal.range.Start.getPointer());
+      verdicts.remainingContracts.append(copied, goal.range.Start.getPointer());
       copied = goal.range.End.getPointer();
     }
   }
-  verdicts.rest.append(copied, text.end());
+  verdicts.remainingContracts.append(copied, text.end());
   return verdicts;
 }
 
-/// Removes the contracts that fail as standalone goals, since a model that includes the draft would check them too. The proof then uses those threads' code instead. `proves` retries the proof with the remaining contracts, and updates `draft` on success.
+/// Removes the contracts that fail as standalone goals, since a model that includes the draft would check them too. The
+/// proof then uses those threads' code instead. `proves` retries the proof with the remaining contracts, and updates
+/// `draft` on success.
 static Error dropFailingContracts(std::string contracts, ContractDraft &draft, Workspace &workspace,
                                   function_ref<bool(StringRef)> proves) {
-  OwnVerdicts verdicts = checkByThemselves(contracts, workspace);
-  while (verdicts.rest != contracts && proves(StringRef(verdicts.rest).trim())) {
-    contracts = verdicts.rest;
-    verdicts = checkByThemselves(contracts, workspace);
+  StandaloneCheckResult verdicts = checkContractsStandalone(contracts, workspace);
+  while (verdicts.remainingContracts != contracts && proves(StringRef(verdicts.remainingContracts).trim())) {
+    contracts = verdicts.remainingContracts;
+    verdicts = checkContractsStandalone(contracts, workspace);
   }
-  if (!verdicts.violated.empty())
-    return problem("the one that was found for " + verdicts.violated +
+  if (!verdicts.violatedDefinition.empty())
+    return problem("the one that was found for " + verdicts.violatedDefinition +
                    " is violated as a goal by itself, and no proof was found without it");
   draft.notes = std::move(verdicts.notes);
   return Error::success();
@@ -131,7 +137,7 @@ Expected<ContractDraft> draftAndProveContracts(Workspace &workspace, ArrayRef<Qu
     return problem("the goals are about several systems; name one with --system");
   ContractDraft draft;
   auto proves = [&](StringRef contracts) {
-    std::optional<ContractDraft> proved = readBack(contracts, workspace, questions);
+    std::optional<ContractDraft> proved = proveWithDraftText(contracts, workspace, questions);
     if (proved)
       draft = std::move(*proved);
     return proved.has_value();
@@ -150,9 +156,9 @@ Expected<ContractDraft> draftAndProveContracts(Workspace &workspace, ArrayRef<Qu
 
   auto read = [&](StringRef text, function_ref<void(Lowering &)> use) {
     Workspace both(workspace.options(), workspace.lowering().theBudget());
-    if (readBeside(both, workspace, text))
+    if (loadModelWithDraft(both, workspace, text))
       use(both.lowering());
-    return wrongLinesOfDraft(both);
+    return draftLinesWithErrors(both);
   };
   std::string contracts;
   if (Error error = draftThreadContracts(questions, workspace.lowering(), read, proves).moveInto(contracts))

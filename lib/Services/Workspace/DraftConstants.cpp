@@ -4,6 +4,7 @@
 
 #include "tenon/Engines/Contracts/Drafts.h"
 #include "tenon/Front/Syntax/Ast.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -14,55 +15,54 @@ namespace tenon {
 namespace {
 
 /// A text split into its numbers and the pieces between them.
-struct NumberedText {
-  explicit NumberedText(StringRef text) {
+struct TextSplitAtNumbers {
+  explicit TextSplitAtNumbers(StringRef text) {
     while (!text.empty()) {
       StringRef word = text.take_while([](char c) { return isAlnum(c) || c == '_'; });
       if (word.empty())
         word = text.take_front();
       if (int64_t number = 0; to_integer(word, number, 10)) {
         numbers.push_back(number);
-        pieces.emplace_back();
+        textBetweenNumbers.emplace_back();
       } else {
-        pieces.back() += word;
+        textBetweenNumbers.back() += word;
         words.insert(word);
       }
       text = text.drop_front(word.size());
     }
   }
 
-  std::vector<std::string> pieces{""};
+  std::vector<std::string> textBetweenNumbers{""};
   std::vector<int64_t> numbers;
   StringSet<> words;
 };
 
-class ConstantFinder {
+class NumberGeneralizer {
 public:
-  ConstantFinder(StringRef text, Workspace &workspace, const Question &question)
+  NumberGeneralizer(StringRef text, Workspace &workspace, const Question &question)
       : draft(text), workspace(workspace), question(question), source(workspace.model().source),
-        terms(draft.numbers.size()), rests(draft.numbers) {
-    constexpr Work WorkOfVariants = 4'000 * WorkPerMillisecond;
+        symbolicTerms(draft.numbers.size()), constantOffsets(draft.numbers) {
     budget.inherit(workspace.lowering().theBudget());
-    budget.limitWork(WorkOfVariants);
+    budget.limitWork(tuning::MaxContractGeneralizationWork);
   }
 
   std::string run() {
     for (const ast::Definition *definition : source.definitions)
-      if (StringRef name = definition->name.name; isa<ast::ConstDefinition>(definition) && isUsable(name))
-        addTermsOf(name, source.constants.at(name).number());
-    std::string text = draft.pieces.front();
-    for (size_t i = 0; i < terms.size(); ++i)
-      text += expressionAt(i) + draft.pieces[i + 1];
+      if (StringRef name = definition->name.name; isa<ast::ConstDefinition>(definition) && isCandidateConstant(name))
+        fitLinearTermsOf(name, source.constants.at(name).number());
+    std::string text = draft.textBetweenNumbers.front();
+    for (size_t i = 0; i < symbolicTerms.size(); ++i)
+      text += expressionAt(i) + draft.textBetweenNumbers[i + 1];
     return text;
   }
 
 private:
-  bool isUsable(StringRef constant) const {
+  bool isCandidateConstant(StringRef constant) const {
     return source.constants.contains(constant) && source.constants.at(constant).isNumber() &&
-           !derived.contains(constant) && !draft.words.contains(constant);
+           !dependentConstants.contains(constant) && !draft.words.contains(constant);
   }
 
-  std::string draftWith(StringRef constant, int64_t value) {
+  std::string draftWithConstantValue(StringRef constant, int64_t value) {
     const SourceMgr &sources = workspace.frontend().sourceManager();
     WorkspaceOptions options = workspace.options();
     options.sema.overrides[constant.str()] = std::to_string(value);
@@ -74,53 +74,57 @@ private:
       return "";
     for (const auto &entry : other.model().source.constants)
       if (entry.second != source.constants.lookup(entry.first()))
-        derived.insert(entry.first());
-    return draftProtocols(other.question(question.system, question.aim, question.property), *options.check.engines,
+        dependentConstants.insert(entry.first());
+    return draftProtocols(other.question(question.system, question.goalKind, question.property), *options.check.engines,
                           other.lowering());
   }
 
-  void addTermsOf(StringRef constant, int64_t value) {
+  void fitLinearTermsOf(StringRef constant, int64_t value) {
     std::vector<std::pair<int64_t, std::vector<int64_t>>> samples;
     for (int64_t change : {1, -1, 2, -2})
       if (samples.size() < 2)
-        if (NumberedText other(draftWith(constant, value + change)); other.pieces == draft.pieces)
+        if (TextSplitAtNumbers other(draftWithConstantValue(constant, value + change));
+            other.textBetweenNumbers == draft.textBetweenNumbers)
           samples.emplace_back(change, other.numbers);
-    for (size_t i = 0; i < terms.size() && !samples.empty(); ++i) {
+    for (size_t i = 0; i < symbolicTerms.size() && !samples.empty(); ++i) {
       int64_t slope = (samples.front().second[i] - draft.numbers[i]) / samples.front().first;
       if (slope == 0 || any_of(samples, [&](const auto &sample) {
             return sample.second[i] != draft.numbers[i] + slope * sample.first;
           }))
         continue;
-      terms[i] += join_items("", slope < 0 ? "-" : "+",
-                             std::abs(slope) == 1 ? "" : std::to_string(std::abs(slope)) + "*", constant);
-      rests[i] -= slope * value;
+      symbolicTerms[i] += join_items("", slope < 0 ? "-" : "+",
+                                     std::abs(slope) == 1 ? "" : std::to_string(std::abs(slope)) + "*", constant);
+      constantOffsets[i] -= slope * value;
     }
   }
 
   std::string expressionAt(size_t i) const {
-    std::string sum = terms[i];
-    if (sum.empty() || rests[i] != 0)
-      sum += (rests[i] < 0 ? "" : "+") + std::to_string(rests[i]);
+    std::string sum = symbolicTerms[i];
+    if (sum.empty() || constantOffsets[i] != 0)
+      sum += (constantOffsets[i] < 0 ? "" : "+") + std::to_string(constantOffsets[i]);
     sum = StringRef(sum).ltrim('+').str();
     StringRef tighter = "*%-";
-    bool isOperand = tighter.contains(draft.pieces[i].back()) || tighter.contains(draft.pieces[i + 1].front());
+    bool isOperand = tighter.contains(draft.textBetweenNumbers[i].back()) ||
+                     tighter.contains(draft.textBetweenNumbers[i + 1].front());
     return isOperand && sum.find_first_of("+-*") != std::string::npos ? "(" + sum + ")" : sum;
   }
 
-  NumberedText draft;
+  TextSplitAtNumbers draft;
   Workspace &workspace;
   const Question &question;
   const ModelSource &source;
   Budget budget;
-  StringSet<> derived; ///< The constants that changed when an earlier constant was varied. They are skipped, since that constant's terms cover them.
-  std::vector<std::string> terms; ///< The i-th number of the draft equals `symbolicTerms[i]`, such as `+2*N`, plus `constantOffsets[i]`.
-  std::vector<int64_t> rests;
+  StringSet<> dependentConstants; ///< The constants that changed when an earlier constant was varied. They are skipped,
+                                  ///< since that constant's terms cover them.
+  std::vector<std::string> symbolicTerms; ///< The i-th number of the draft equals `symbolicTerms[i]`, such as `+2*N`,
+                                          ///< plus `constantOffsets[i]`.
+  std::vector<int64_t> constantOffsets;
 };
 
 } // namespace
 
 std::string withSymbolicConstants(StringRef draft, Workspace &workspace, const Question &question) {
-  return ConstantFinder(draft, workspace, question).run();
+  return NumberGeneralizer(draft, workspace, question).run();
 }
 
 } // namespace tenon

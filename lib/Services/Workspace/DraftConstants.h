@@ -7,7 +7,9 @@
 
 namespace tenon {
 
-/// Rewrites the numbers in contracts from draftProtocols() in terms of the model's constants, such as `3` to `N-1` for N = 4. To find the linear relations, it drafts the contracts again with two other values of each constant, within a fixed work limit. The result is equivalent to `draft` for the constants' current values.
+/// Rewrites the numbers in contracts from draftProtocols() in terms of the model's constants, such as `3` to `N-1` for
+/// N = 4. To find the linear relations, it drafts the contracts again with two other values of each constant, within a
+/// fixed work limit. The result is equivalent to `draft` for the constants' current values.
 std::string withSymbolicConstants(llvm::StringRef draft, Workspace &workspace, const Question &question);
 
 } // namespace tenon

@@ -1,8 +1,11 @@
 //===- Engines.cpp - The table of engines ---------------------------------===//
 //
-// Refinement, simulation, stuck threads and controller synthesis have dedicated algorithms, which are not in this table.
+// Refinement, simulation, stuck threads and controller synthesis have dedicated algorithms, which are not in this
+// table.
 //
-// Two engines prove goals by contracts. For contracts about variables, the library RelyGuarantee explores one thread at a time with binary decision diagrams, and infers contracts from candidates that the library Views supplies. For contracts about actions, the library Contracts turns each premise into a network of LTSs, which decide() checks.
+// Two engines prove goals by contracts. For contracts about variables, the library RelyGuarantee explores one thread at
+// a time with binary decision diagrams, and infers contracts from candidates that the library Views supplies. For
+// contracts about actions, the library Contracts turns each premise into a network of LTSs, which decide() checks.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,28 +31,28 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   auto table = std::make_shared<EngineTable>();
   table->checkConstraints = checkMonitorConstraints;
   table->makeReviewer = makeReview;
-  table->saturateThreads = saturateThreads;
+  table->proveStuckFreeBySaturation = proveStuckFreeBySaturation;
   table->allowsPartialOrder = options.search.reductions.partialOrder;
   table->allowsSymmetry = options.search.reductions.symmetry;
   table->isOnCluster = static_cast<bool>(options.search.distributedSearch);
   table->add(directEngine(options.search));
-  table->add(saturationEngine(), Turn());
-  table->add(walkEngine(options.seed), Turn{.onlyRefutes = true});
-  table->add(reducedEngine(options.search), Turn());
-  table->add(compositionalEngine(options.search), Turn());
-  table->add(partsEngine(), Turn());
-  table->add(countingEngine(), Turn());
-  table->add(viewsEngine(Engine::Input::Network), Turn());
+  table->add(saturationEngine(), TurnPolicy());
+  table->add(walkEngine(options.seed), TurnPolicy{.onlyRefutes = true});
+  table->add(reducedEngine(options.search), TurnPolicy());
+  table->add(compositionalEngine(options.search), TurnPolicy());
+  table->add(partsEngine(), TurnPolicy());
+  table->add(countingEngine(), TurnPolicy());
+  table->add(viewsEngine(Engine::Input::Network), TurnPolicy());
   table->add(relyGuaranteeEngine(contractEngine()));
-  table->add(ruleEngine(Rule::AsymLearn, options.rules));
-  table->add(ruleEngine(Rule::AsymSat, options.rules));
-  table->add(ruleEngine(Rule::Symmetric, options.rules));
-  table->add(ruleEngine(Rule::Circular, options.rules));
-  table->add(ruleEngine(Rule::NWay, options.rules));
-  table->add(ruleEngine(Rule::Simulation, options.rules));
+  table->add(ruleEngine(Rule::AsymLearn, options.assumeGuarantee));
+  table->add(ruleEngine(Rule::AsymSat, options.assumeGuarantee));
+  table->add(ruleEngine(Rule::Symmetric, options.assumeGuarantee));
+  table->add(ruleEngine(Rule::Circular, options.assumeGuarantee));
+  table->add(ruleEngine(Rule::NWay, options.assumeGuarantee));
+  table->add(ruleEngine(Rule::Simulation, options.assumeGuarantee));
   table->add(statesEngine(options.search));
   addEnginesForData(*table, options.search.reductions);
-  table->add(viewsEngine(Engine::Input::Programs), Turn());
+  table->add(viewsEngine(Engine::Input::Programs), TurnPolicy());
   table->add(interfaceEngine(options.interface));
   return table;
 }

@@ -1,6 +1,9 @@
 //===- EverySize.cpp - Goals about every N --------------------------------===//
 //
-// For the searches, the model is analyzed and checked again at each value of N. The prover instead keeps N symbolic, and builds transition rules for an arbitrary thread (FamilySystem.h). FieldClasses.h guesses which integers are thread identities or counters, which determines what the view abstraction keeps. ViewSearch.h executes the steps symbolically, so a wrong guess can make a proof fail, but cannot make it unsound.
+// For the searches, the model is analyzed and checked again at each value of N. The prover instead keeps N symbolic,
+// and builds transition rules for an arbitrary thread (FamilySystem.h). FieldClasses.h guesses which integers are
+// thread identities or counters, which determines what the view abstraction keeps. ViewSearch.h executes the steps
+// symbolically, so a wrong guess can make a proof fail, but cannot make it unsound.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,12 +22,12 @@ using namespace llvm;
 
 namespace tenon {
 
-std::optional<Sizes> sizesAsked(const Question &question, const CheckOptions &options) {
-  return question.goal && question.goal->every ? question.goal->every : options.every;
+std::optional<Sizes> requestedSizes(const Question &question, const CheckOptions &options) {
+  return question.goal && question.goal->every ? question.goal->every : options.defaultSizes;
 }
 
-const Model *modelOfRuns(const Answer &answer) {
-  const void *store = answer.every ? answer.every->store.get() : nullptr;
+const Model *modelOfCounterexample(const Answer &answer) {
+  const void *store = answer.sizeReport ? answer.sizeReport->counterexampleOwner.get() : nullptr;
   return store ? static_cast<const SizedModel *>(store)->model.get() : nullptr;
 }
 
@@ -34,8 +37,8 @@ static bool isIntegerConstant(const ast::ConstDefinition &constant, const Model 
          !(constant.type && is_contained({ast::TypeName::Kind::Bool, ast::TypeName::Kind::Real}, constant.type->kind));
 }
 
-bool checkSizeOption(const Workspace &workspace) {
-  const std::optional<Sizes> &sizes = workspace.options().check.every;
+bool validateEveryOption(const Workspace &workspace) {
+  const std::optional<Sizes> &sizes = workspace.options().check.defaultSizes;
   if (!sizes)
     return true;
   const std::string &name = sizes->constant;
@@ -62,34 +65,35 @@ bool checkSizeOption(const Workspace &workspace) {
   return false;
 }
 
-static void sayWrittenSize(Answer &answer, const Sizes &sizes, const Model &model) {
+static void addDeclaredSizeToReason(Answer &answer, const Sizes &sizes, const Model &model) {
   int32_t size = model.source.constants.lookup(sizes.constant).number();
   prependReason(answer, "checked only at " + nameOfSize(sizes, size));
 }
 
-/// For a goal about every N that was checked only at the declared N: says so in the answer's reason, and turns Holds into Unknown.
-static void limitToWrittenSize(Answer &answer, const Sizes &sizes, const Model &model) {
-  sayWrittenSize(answer, sizes, model);
+/// For a goal about every N that was checked only at the declared N: says so in the answer's reason, and turns Holds
+/// into Unknown.
+static void restrictToDeclaredSize(Answer &answer, const Sizes &sizes, const Model &model) {
+  addDeclaredSizeToReason(answer, sizes, model);
   if (answer.verdict == Verdict::Holds)
     answer.verdict = Verdict::Unknown;
 }
 
-void noteSingleSize(Answer &answer, const Question &question, const Model &model) {
+void markAsCheckedAtOneSize(Answer &answer, const Question &question, const Model &model) {
   if (question.goal) {
     if (question.goal->every)
-      limitToWrittenSize(answer, *question.goal->every, model);
+      restrictToDeclaredSize(answer, *question.goal->every, model);
     return;
   }
   for (const Goal *goal : model.goalsAbout(question.system, question.property))
-    if (goal->every && goal->kind == question.aim)
-      return sayWrittenSize(answer, *goal->every, model);
+    if (goal->every && goal->kind == question.goalKind)
+      return addDeclaredSizeToReason(answer, *goal->every, model);
 }
 
 /// Answers questions that all have the same range of N, and passes the answers to `hear`.
-static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions, SizeEffort aim,
-                           function_ref<void(const Question &, ArrayRef<Answer>)> hear) {
-  SizeScheduler rounds(workspace, questions);
-  rounds.run(aim);
+static void answerQuestionsWithSameSizes(Workspace &workspace, const std::vector<SizeSeries *> &questions,
+                                         SizeEffort aim, function_ref<void(const Question &, ArrayRef<Answer>)> hear) {
+  SizeScheduler scheduler(workspace, questions);
+  scheduler.run(aim);
   Budget::Limit limit = workspace.lowering().theBudget().exceeded();
   for (const SizeSeries *series : questions)
     hear(series->question, answersOfSeries(*series, workspace, limit));
@@ -98,7 +102,8 @@ static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *>
 std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes, SizeEffort aim) {
   SizeSeries series(question, sizes);
   std::vector<Answer> answers;
-  answerTogether(workspace, {&series}, aim, [&](const Question &, ArrayRef<Answer> heard) { answers = heard; });
+  answerQuestionsWithSameSizes(workspace, {&series}, aim,
+                               [&](const Question &, ArrayRef<Answer> heard) { answers = heard; });
   return answers;
 }
 
@@ -108,10 +113,10 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, Str
   std::deque<SizeSeries> sized;
   MapVector<const Question *, std::vector<Answer>> answers; // The keys are never dereferenced.
   size_t heardCount = 0;
-  auto isWanted = [&](const Question &question) { return !listener.wants || listener.wants(question); };
-  auto isPlain = [&](const Question &question) { return !sizesAsked(question, options) && isWanted(question); };
+  auto isWanted = [&](const Question &question) { return !listener.wantsQuestion || listener.wantsQuestion(question); };
+  auto isPlain = [&](const Question &question) { return !requestedSizes(question, options) && isWanted(question); };
   auto enter = [&](const Question &question, const Answer &outline) {
-    std::optional<Sizes> sizes = sizesAsked(question, options);
+    std::optional<Sizes> sizes = requestedSizes(question, options);
     const Question &lasting = sizes && isWanted(question) ? sized.emplace_back(question, *sizes).question : question;
     answers.insert({&lasting, {}});
     if (listener.onQuestion)
@@ -124,18 +129,19 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, Str
       listener.onAnswers(question, heard);
   };
 
-  // Keep only the verdicts on controllers in `all`. They come first, and are the only answers that `hear` has not received.
+  // Keep only the verdicts on controllers in `all`. They come first, and are the only answers that `hear` has not
+  // received.
   std::vector<Answer> all = checker.run(system, {hear, listener.onDelay, enter, isPlain});
   all.resize(all.size() - heardCount);
-  if (options.every)
+  if (options.defaultSizes)
     for (Answer &controller : all)
-      limitToWrittenSize(controller, *options.every, workspace.model());
+      restrictToDeclaredSize(controller, *options.defaultSizes, workspace.model());
 
   std::map<std::tuple<std::string, int32_t, std::optional<int32_t>>, std::vector<SizeSeries *>> groups;
   for (SizeSeries &series : sized)
     groups[{series.sizes.constant, series.sizes.from, series.sizes.to}].push_back(&series);
   for (const std::vector<SizeSeries *> &group : make_second_range(groups))
-    answerTogether(workspace, group, SizeEffort::Verdict, hear);
+    answerQuestionsWithSameSizes(workspace, group, SizeEffort::Full, hear);
   for (std::vector<Answer> &own : make_second_range(answers))
     llvm::move(own, std::back_inserter(all));
   return all;

@@ -14,7 +14,8 @@ static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef ve
   const SourceMgr &sources = workspace.frontend().sourceManager();
   LoadedModel loaded(version, sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings.sema,
                      workspace.lowering().theBudget());
-  std::optional<Answer> answer = loaded.isGood() ? answerOf(task.question, loaded.lowering(), settings) : std::nullopt;
+  std::optional<Answer> answer =
+      loaded.isLoaded() ? answerOf(task.question, loaded.lowering(), settings) : std::nullopt;
   return !answer || answer->vacuous;
 }
 
@@ -25,8 +26,8 @@ Expected<RepairedModel> repairInSequence(Workspace &workspace, ArrayRef<RepairTa
   auto repair = [&](const RepairTask &task) {
     listener.onTaskBegin(task);
     RepairSettings settings = how;
-    settings.joined = joined;
-    settings.hasFailedBefore = unrepaired.contains(task.question.system);
+    settings.joinedSource = joined;
+    settings.hasEarlierSearchFailed = unrepaired.contains(task.question.system);
     Expected<Answer> result = workspace.repair(task, settings, model.text);
     if (!result)
       return result;

@@ -36,7 +36,8 @@ std::unique_ptr<Animation> SavedRunLoader::animatePrograms() {
   return result;
 }
 
-/// Animates a system that uses action priority as a single composed LTS, since a saved run may have been found on that LTS. Returns null for other systems.
+/// Animates a system that uses action priority as a single composed LTS, since a saved run may have been found on that
+/// LTS. Returns null for other systems.
 std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
   if (workspace.model().findSystem(system))
     return nullptr;
@@ -47,12 +48,13 @@ std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
   if (!product)
     return nullptr;
   Run empty;
-  empty.network = std::make_shared<const Network>(networkOfOne(product));
+  empty.network = std::make_shared<const Network>(singleComponentNetwork(product));
   std::unique_ptr<Animation> result = workspace.animate(system, &empty).value_or(nullptr);
   return result;
 }
 
-/// Animates the system with each nested composition of processes composed into one component, as saved runs of the format versions 96de849 and ec144fd assume.
+/// Animates the system with each nested composition of processes composed into one component, as saved runs of the
+/// format versions 96de849 and ec144fd assume.
 std::unique_ptr<Animation> SavedRunLoader::animatePrecomposed() {
   const Model &model = workspace.model();
   if (!precomposedLowering)
@@ -77,7 +79,7 @@ static bool offersMove(const Animation &animation, size_t move, StringRef text) 
 }
 
 /// Replays the steps of `original` in `other`. Returns false if `other` does not offer one of them.
-static bool repeatSteps(const Animation &original, Animation &other) {
+static bool replaySteps(const Animation &original, Animation &other) {
   // Copy the initial values that the user has chosen. A network of LTSs needs none, since it chooses them in a step.
   if (!other.run().network)
     for (const Valuation &value : original.initialChoices())
@@ -92,7 +94,7 @@ std::unique_ptr<Animation> SavedRunLoader::findMatchingAnimation(const Animation
                                                                  StringRef wanted) {
   std::unique_ptr<Animation> found;
   auto fits = [&](std::unique_ptr<Animation> form) {
-    if (form && repeatSteps(current, *form) && offersMove(*form, move, wanted))
+    if (form && replaySteps(current, *form) && offersMove(*form, move, wanted))
       found = std::move(form);
     return found != nullptr;
   };

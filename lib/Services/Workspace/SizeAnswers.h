@@ -7,7 +7,9 @@
 
 namespace tenon {
 
-/// Turns the results of a question across all values of N into answers, one per SizeTrack, and certifies them if the options say so. If the model has errors at some N, only the failures at smaller N become answers. `limit` is the budget limit that ended the work early, if any.
+/// Turns the results of a question across all values of N into answers, one per SizeTrack, and certifies them if the
+/// options say so. If the model has errors at some N, only the failures at smaller N become answers. `limit` is the
+/// budget limit that ended the work early, if any.
 std::vector<Answer> answersOfSeries(const SizeSeries &series, Workspace &workspace, Budget::Limit limit);
 
 /// Prepends `clause` and a semicolon to `answer.reason`.

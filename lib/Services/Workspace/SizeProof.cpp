@@ -4,14 +4,14 @@
 
 #include "tenon/Support/Activity.h"
 #include "tenon/Support/Plural.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
 namespace tenon {
 
 bool SizeProof::canAttempt(Work allowance) const {
-  constexpr unsigned MostMembers = 4;
-  return !isFound() && !hasGivenUp && members <= MostMembers && workSpent < allowance;
+  return !isProved() && !hasGivenUp && threadsPerView <= tuning::MaxThreadsPerViewForEveryN && workSpent < allowance;
 }
 
 void SizeProof::giveUp(std::string clause) {
@@ -19,11 +19,11 @@ void SizeProof::giveUp(std::string clause) {
   failureReason = std::move(clause);
 }
 
-std::string SizeProof::withPlace(const SizeObstacle &cause) const {
+std::string SizeProof::describeObstacle(const ParametricObstacle &cause) const {
   SourcePlace place{cause.range};
   if (cause.range.isValid())
-    locate(place, workspace.lowering());
-  return place.line == 0 ? cause.clause : cause.clause + " (" + place.text() + ")";
+    addSourceInfo(place, workspace.lowering());
+  return place.line == 0 ? cause.reasonText : cause.reasonText + " (" + place.text() + ")";
 }
 
 void SizeProof::attemptNext(int64_t nextSize, Work allowance) {
@@ -32,8 +32,8 @@ void SizeProof::attemptNext(int64_t nextSize, Work allowance) {
   Activity activity("proving for every size", &sources);
   if (!prover) {
     auto made = SizeProver::make(workspace.model(), sources, sizes.constant, system, property, outer);
-    if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
-      return giveUp(withPlace(*obstacle));
+    if (const auto *obstacle = std::get_if<ParametricObstacle>(&made))
+      return giveUp(describeObstacle(*obstacle));
     prover = std::get<SizeProver>(std::move(made));
   }
 
@@ -41,36 +41,37 @@ void SizeProof::attemptNext(int64_t nextSize, Work allowance) {
   share.inherit(outer);
   share.onProgress = outer.onProgress;
   share.onWork = [&](Work work) { return (workSpent += work) <= allowance; };
-  // Make the proof start at a small N, since certification must search all smaller sizes, which could take very many states.
-  lastAttempt = prover->attempt(members, std::min(nextSize, int64_t(sizes.from) + members), share);
-  if (lastAttempt.outcome == SizeAttempt::Outcome::Alarm) {
-    failureReason = withPlace(lastAttempt.alarmCause);
-    ++members;
-  } else if (lastAttempt.outcome == SizeAttempt::Outcome::Stopped && workSpent <= allowance) {
+  // Make the proof start at a small N, since certification must search all smaller sizes, which could take very many
+  // states.
+  lastAttempt = prover->tryProof(threadsPerView, std::min(nextSize, int64_t(sizes.from) + threadsPerView), share);
+  if (lastAttempt.outcome == ViewProofAttempt::Outcome::PossibleFailure) {
+    failureReason = describeObstacle(lastAttempt.failureCause);
+    ++threadsPerView;
+  } else if (lastAttempt.outcome == ViewProofAttempt::Outcome::OutOfBudget && workSpent <= allowance) {
     giveUp(outer.describe(outer.causeOfFailure()));
   }
 }
 
 std::string SizeProof::whyNotFound() const {
-  if (hasGivenUp || lastAttempt.outcome == SizeAttempt::Outcome::Alarm)
+  if (hasGivenUp || lastAttempt.outcome == ViewProofAttempt::Outcome::PossibleFailure)
     return failureReason;
   return (failureReason.empty() ? "" : failureReason + ", and ") + "there are too many views of " +
-         countOf(members, "thread");
+         countWithNoun(threadsPerView, "thread");
 }
 
-void SizeProof::describe(SizeReport &report) {
-  if (grounds.empty() && workspace.options().check.showsInvariants)
-    grounds = prover->explain(*lastAttempt.proof);
-  report.members = members;
-  report.views = lastAttempt.views;
-  report.grounds = grounds;
+void SizeProof::addProofToReport(SizeReport &report) {
+  if (proofExplanation.empty() && workspace.options().check.showsInvariants)
+    proofExplanation = prover->explain(*lastAttempt.proof);
+  report.threadsPerView = threadsPerView;
+  report.viewCount = lastAttempt.viewCount;
+  report.justification = proofExplanation;
 }
 
 std::optional<bool> SizeProof::certify() {
   Activity activity("certifying");
-  if (!certified)
-    certified = prover->certify(*lastAttempt.proof, workspace.lowering().theBudget());
-  return certified;
+  if (!certificationResult)
+    certificationResult = prover->certify(*lastAttempt.proof, workspace.lowering().theBudget());
+  return certificationResult;
 }
 
 } // namespace tenon

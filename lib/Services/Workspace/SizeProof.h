@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// Successive attempts to prove by view abstraction that, for all large enough N, a system cannot reach ERROR and satisfies a property. The property's name may be empty.
+/// Successive attempts to prove by view abstraction that, for all large enough N, a system cannot reach ERROR and
+/// satisfies a property. The property's name may be empty.
 class SizeProof {
 public:
   SizeProof(Workspace &workspace, Sizes sizes, std::string system, std::string property)
@@ -22,29 +23,30 @@ public:
   void giveUp(std::string clause);
 
   /// Returns true if a proof was found for some size and all larger ones.
-  bool isFound() const { return lastAttempt.outcome == SizeAttempt::Outcome::Proved; }
+  bool isProved() const { return lastAttempt.outcome == ViewProofAttempt::Outcome::Proved; }
   /// Returns the reason why no proof was found, as a phrase for a message.
   std::string whyNotFound() const;
 
   /// The next three functions require isProved().
-  int64_t leastSize() const { return lastAttempt.leastSize; }
-  void describe(SizeReport &report);
+  int64_t minProvedSize() const { return lastAttempt.leastSize; }
+  void addProofToReport(SizeReport &report);
   std::optional<bool> certify();
 
 private:
-  std::string withPlace(const SizeObstacle &cause) const;
+  std::string describeObstacle(const ParametricObstacle &cause) const;
 
   Workspace &workspace;
   Sizes sizes;
   std::string system, property;
   std::optional<SizeProver> prover;
-  unsigned members = 1; ///< The number of threads in each view: for the proof if one was found, and otherwise for the next attempt.
-  SizeAttempt lastAttempt;
+  unsigned threadsPerView =
+      1; ///< The number of threads in each view: for the proof if one was found, and otherwise for the next attempt.
+  ViewProofAttempt lastAttempt;
   Work workSpent = 0;
   bool hasGivenUp = false;
   std::string failureReason;
-  std::vector<std::string> grounds;
-  std::optional<bool> certified;
+  std::vector<std::string> proofExplanation;
+  std::optional<bool> certificationResult;
 };
 
 } // namespace tenon

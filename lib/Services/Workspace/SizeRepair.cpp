@@ -10,6 +10,7 @@
 #include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -26,11 +27,12 @@ SizeRepair::SizeRepair(Workspace &workspace, RepairQuestion question, Sizes size
     : workspace(workspace), question(std::move(question)), sizes(std::move(sizes)), text(text),
       file(mainFileOf(workspace)), budget(workspace.lowering().theBudget()) {}
 
-std::optional<SizeRepair> SizeRepair::of(Workspace &workspace, const RepairQuestion &question, StringRef text) {
+std::optional<SizeRepair> SizeRepair::createIfParameterized(Workspace &workspace, const RepairQuestion &question,
+                                                            StringRef text) {
   for (const Goal *goal : workspace.model().goalsAbout(question.system))
     if (goal->every && question.hasSameGoal(RepairQuestion::of(*goal)))
       return SizeRepair(workspace, question, *goal->every, text);
-  if (const std::optional<Sizes> &sizes = workspace.options().check.every)
+  if (const std::optional<Sizes> &sizes = workspace.options().check.defaultSizes)
     return SizeRepair(workspace, question, *sizes, text);
   return std::nullopt;
 }
@@ -39,7 +41,7 @@ std::optional<SizeRepair> SizeRepair::of(Workspace &workspace, const RepairQuest
 // Checks
 //===----------------------------------------------------------------------===//
 
-static Question checkFor(const RepairQuestion &wanted, const Workspace &workspace) {
+static Question checkQuestionFor(const RepairQuestion &wanted, const Workspace &workspace) {
   for (const Goal *goal : workspace.model().goalsAbout(wanted.system))
     if (wanted.hasSameGoal(RepairQuestion::of(*goal))) {
       Question question = workspace.question(*goal);
@@ -54,62 +56,65 @@ static Question checkFor(const RepairQuestion &wanted, const Workspace &workspac
 }
 
 /// Returns the worst of several answers. A failure is worse than an undecided answer, which is worse than a proof.
-static Answer weakestOf(ArrayRef<Answer> answers) {
+static Answer worstAnswerOf(ArrayRef<Answer> answers) {
   Answer weakest = *std::ranges::min_element(answers, {}, [](const Answer &answer) {
-    return std::tuple(!answer.every->at, answer.meetsExpectation(), answer.every->isProved, answer.every->checkedUpTo);
+    return std::tuple(!answer.sizeReport->smallestViolatingSize, answer.meetsExpectation(), answer.sizeReport->isProved,
+                      answer.sizeReport->checkedUpTo);
   });
-  weakest.every->store = nullptr; // The stored model must not outlive the text that was checked.
+  weakest.sizeReport->counterexampleOwner = nullptr; // The stored model must not outlive the text that was checked.
   return weakest;
 }
 
-Expected<Answer> SizeRepair::answerInVersion(StringRef version, SizeEffort aim) const {
+Expected<Answer> SizeRepair::checkTextAtAllSizes(StringRef version, SizeEffort aim) const {
   Workspace own(workspace.options(), budget);
   std::vector<Answer> answers;
   if (own.frontend().parseText(version, file) && own.analyze()) {
-    Question asked = checkFor(question, own);
+    Question asked = checkQuestionFor(question, own);
     answers = askAtEverySize(own, asked, sizes, aim);
-    llvm::erase_if(answers, [&](const Answer &one) { return !asked.aim && !question.hasSameGoal(questionOf(one)); });
+    llvm::erase_if(answers,
+                   [&](const Answer &one) { return !asked.goalKind && !question.hasSameGoal(questionOf(one)); });
   }
   if (own.diagnostics().hasErrors())
     return make_error<PrintedDiagnostics>(own.diagnostics());
   if (answers.empty())
     return problem("there is no answer to whether " + question.statement());
-  return weakestOf(answers);
+  return worstAnswerOf(answers);
 }
 
 bool SizeRepair::needsRepair() const {
-  std::optional<Answer> answer = expectedToStdOptional(answerInVersion(text));
+  std::optional<Answer> answer = expectedToStdOptional(checkTextAtAllSizes(text));
   return !answer || answer->verdict != Verdict::Holds;
 }
 
-bool SizeRepair::failsAlready() const {
-  std::optional<Answer> answer = expectedToStdOptional(answerInVersion(text));
-  return !answer || answer->every->at;
+bool SizeRepair::failsInOriginalText() const {
+  std::optional<Answer> answer = expectedToStdOptional(checkTextAtAllSizes(text));
+  return !answer || answer->sizeReport->smallestViolatingSize;
 }
 
-/// Answers the question for the changed text. If the change makes another goal fail or lose its proof, returns that goal's answer instead, with a reason that names the goal.
+/// Answers the question for the changed text. If the change makes another goal fail or lose its proof, returns that
+/// goal's answer instead, with a reason that names the goal.
 Expected<Answer> SizeRepair::answerAfterChange(StringRef changed) const {
-  Expected<Answer> own = answerInVersion(changed);
+  Expected<Answer> own = checkTextAtAllSizes(changed);
   if (!own)
     return own;
-  if (own->every->at) {
-    own->reason = "it fails again " + describeSizes(*own->every);
+  if (own->sizeReport->smallestViolatingSize) {
+    own->reason = "it fails again " + describeSizes(*own->sizeReport);
     return own;
   }
   for (const RepairQuestion &other : questionsOf(workspace.lowering(), workspace.repairSettings(), question.system)) {
-    std::optional<SizeRepair> sized = of(workspace, other, text);
+    std::optional<SizeRepair> sized = createIfParameterized(workspace, other, text);
     if (!sized || other.system != question.system || other.hasSameGoal(question) ||
         isExpectedToFail(workspace.model(), other))
       continue;
-    std::optional<Answer> after = expectedToStdOptional(sized->answerInVersion(changed, SizeEffort::Quick));
-    if (after && after->every->at && !sized->failsAlready()) {
-      after->reason = "it then fails " + describeSizes(*after->every) + " that " + other.statement();
+    std::optional<Answer> after = expectedToStdOptional(sized->checkTextAtAllSizes(changed, SizeEffort::Quick));
+    if (after && after->sizeReport->smallestViolatingSize && !sized->failsInOriginalText()) {
+      after->reason = "it then fails " + describeSizes(*after->sizeReport) + " that " + other.statement();
       return std::move(*after);
     }
     if (!after || after->verdict != Verdict::Unknown || own->verdict == Verdict::Unknown)
       continue;
-    std::optional<Answer> before = expectedToStdOptional(sized->answerInVersion(text, SizeEffort::Quick));
-    if (before && before->every->isProved) {
+    std::optional<Answer> before = expectedToStdOptional(sized->checkTextAtAllSizes(text, SizeEffort::Quick));
+    if (before && before->sizeReport->isProved) {
       after->reason += "; the change loses the proof that " + other.statement();
       *own = std::move(*after);
     }
@@ -123,15 +128,16 @@ Expected<Answer> SizeRepair::answerAfterChange(StringRef changed) const {
 
 /// Updates the result of a repair at one size with `after`, the check of the changed text at all sizes. Withdraws the
 /// repair if some size fails, or if the other sizes could not be checked.
-static void extendToAllSizes(Answer &result, Answer after, const Budget &budget, StringRef refusal = "not repaired") {
-  result.every = after.every;
+static void applyCheckOfAllSizes(Answer &result, Answer after, const Budget &budget,
+                                 StringRef refusal = "not repaired") {
+  result.sizeReport = after.sizeReport;
   result.certified = after.certified;
   result.trustsTranslation = after.trustsTranslation;
   bool isChecked =
-      after.verdict != Verdict::Unknown || (after.every->checkedUpTo && budget.exceeded() == Budget::Limit::None);
+      after.verdict != Verdict::Unknown || (after.sizeReport->checkedUpTo && budget.exceeded() == Budget::Limit::None);
   auto &report = std::get<RepairReport>(result.evidence);
-  if (!after.every->at && isChecked) {
-    prependReason(result, describeSizes(*after.every));
+  if (!after.sizeReport->smallestViolatingSize && isChecked) {
+    prependReason(result, describeSizes(*after.sizeReport));
     if (after.verdict == Verdict::Unknown) {
       result.verdict = Verdict::Unknown;
       result.notes.push_back("the result was " + after.reason);
@@ -141,34 +147,36 @@ static void extendToAllSizes(Answer &result, Answer after, const Budget &budget,
     return;
   }
 
-  result.verdict = after.every->at ? Verdict::Violated : Verdict::Unknown;
-  result.reason = (after.every->at ? refusal.str() : "not repaired") + ": the change works at one size, but " +
-                  (after.every->at ? after.reason : "the others are undecided: " + after.reason);
+  result.verdict = after.sizeReport->smallestViolatingSize ? Verdict::Violated : Verdict::Unknown;
+  result.reason =
+      (after.sizeReport->smallestViolatingSize ? refusal.str() : "not repaired") +
+      ": the change works at one size, but " +
+      (after.sizeReport->smallestViolatingSize ? after.reason : "the others are undecided: " + after.reason);
   result.counterexample = std::move(after.counterexample);
   result.assumptions.clear();
   result.notes = report.alternatives.empty() ? std::vector<std::string>() : report.alternatives.front().changes;
-  report.outcome = after.every->at ? RepairOutcome::Unrepairable : RepairOutcome::Unknown;
+  report.outcome = after.sizeReport->smallestViolatingSize ? RepairOutcome::Unrepairable : RepairOutcome::Unknown;
   report.source.clear();
   report.diff.clear();
   report.alternatives.clear();
 }
 
 /// Adds the failing size to the result of an unsuccessful repair.
-static void keepToOneSize(Answer &result, const Answer &before) {
-  if (!before.every->at)
+static void addFailingSizeToResult(Answer &result, const Answer &before) {
+  if (!before.sizeReport->smallestViolatingSize)
     return;
-  result.every = before.every;
-  prependReason(result, describeSizes(*before.every));
+  result.sizeReport = before.sizeReport;
+  prependReason(result, describeSizes(*before.sizeReport));
 }
 
-Answer SizeRepair::withoutRepair(Answer checked, const RepairSettings &settings) const {
+Answer SizeRepair::answerWithoutRepair(Answer checked, const RepairSettings &settings) const {
   bool holds = checked.verdict == Verdict::Holds;
   auto &report = checked.evidence.emplace<RepairReport>();
   report.component = question.component.empty() ? question.system : question.component;
   report.outcome = holds ? RepairOutcome::Verified : RepairOutcome::Unknown;
   checked.method = report.method = repairMethodName(settings.method);
   checked.kind = CheckKind::Repair;
-  checked.property = question.aim();
+  checked.property = question.goalText();
   if (holds && !checked.vacuous)
     checked.reason += "; nothing to repair";
   return checked;
@@ -178,83 +186,85 @@ Answer SizeRepair::withoutRepair(Answer checked, const RepairSettings &settings)
 // Changes
 //===----------------------------------------------------------------------===//
 
-/// Returns settings that set N to `size` as the option -D does, so that the repaired text keeps its declared value of N.
-RepairSettings SizeRepair::atSize(RepairSettings settings, std::optional<int32_t> size) const {
+/// Returns settings that set N to `size` as the option -D does, so that the repaired text keeps its declared value of
+/// N.
+RepairSettings SizeRepair::settingsAtSize(RepairSettings settings, std::optional<int32_t> size) const {
   if (size)
     settings.sema.overrides[sizes.constant] = std::to_string(*size);
   return settings;
 }
 
 Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
-  constexpr unsigned MostSizes = 3;
-  Expected<Answer> before = answerInVersion(text);
+  Expected<Answer> before = checkTextAtAllSizes(text);
   if (!before)
     return before;
-  if (!before->every->at)
-    return withoutRepair(std::move(*before), settings);
+  if (!before->sizeReport->smallestViolatingSize)
+    return answerWithoutRepair(std::move(*before), settings);
 
   // If a repair fails at a larger size, search again at that size, which may find a more general one.
   std::optional<Answer> refuted;
-  int32_t size = *before->every->at;
+  int32_t size = *before->sizeReport->smallestViolatingSize;
   for (unsigned count = 1;; ++count) {
-    Expected<Answer> result = repairSource(text, file, question, atSize(settings, size), budget);
+    Expected<Answer> result = repairSource(text, file, question, settingsAtSize(settings, size), budget);
     if (!result)
       return result;
     if (result->repair()->source.empty()) {
-      // The check failed, but the repair sees no fault. That can happen because only the check counts termination as lack of progress.
+      // The check failed, but the repair sees no fault. That can happen because only the check counts termination as
+      // lack of progress.
       if (result->verdict == Verdict::Holds) {
         result->verdict = Verdict::Unknown;
         prependReason(*result, "checked only at " + nameOfSize(sizes, size));
       } else {
-        keepToOneSize(*result, *before);
+        addFailingSizeToResult(*result, *before);
       }
       return refuted.value_or(std::move(*result));
     }
     Expected<Answer> after = answerAfterChange(result->repair()->source);
     if (!after)
       return after;
-    extendToAllSizes(*result, std::move(*after), budget);
+    applyCheckOfAllSizes(*result, std::move(*after), budget);
     result->notes.insert(result->notes.begin(), "the change was found at " + nameOfSize(sizes, size));
-    if (result->every->at.value_or(size) <= size || count == MostSizes)
+    if (result->sizeReport->smallestViolatingSize.value_or(size) <= size || count == tuning::MaxRepairSizesForEveryN)
       return result;
-    size = *result->every->at;
+    size = *result->sizeReport->smallestViolatingSize;
     refuted = std::move(*result);
   }
 }
 
 Expected<Answer> SizeRepair::judgeFix(const TriedText &tried, const RepairSettings &settings) const {
-  Expected<Answer> before = answerInVersion(text);
+  Expected<Answer> before = checkTextAtAllSizes(text);
   if (!before)
     return before;
-  std::optional<int32_t> size = before->every->at;
-  Expected<Answer> result = tryRepair(text, file, tried, question, atSize(settings, size), budget);
+  std::optional<int32_t> size = before->sizeReport->smallestViolatingSize;
+  Expected<Answer> result = tryRepair(text, file, tried, question, settingsAtSize(settings, size), budget);
   if (!result)
     return result;
   if (result->repair()->source.empty()) {
-    keepToOneSize(*result, *before);
+    addFailingSizeToResult(*result, *before);
     return result;
   }
   Expected<Answer> after = answerAfterChange(tried.text);
   if (!after)
     return after;
-  extendToAllSizes(*result, std::move(*after), budget, "rejected");
+  applyCheckOfAllSizes(*result, std::move(*after), budget, "rejected");
   if (size)
     result->notes.insert(result->notes.begin(), "the change was judged at " + nameOfSize(sizes, *size));
   return result;
 }
 
 Expected<MutationReport> SizeRepair::mutate(const RepairSettings &settings, const MutationSearchOptions &search) const {
-  Expected<Answer> before = answerInVersion(text);
+  Expected<Answer> before = checkTextAtAllSizes(text);
   if (!before)
     return before.takeError();
-  int32_t size = before->every->at.value_or(sizes.from);
-  Expected<MutationReport> report = reportMutations(text, file, question, atSize(settings, size), search, budget);
+  int32_t size = before->sizeReport->smallestViolatingSize.value_or(sizes.from);
+  Expected<MutationReport> report =
+      reportMutations(text, file, question, settingsAtSize(settings, size), search, budget);
   if (!report)
     return report;
-  if (!before->every->at) {
+  if (!before->sizeReport->smallestViolatingSize) {
     report->verdict = before->verdict;
     report->isVacuous = before->vacuous;
-    report->summary = before->word().str() + ": " + withoutRepair(*before, settings).reason;
+    report->summary = before->verdictText().str() + ": " + answerWithoutRepair(*before, settings).reason;
     return report;
   }
 
@@ -263,9 +273,9 @@ Expected<MutationReport> SizeRepair::mutate(const RepairSettings &settings, cons
   bool isAnyProved = false;
   for (MutationReport::Repair &repair : found) {
     std::optional<Answer> after = expectedToStdOptional(answerAfterChange(repair.source));
-    if (!after || after->every->at || budget.exceeded() != Budget::Limit::None)
+    if (!after || after->sizeReport->smallestViolatingSize || budget.exceeded() != Budget::Limit::None)
       continue;
-    repair.grounds.push_back(after->verdict == Verdict::Holds ? "it holds " + after->reason : after->reason);
+    repair.justification.push_back(after->verdict == Verdict::Holds ? "it holds " + after->reason : after->reason);
     report->repairs.push_back(std::move(repair));
     isAnyProved |= after->verdict == Verdict::Holds;
   }
@@ -273,7 +283,7 @@ Expected<MutationReport> SizeRepair::mutate(const RepairSettings &settings, cons
     report->verdict = Verdict::Unknown;
   if (found.size() == report->repairs.size())
     return report;
-  std::string rest = countOf(found.size() - report->repairs.size(), "mutation") + " did not pass the other sizes";
+  std::string rest = countWithNoun(found.size() - report->repairs.size(), "mutation") + " did not pass the other sizes";
   report->isComplete = false;
   report->summary = (report->repairs.empty() ? "no repair: " : "; ") + rest;
   if (report->repairs.empty())
@@ -292,10 +302,11 @@ static bool hasGoalWithSizes(const Frontend &frontend) {
 std::optional<Answer> fillHolesForEverySize(Workspace &workspace, const RepairSettings &settings,
                                             const Budget &budget) {
   std::optional<Answer> result = fillHoles(workspace.frontend(), settings, budget);
-  if (!result || result->repair()->source.empty() || !(settings.check.every || hasGoalWithSizes(workspace.frontend())))
+  if (!result || result->repair()->source.empty() ||
+      !(settings.check.defaultSizes || hasGoalWithSizes(workspace.frontend())))
     return result;
   Workspace filled(workspace.options(), budget);
-  auto hasSizes = [&](const Question &question) { return sizesAsked(question, settings.check).has_value(); };
+  auto hasSizes = [&](const Question &question) { return requestedSizes(question, settings.check).has_value(); };
   std::vector<Answer> answers;
   if (filled.frontend().parseText(result->repair()->source, mainFileOf(workspace)) && filled.analyze())
     answers = filled.check("", {{}, {}, {}, hasSizes});
@@ -306,13 +317,15 @@ std::optional<Answer> fillHolesForEverySize(Workspace &workspace, const RepairSe
         moved.note(note.message);
       return std::nullopt;
     }
-  llvm::erase_if(answers, [](const Answer &one) { return !one.every || (one.every->at && one.meetsExpectation()); });
+  llvm::erase_if(answers, [](const Answer &one) {
+    return !one.sizeReport || (one.sizeReport->smallestViolatingSize && one.meetsExpectation());
+  });
   if (answers.empty())
     return result;
-  Answer after = weakestOf(answers);
-  if (after.every->at)
-    after.reason = "a goal about " + after.system + " fails " + describeSizes(*after.every);
-  extendToAllSizes(*result, std::move(after), budget);
+  Answer after = worstAnswerOf(answers);
+  if (after.sizeReport->smallestViolatingSize)
+    after.reason = "a goal about " + after.system + " fails " + describeSizes(*after.sizeReport);
+  applyCheckOfAllSizes(*result, std::move(after), budget);
   return result;
 }
 

@@ -8,11 +8,15 @@
 
 namespace tenon {
 
-/// Repairs a goal about every N at the smallest failing N, and then checks the result for every N. A change is accepted only if the goal then fails at no size, and no other goal of the system newly fails. If the result cannot be proved for all sizes, the change is offered with the verdict Unknown.
+/// Repairs a goal about every N at the smallest failing N, and then checks the result for every N. A change is accepted
+/// only if the goal then fails at no size, and no other goal of the system newly fails. If the result cannot be proved
+/// for all sizes, the change is offered with the verdict Unknown.
 class SizeRepair {
 public:
-  /// Returns nullopt if the question is not about every N. `text` is the workspace's text or an edited version of it, and must outlive the result.
-  static std::optional<SizeRepair> of(Workspace &workspace, const RepairQuestion &question, llvm::StringRef text);
+  /// Returns nullopt if the question is not about every N. `text` is the workspace's text or an edited version of it,
+  /// and must outlive the result.
+  static std::optional<SizeRepair> createIfParameterized(Workspace &workspace, const RepairQuestion &question,
+                                                         llvm::StringRef text);
 
   /// Returns true if, at some size, the goal fails or is undecided, or the model has errors.
   bool needsRepair() const;
@@ -24,11 +28,11 @@ public:
 private:
   SizeRepair(Workspace &workspace, RepairQuestion question, Sizes sizes, llvm::StringRef text);
 
-  bool failsAlready() const;
-  llvm::Expected<Answer> answerInVersion(llvm::StringRef version, SizeEffort aim = SizeEffort::Verdict) const;
+  bool failsInOriginalText() const;
+  llvm::Expected<Answer> checkTextAtAllSizes(llvm::StringRef version, SizeEffort aim = SizeEffort::Full) const;
   llvm::Expected<Answer> answerAfterChange(llvm::StringRef changed) const;
-  RepairSettings atSize(RepairSettings settings, std::optional<int32_t> size) const;
-  Answer withoutRepair(Answer checked, const RepairSettings &settings) const;
+  RepairSettings settingsAtSize(RepairSettings settings, std::optional<int32_t> size) const;
+  Answer answerWithoutRepair(Answer checked, const RepairSettings &settings) const;
 
   Workspace &workspace;
   RepairQuestion question;

@@ -11,26 +11,29 @@
 
 namespace tenon {
 
-/// Schedules the work on questions about every N that have the same range of N. In each iteration, every undecided question is searched at the next N, and every unfinished proof gets one more attempt.
+/// Schedules the work on questions about every N that have the same range of N. In each iteration, every undecided
+/// question is searched at the next N, and every unfinished proof gets one more attempt.
 class SizeScheduler {
 public:
   SizeScheduler(Workspace &workspace, std::vector<SizeSeries *> questions);
 
-  /// Runs until everything is decided or the work is used up, and reports errors and warnings to the workspace. Afterwards, each SizeTrack::proof of the questions points into this scheduler, which must outlive its use.
+  /// Runs until everything is decided or the work is used up, and reports errors and warnings to the workspace.
+  /// Afterwards, each SizeTrack::maxProofWork of the questions points into this scheduler, which must outlive its use.
   void run(SizeEffort aim);
 
 private:
-  /// The limits for one level of effort: the work for one proof, the work for all searches of one question, and the number of sizes to search.
-  struct Effort {
-    Work proof, search;
-    int64_t sizeCount;
+  /// The limits for one level of effort: the work for one proof, the work for all searches of one question, and the
+  /// number of sizes to search.
+  struct EffortLimits {
+    Work maxProofWork, maxSearchWork;
+    int64_t maxSearchedSizes;
   };
 
   Work scaledToStateLimit(Work work) const;
-  Work allowanceOf(const SizeSeries &series, const SizeTrack &track) const;
-  Work allowanceOf(const SizeSeries &series) const;
+  Work searchWorkLimitOf(const SizeSeries &series, const SizeTrack &track) const;
+  Work searchWorkLimitOf(const SizeSeries &series) const;
   bool searchNextSize();
-  void search(SizeSeries &series, SizedChecker &checker);
+  void searchAndRecordSize(SizeSeries &series, SizedChecker &checker);
   void searchRequiredSizes();
   void handleErrorsAtSize(SizeSeries &series, int64_t size, llvm::ArrayRef<Diagnostic> errors);
 
@@ -40,22 +43,24 @@ private:
   bool attemptProofs(bool ofInvariants);
   bool attemptProof(SizeTrack &track, const Question &question);
 
-  void report(Diagnostic diagnostic);
+  void reportDiagnosticOnce(Diagnostic diagnostic);
   void reportWarnings(const SizeSeries &series);
 
-  /// The two levels of effort. `BriefLimits` suffice for most proofs and violations, and only goals that stay unknown get `ThoroughLimits`.
-  static constexpr Effort Brief{300 * WorkPerMillisecond, 150 * WorkPerMillisecond, 12};
-  static constexpr Effort Thorough{2000 * WorkPerMillisecond, 600 * WorkPerMillisecond, 32};
-  static constexpr Work NeededWork = 2000 * WorkPerMillisecond;
+  /// The two levels of effort. `BriefLimits` suffice for most proofs and violations, and only goals that stay unknown
+  /// get `ThoroughLimits`.
+  static constexpr EffortLimits BriefLimits{300 * WorkPerMillisecond, 150 * WorkPerMillisecond, 12};
+  static constexpr EffortLimits ThoroughLimits{2000 * WorkPerMillisecond, 600 * WorkPerMillisecond, 32};
 
   Workspace &workspace;
-  std::vector<SizeSeries *> all;
+  std::vector<SizeSeries *> allSeries;
   const Sizes sizes;
   int64_t declaredSize; ///< The value of N that the model declares, or that -D sets.
-  int64_t typicalSize; ///< `declaredSize` clamped to 2..4, but at least the smallest requested size.
-  Effort effort = Brief;
-  bool isCompletingRange = false; ///< True while the remaining sizes of a bounded range are searched without a work limit.
-  std::map<std::pair<std::string, std::string>, SizeProof> proofs; ///< Keyed by the names of the system and the property.
+  int64_t typicalSize;  ///< `declaredSize` clamped to 2..4, but at least the smallest requested size.
+  EffortLimits currentLimits = BriefLimits;
+  bool isCompletingRange =
+      false; ///< True while the remaining sizes of a bounded range are searched without a work limit.
+  std::map<std::pair<std::string, std::string>, SizeProof>
+      proofs; ///< Keyed by the names of the system and the property.
 };
 
 } // namespace tenon

@@ -4,6 +4,7 @@
 
 #include "tenon/Support/Activity.h"
 #include "tenon/Support/Plural.h"
+#include "tenon/Support/Tuning.h"
 
 using namespace llvm;
 
@@ -36,13 +37,14 @@ SizedModel::SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t v
 struct SizedChecker::CheckerState {
   explicit CheckerState(const SizedChecker &owner)
       : diagnostics(owner.workspace.frontend().sourceManager()),
-        lowering(*owner.sized->model, diagnostics, budget, owner.workspace.options().sema.language),
+        lowering(*owner.sizedModel->model, diagnostics, budget, owner.workspace.options().sema.language),
         checker(lowering, owner.options) {
     const Budget &outer = owner.workspace.lowering().theBudget();
     budget.inherit(outer);
-    budget.onWork = [this](Work work) { return (workSpent += work) <= allowance; };
+    budget.onWork = [this](Work work) { return (workSpent += work) <= workLimit; };
     budget.onProgress = [&outer, &owner](SearchProgress progress) {
-      progress.text = owner.title + ": " + (progress.text.empty() ? countOf(progress.states, "state") : progress.text);
+      progress.text = owner.progressTitle + ": " +
+                      (progress.text.empty() ? countWithNoun(progress.states, "state") : progress.text);
       outer.progress(progress);
     };
     lowering.setMaxStates(owner.workspace.options().maxStates);
@@ -53,20 +55,21 @@ struct SizedChecker::CheckerState {
   Lowering lowering;
   Checker checker;
   std::atomic<Work> workSpent = 0;
-  Work allowance = 0;
+  Work workLimit = 0;
 };
 
 SizedChecker::SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t size, bool certifies)
-    : workspace(workspace), options(workspace.options().check), title(nameOfSize(sizes, size)),
-      sized(std::make_shared<SizedModel>(workspace, sizes, size)) {
+    : workspace(workspace), options(workspace.options().check), progressTitle(nameOfSize(sizes, size)),
+      sizedModel(std::make_shared<SizedModel>(workspace, sizes, size)) {
   options.certify = certifies;
   options.showsInvariants = false;
 }
 
 SizedChecker::~SizedChecker() = default;
 
-/// `whole` is one of the goals that `check S;` expands to. Returns a goal of that expansion, such as an invariant, that exists in `sized` but not in the model as written. Returns null if there is none.
-static const Goal *addedPartOf(const Goal &whole, const Model &written, const Model &sized) {
+/// `whole` is one of the goals that `check S;` expands to. Returns a goal of that expansion, such as an invariant, that
+/// exists in `sized` but not in the model as written. Returns null if there is none.
+static const Goal *findGoalOnlyAtThisSize(const Goal &whole, const Model &written, const Model &sized) {
   for (const Goal &part : sized.goals) {
     auto isSame = [&](const Goal &goal) {
       return goal.range.Start == part.range.Start && goal.property.text == part.property.text;
@@ -77,8 +80,8 @@ static const Goal *addedPartOf(const Goal &whole, const Model &written, const Mo
   return nullptr;
 }
 
-std::vector<Answer> SizedChecker::answer(Question question) {
-  const Model &model = *sized->model;
+std::vector<Answer> SizedChecker::answerInSizedModel(Question question) {
+  const Model &model = *sizedModel->model;
   if (const Goal *written = question.goal) {
     auto same = find_if(model.goals, [&](const Goal &goal) {
       return goal.range.Start == written->range.Start && goal.kind == written->kind &&
@@ -89,7 +92,7 @@ std::vector<Answer> SizedChecker::answer(Question question) {
                                       "'" + question.property + "' does not fit '" + question.system + "'");
       return {};
     }
-    if (const Goal *added = addedPartOf(*written, workspace.model(), model)) {
+    if (const Goal *added = findGoalOnlyAtThisSize(*written, workspace.model(), model)) {
       checkerState->diagnostics
           .error(written->range, "'" + added->property.text + "' fits '" + question.system + "' only at some sizes")
           .note("give the constant a value at which it fits, and begin there");
@@ -99,37 +102,38 @@ std::vector<Answer> SizedChecker::answer(Question question) {
     question.property = same->property.text;
   }
 
-  // Run the default checks through Checker::run(), which also verifies that each formula and invariant applies to some system.
+  // Run the default checks through Checker::run(), which also verifies that each formula and invariant applies to some
+  // system.
   std::vector<Answer> answers;
   auto keep = [&](const Question &, ArrayRef<Answer> heard) { append_range(answers, heard); };
   auto isSame = [&](const Question &other) { return other.system == question.system; };
-  if (!question.aim && model.goals.empty() && !options.each)
+  if (!question.goalKind && model.goals.empty() && !options.checksEachDefinition)
     checkerState->checker.run("", {keep, {}, {}, isSame});
   return answers.empty() ? checkerState->checker.ask(question) : answers;
 }
 
-/// Estimates the work of semantic analysis, lowering and review, since those phases charge little work themselves. The estimate grows with the number of components.
+/// Estimates the work of semantic analysis, lowering and review, since those phases charge little work themselves. The
+/// estimate grows with the number of components.
 static Work uncountedWork(const Model &model, StringRef name) {
-  constexpr Work ForQuestion = 2 * WorkPerMillisecond, ForPart = WorkPerMillisecond / 2;
   const SystemModel *system = model.findSystem(name);
-  return ForQuestion + (system ? ForPart * system->leaves.size() : 0);
+  return tuning::SizeSetupWorkPerQuestion + (system ? tuning::SizeSetupWorkPerComponent * system->leaves.size() : 0);
 }
 
 SizedChecker::Outcome SizedChecker::ask(const Question &question, Work allowance) {
   auto isError = [](const Diagnostic &diagnostic) { return diagnostic.severity == Severity::Error; };
-  Outcome outcome{sized};
-  if (!sized->model) {
-    copy_if(sized->diagnostics.all(), std::back_inserter(outcome.errors), isError);
+  Outcome outcome{sizedModel};
+  if (!sizedModel->model) {
+    copy_if(sizedModel->diagnostics.all(), std::back_inserter(outcome.errors), isError);
     return outcome;
   }
   // Use one job if the work is limited, since the point at which it runs out would otherwise depend on scheduling.
-  unsigned jobs = allowance == Unlimited ? workspace.options().check.jobs : 1;
+  unsigned jobs = allowance == UnlimitedWork ? workspace.options().check.jobs : 1;
   if (std::exchange(options.jobs, jobs) != jobs || !checkerState)
     checkerState = std::make_unique<CheckerState>(*this);
   checkerState->workSpent = 0;
-  checkerState->allowance = allowance;
-  outcome.answers = answer(question);
-  outcome.work = checkerState->workSpent + uncountedWork(*sized->model, question.system);
+  checkerState->workLimit = allowance;
+  outcome.answers = answerInSizedModel(question);
+  outcome.workSpent = checkerState->workSpent + uncountedWork(*sizedModel->model, question.system);
   outcome.ranOutOfWork = checkerState->workSpent > allowance;
   for (Diagnostic &diagnostic : checkerState->diagnostics.takeSince(0))
     (isError(diagnostic) ? outcome.errors : outcome.warnings).push_back(std::move(diagnostic));

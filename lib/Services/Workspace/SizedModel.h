@@ -13,10 +13,12 @@ std::string nameOfSize(const Sizes &sizes, int64_t size);
 /// Returns the option or clause with which the user would request this range of N, such as `--every N=1..8`.
 std::string everyClauseFor(const Question &question, const Sizes &sizes);
 
-/// Returns the option or clause with which the user would request the values of N above `size`, such as `--every N=2..`.
+/// Returns the option or clause with which the user would request the values of N above `size`, such as `--every
+/// N=2..`.
 std::string everyClauseAbove(const Question &question, const Sizes &sizes, int64_t size);
 
-/// The workspace's model, analyzed again with another value of the constant N. SizeReport::store points to such an object.
+/// The workspace's model, analyzed again with another value of the constant N. SizeReport::store points to such an
+/// object.
 struct SizedModel {
   SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t value);
 
@@ -25,20 +27,22 @@ struct SizedModel {
   std::unique_ptr<Model> model; ///< Null after an error.
 };
 
-/// Answers questions about a workspace's model for one value of N, with a work limit for each question. The questions share the lowered systems.
+/// Answers questions about a workspace's model for one value of N, with a work limit for each question. The questions
+/// share the lowered systems.
 class SizedChecker {
 public:
   struct Outcome {
-    std::shared_ptr<const SizedModel> sized;
+    std::shared_ptr<const SizedModel> sizedModel;
     std::vector<Answer> answers = {};
     std::vector<Diagnostic> errors = {}, warnings = {};
-    Work work = 0;
-    /// True if the work limit was reached. Even an answer with a verdict may then lack its counterexample or its vacuity check.
+    Work workSpent = 0;
+    /// True if the work limit was reached. Even an answer with a verdict may then lack its counterexample or its
+    /// vacuity check.
     bool ranOutOfWork = false;
   };
 
   /// The work limit that lets a search run until the workspace's budget ends.
-  static constexpr Work Unlimited = UINT64_MAX;
+  static constexpr Work UnlimitedWork = UINT64_MAX;
 
   SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t size, bool certifies = false);
   ~SizedChecker();
@@ -49,12 +53,12 @@ public:
 private:
   struct CheckerState;
 
-  std::vector<Answer> answer(Question question);
+  std::vector<Answer> answerInSizedModel(Question question);
 
   Workspace &workspace;
   CheckOptions options;
-  std::string title;
-  std::shared_ptr<const SizedModel> sized;
+  std::string progressTitle;
+  std::shared_ptr<const SizedModel> sizedModel;
   std::unique_ptr<CheckerState> checkerState;
 };
 

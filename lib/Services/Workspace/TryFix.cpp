@@ -12,9 +12,11 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Softens the rejection of a fix for a stuck thread to "needs review", if the original text also had a stuck thread, had no deadlock, and had another fault. The thread may be a server that polls forever and only lacks an `idle` annotation.
-static void excuseStuckThread(const RepairTask &task, ArrayRef<RepairTask> tasks, const RepairSettings &settings,
-                              Answer &result) {
+/// Softens the rejection of a fix for a stuck thread to "needs review", if the original text also had a stuck thread,
+/// had no deadlock, and had another fault. The thread may be a server that polls forever and only lacks an `idle`
+/// annotation.
+static void softenStuckThreadRejection(const RepairTask &task, ArrayRef<RepairTask> tasks,
+                                       const RepairSettings &settings, Answer &result) {
   auto hasKind = [&](Goal::Kind kind) {
     return any_of(tasks, [&](const RepairTask &other) { return other.question.kind == kind; });
   };
@@ -44,10 +46,10 @@ Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, con
     task.method = RepairMethod::Best;
     listener.onTaskBegin(task);
     Stopwatch watch;
-    std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text());
+    std::optional<SizeRepair> sized = SizeRepair::createIfParameterized(workspace, task.question, workspace.text());
     auto earlier = find_if(model.results, [&](const Answer &one) {
       return one.system == task.question.system && one.repair()->outcome != RepairOutcome::Unrepairable &&
-             one.repair()->outcome != RepairOutcome::Unknown && !one.every &&
+             one.repair()->outcome != RepairOutcome::Unknown && !one.sizeReport &&
              task.question.kind != Goal::Kind::Contract;
     });
     Expected<Answer> result =
@@ -56,7 +58,7 @@ Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, con
                           earlier == model.results.end() ? nullptr : &*earlier);
     if (!result)
       return result.takeError();
-    excuseStuckThread(task, *tasks, settings, *result);
+    softenStuckThreadRejection(task, *tasks, settings, *result);
     result->seconds = watch.seconds();
     if (!result->repair()->source.empty())
       model.text = result->repair()->source;

@@ -22,11 +22,13 @@ using namespace llvm;
 namespace tenon {
 
 Workspace::Workspace(WorkspaceOptions options, const Budget &budget, Frontend *parsed)
-    : settings(std::move(options)), budget(budget), ownFront(parsed ? nullptr : std::make_unique<Frontend>()),
-      front(parsed ? *parsed : *ownFront) {}
+    : workspaceOptions(std::move(options)), budget(budget),
+      ownedFrontend(parsed ? nullptr : std::make_unique<Frontend>()),
+      activeFrontend(parsed ? *parsed : *ownedFrontend) {}
 Workspace::~Workspace() = default;
 
-/// Emits a remark for each `repair` goal whose `using` clause does not name a repair method. Repair methods have other names than checking methods.
+/// Emits a remark for each `repair` goal whose `using` clause does not name a repair method. Repair methods have other
+/// names than checking methods.
 static void remarkOnRepairMethods(const Model &model, DiagnosticEngine &diagnostics) {
   for (const Goal &goal : model.goals)
     if (StringRef name = goal.method.text; goal.kind == Goal::Kind::Repair && !name.empty() && !findRepairMethod(name))
@@ -37,59 +39,62 @@ static void remarkOnRepairMethods(const Model &model, DiagnosticEngine &diagnost
 }
 
 bool Workspace::analyze() {
-  if (!front.analyze(settings.sema) || !checkSizeOption(*this))
+  if (!activeFrontend.analyze(workspaceOptions.sema) || !validateEveryOption(*this))
     return false;
   remarkOnRepairMethods(model(), diagnostics());
-  lowered.emplace(model(), diagnostics(), budget, settings.sema.language);
-  lowered->setMaxStates(settings.maxStates);
-  lowered->setJobs(settings.check.jobs);
-  checker.emplace(*lowered, settings.check);
+  sharedLowering.emplace(model(), diagnostics(), budget, workspaceOptions.sema.language);
+  sharedLowering->setMaxStates(workspaceOptions.maxStates);
+  sharedLowering->setJobs(workspaceOptions.check.jobs);
+  checker.emplace(*sharedLowering, workspaceOptions.check);
   return true;
 }
 
 StringRef Workspace::text() const {
-  return front.sourceManager().getMemoryBuffer(front.files().back().bufferId)->getBuffer();
+  return activeFrontend.sourceManager().getMemoryBuffer(activeFrontend.files().back().bufferId)->getBuffer();
 }
 
 StringRef Workspace::path() const {
-  return front.sourceManager().getMemoryBuffer(front.sourceManager().getMainFileID())->getBufferIdentifier();
+  return activeFrontend.sourceManager()
+      .getMemoryBuffer(activeFrontend.sourceManager().getMainFileID())
+      ->getBufferIdentifier();
 }
 
 std::vector<Answer> Workspace::ask(const Question &question) {
-  if (std::optional<Sizes> sizes = sizesAsked(question, settings.check))
+  if (std::optional<Sizes> sizes = requestedSizes(question, workspaceOptions.check))
     return askAtEverySize(*this, question, *sizes);
   std::vector<Answer> answers = checker->ask(question);
   for (Answer &answer : answers)
-    noteSingleSize(answer, question, model());
+    markAsCheckedAtOneSize(answer, question, model());
   return answers;
 }
 
 std::vector<Answer> Workspace::check(StringRef system, Checker::Listener listener) {
-  bool asksGoals = system.empty() && !settings.check.each;
-  if (settings.check.every ||
+  bool asksGoals = system.empty() && !workspaceOptions.check.checksEachDefinition;
+  if (workspaceOptions.check.defaultSizes ||
       (asksGoals && any_of(model().goals, [](const Goal &goal) { return goal.every.has_value(); })))
     return checkAtEverySize(*this, *checker, system, listener);
   return checker->run(system, listener);
 }
 
-std::optional<Answer> Workspace::askAssuming(const Question &question, ArrayRef<const ComponentModel *> assumptions,
-                                             VerifyOptions how) {
-  how.jobs = settings.check.jobs;
-  how.certify = settings.check.certify;
-  std::optional<RuleEvidence> found = verifyWithData(question, *lowered, how, assumptions);
+std::optional<Answer> Workspace::askWithAssumptions(const Question &question,
+                                                    ArrayRef<const ComponentModel *> assumptions, VerifyOptions how) {
+  how.jobs = workspaceOptions.check.jobs;
+  how.certify = workspaceOptions.check.certify;
+  std::optional<AssumeGuaranteeEvidence> found = verifyWithData(question, *sharedLowering, how, assumptions);
   if (!found)
     return std::nullopt;
   Answer answer = answerFrom(std::move(*found), question.system, question.property);
-  noteSingleSize(answer, question, model());
+  markAsCheckedAtOneSize(answer, question, model());
   return answer;
 }
 
-std::optional<Answer> Workspace::interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given) {
+std::optional<Answer> Workspace::findOrCheckInterface(const InterfaceQuestion &question, InterfaceOptions how,
+                                                      const Lts *given) {
   Stopwatch watch;
-  how.reading = settings.check.meaning.reading;
-  how.certify = settings.check.certify;
+  how.reading = workspaceOptions.check.semantics.constraintSemantics;
+  how.certify = workspaceOptions.check.certify;
   std::optional<InterfaceEvidence> found =
-      given ? checkInterface(*lowered, question, *given, how) : findInterface(*lowered, question, how);
+      given ? checkInterface(*sharedLowering, question, *given, how) : findInterface(*sharedLowering, question, how);
   if (!found)
     return std::nullopt;
   Answer result = answerFrom(std::move(*found), question.componentName(model()), question.propertyName(model()));
@@ -97,8 +102,8 @@ std::optional<Answer> Workspace::interface(const InterfaceQuestion &question, In
   return result;
 }
 
-std::optional<Answer> Workspace::synthesize(const CompositeModel &controller) {
-  return checkControl(controller, *lowered, settings.check.jobs, /*maxWrittenStates=*/UINT64_MAX);
+std::optional<Answer> Workspace::synthesizeController(const CompositeModel &controller) {
+  return checkControl(controller, *sharedLowering, workspaceOptions.check.jobs, /*maxWrittenStates=*/UINT64_MAX);
 }
 
 //===----------------------------------------------------------------------===//
@@ -106,37 +111,37 @@ std::optional<Answer> Workspace::synthesize(const CompositeModel &controller) {
 //===----------------------------------------------------------------------===//
 
 std::unique_ptr<Animation> animateWithSolver(ProgramSystem programs) {
-  auto enabling = std::make_shared<Enabling>(*programs.terms);
-  return animate(std::move(programs), [enabling](const SystemStep &step) { return enabling->of(step); });
+  auto enabling = std::make_shared<EnablingConditions>(*programs.terms);
+  return animate(std::move(programs), [enabling](const SystemStep &step) { return enabling->conditionOf(step); });
 }
 
 Lowered<std::unique_ptr<Animation>> Workspace::animate(StringRef system, const Run *run) {
-  Lowered<std::unique_ptr<Animation>> animation = animateUnwatched(system, run);
+  Lowered<std::unique_ptr<Animation>> animation = animateWithoutMonitors(system, run);
   if (animation)
-    (*animation)->watch(watchersOf(system, *lowered, settings.check.meaning.reading));
+    (*animation)->watch(watchersOf(system, *sharedLowering, workspaceOptions.check.semantics.constraintSemantics));
   return animation;
 }
 
-Lowered<std::unique_ptr<Animation>> Workspace::animateUnwatched(StringRef system, const Run *run) {
+Lowered<std::unique_ptr<Animation>> Workspace::animateWithoutMonitors(StringRef system, const Run *run) {
   const SystemModel *data = model().findSystem(system);
-  if (data && (run ? run->programs && (!run->network || !isShownByLabels(*data, *lowered))
-                   : !isShownByLabels(*data, *lowered))) {
-    Lowered<ProgramSystem> programs = lowerSystem(*data, *lowered);
+  if (data && (run ? run->programs && (!run->network || !isShownByLabels(*data, *sharedLowering))
+                   : !isShownByLabels(*data, *sharedLowering))) {
+    Lowered<ProgramSystem> programs = lowerSystem(*data, *sharedLowering);
     if (!programs)
       return std::unexpected(programs.error());
     for (auto [number, program] : enumerate(programs->components))
-      for (auto [location, local] : zip(program.locations, namesOfLocations(*programs, number, *data, *lowered)))
+      for (auto [location, local] : zip(program.locations, namesOfLocations(*programs, number, *data, *sharedLowering)))
         location.name = local;
     return animateWithSolver(std::move(*programs));
   }
-  Lowered<Network> network = lowered->networkNamed(system);
+  Lowered<Network> network = sharedLowering->networkNamed(system);
   if (!network)
     return std::unexpected(network.error());
   // With priority and a property that has silent steps, the run was found on the composed LTS, so animate that.
-  if (ArrayRef<Component> own = run ? run->partOf(*network) : ArrayRef<Component>();
+  if (ArrayRef<Component> own = run ? run->componentsOfSystem(*network) : ArrayRef<Component>();
       own.size() == 1 && own.front().name == system)
-    network = networkOfOne(own.front().lts);
-  return tenon::animate(std::move(*network), &*lowered);
+    network = singleComponentNetwork(own.front().lts);
+  return tenon::animate(std::move(*network), &*sharedLowering);
 }
 
 //===----------------------------------------------------------------------===//
@@ -153,14 +158,14 @@ RepairTask RepairTask::of(const Goal &goal) {
 }
 
 RepairSettings Workspace::repairSettings(RepairSettings how) const {
-  how.sema = settings.sema;
-  how.check = settings.check;
+  how.sema = workspaceOptions.sema;
+  how.check = workspaceOptions.check;
   return how;
 }
 
 /// Maps a line of an edited `version` to its range in the original text. The range is invalid if only the version has
 /// that line.
-static SMRange lineAsWritten(unsigned line, StringRef version, StringRef text) {
+static SMRange rangeOfLineInOriginal(unsigned line, StringRef version, StringRef text) {
   StringRef rest = version;
   for (unsigned number = 1; number < line; ++number)
     rest = rest.split('\n').second;
@@ -180,7 +185,8 @@ static SMRange lineAsWritten(unsigned line, StringRef version, StringRef text) {
 /// Emits a remark that a repair is only a guess. It points to the first changed line, or else to the goal.
 static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &question,
                           const RepairReport::Alternative &guess, StringRef version) {
-  SMRange place = lineAsWritten(guess.lines.empty() ? 0 : guess.lines.front(), version, workspace.text());
+  SMRange place =
+      rangeOfLineInOriginal(guess.changedLines.empty() ? 0 : guess.changedLines.front(), version, workspace.text());
   for (const Goal &goal : workspace.model().goals)
     if (!place.isValid() && question.hasSameGoal(RepairQuestion::of(goal)))
       place = goal.range;
@@ -189,36 +195,37 @@ static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &ques
       .note("write `??` where you suspect the fault" + optionAdvice(", or leave guesses out with --no-guess"));
 }
 
-/// Appended to the reason if a goal marked `expect violated` holds. Repair never introduces a violation, but the user should know that `tenon check` will fail.
-constexpr const char *AgainstExpectation = ", although the goal says `expect violated`";
+/// Appended to the reason if a goal marked `expect violated` holds. Repair never introduces a violation, but the user
+/// should know that `tenon check` will fail.
+constexpr const char *UnmetExpectationSuffix = ", although the goal says `expect violated`";
 
 Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {
   Stopwatch watch;
   RepairSettings all = repairSettings(how);
   all.method = task.method.value_or(RepairMethod::Best);
-  bool isAsWritten = version.empty() || version == text() || version == JoinedSource(front).text();
+  bool isAsWritten = version.empty() || version == text() || version == JoinedSource(activeFrontend).text();
   StringRef faulty = version.empty() ? text() : version;
-  std::optional<SizeRepair> sized = SizeRepair::of(*this, task.question, faulty);
+  std::optional<SizeRepair> sized = SizeRepair::createIfParameterized(*this, task.question, faulty);
   Expected<Answer> result = sized ? sized->repair(all) : repairSource(faulty, path(), task.question, all, budget);
   if (!result)
     return result;
   result->seconds = watch.seconds();
   if (result->repair()->source.empty() && result->verdict == Verdict::Holds && !result->vacuous) {
     if (!isAsWritten)
-      result->reason =
-          (result->every ? describeSizes(*result->every) + "; " : "") + "nothing to repair after the other changes";
+      result->reason = (result->sizeReport ? describeSizes(*result->sizeReport) + "; " : "") +
+                       "nothing to repair after the other changes";
     else if (isExpectedToFail(model(), task.question))
-      result->reason += AgainstExpectation;
+      result->reason += UnmetExpectationSuffix;
   }
   if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == RepairKind::Guess)
     remarkOnGuess(*this, task.question, found.front(), faulty);
-  review(task.question, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault && !sized);
+  review(task.question, *result, isAsWritten && result->repair()->source.empty() && !task.isDefaultCheck && !sized);
   return result;
 }
 
-Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairSettings &how,
-                                           const MutationSearchOptions &search) {
-  if (std::optional<SizeRepair> sized = SizeRepair::of(*this, task.question, text()))
+Expected<MutationReport> Workspace::listMutationRepairs(const RepairTask &task, const RepairSettings &how,
+                                                        const MutationSearchOptions &search) {
+  if (std::optional<SizeRepair> sized = SizeRepair::createIfParameterized(*this, task.question, text()))
     return sized->mutate(repairSettings(how), search);
   Expected<MutationReport> report = reportMutations(text(), path(), task.question, repairSettings(how), search, budget);
   if (!report)
@@ -230,8 +237,8 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
   asWritten.verdict = Verdict::Holds;
   bool needsNone = report->verdict == Verdict::Holds && report->repairs.empty();
   if (needsNone && isExpectedToFail(model(), task.question))
-    report->summary += AgainstExpectation;
-  review(task.question, asWritten, needsNone && !task.isDefault);
+    report->summary += UnmetExpectationSuffix;
+  review(task.question, asWritten, needsNone && !task.isDefaultCheck);
   if (asWritten.meetsExpectation())
     return report;
   report->isVacuous = asWritten.vacuous;
@@ -252,7 +259,7 @@ void Workspace::review(const RepairQuestion &about, Answer &result, bool isAsWri
   Question asked = question(result.system, aim, property);
   for (const Goal *goal : model().goalsAbout(result.system, property))
     if (goal->fairness == about.fairness)
-      asked.meaning = question(*goal).meaning;
+      asked.semantics = question(*goal).semantics;
   // Ask the checker about vacuity, since only it knows which actions a formula or a progress test observes.
   if (!wantsVacuous && result.verdict == Verdict::Holds &&
       (model().findAssertion(property) || !model().findProgressTests(property).empty())) {

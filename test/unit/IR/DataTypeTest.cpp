@@ -41,9 +41,9 @@ std::vector<Rational> valueOf(llvm::ArrayRef<int> scalars) {
 std::string columnsText(DataType type) {
   std::string text;
   for (const Column &column : type.columns()) {
-    for (const PartStep &step : column.steps)
-      text += step.size == 0 ? "." + step.member : "[" + std::to_string(step.size) + "]";
-    text += ": " + column.type.name() + " of " + column.item.name() + "\n";
+    for (const PartStep &step : column.pathSteps)
+      text += step.arraySize == 0 ? "." + step.member : "[" + std::to_string(step.arraySize) + "]";
+    text += ": " + column.type.name() + " of " + column.sourceType.name() + "\n";
   }
   return text;
 }
@@ -83,7 +83,7 @@ TEST(DataType, IsEqualOnlyIfItIsMadeAlike) {
   for (size_t i = 0; i < first.size(); ++i)
     for (size_t k = 0; k < second.size(); ++k)
       EXPECT_EQ(first[i] == second[k], i == k) << first[i].name() << " and " << second[k].name();
-  EXPECT_EQ(DataType::positions(4), rangeOf(0, 3));
+  EXPECT_EQ(DataType::zeroBasedRange(4), rangeOf(0, 3));
 }
 
 TEST(DataType, IsTheSameInAllThreads) {
@@ -111,7 +111,7 @@ TEST(DataType, HasAColumnForEachInnermostField) {
                                 "[2].log[2].kind: Kind[4] of Kind\n"
                                 "[2].seen: bool[4] of set<Kind>\n");
   EXPECT_EQ(scalarsByColumn(nodes), (std::vector<std::vector<uint32_t>>{{0, 2, 6, 8}, {1, 3, 7, 9}, {4, 5, 10, 11}}));
-  EXPECT_EQ(nodeType().columnOf(1), 2U);
+  EXPECT_EQ(nodeType().firstColumnOfField(1), 2U);
   EXPECT_EQ(nodeType().offsetOf(1), 4U);
   EXPECT_EQ(columnsText(DataType::queue(kindType(), 3, {.duplicates = true})), ".length: 0..3 of 0..3\n"
                                                                                ".item[3]: Kind[3] of Kind\n"
@@ -121,12 +121,13 @@ TEST(DataType, HasAColumnForEachInnermostField) {
 TEST(DataType, HasEachScalarInOneColumn) {
   for (DataType element : differentTypes()) {
     DataType type = DataType::array(DataType::record("Both", {"one", "node"}, {element, nodeType()}), 3);
-    std::vector<DataType> scalars = type.scalars();
+    std::vector<DataType> scalars = type.scalarTypes();
     std::set<uint32_t> seen;
     for (auto [column, positions] : llvm::zip_equal(type.columns(), scalarsByColumn(type))) {
       EXPECT_TRUE(column.type.isFlat() && column.length() == positions.size()) << element.name();
       for (uint32_t position : positions)
-        EXPECT_TRUE(seen.insert(position).second && scalars.at(position) == column.type.innermost()) << element.name();
+        EXPECT_TRUE(seen.insert(position).second && scalars.at(position) == column.type.innermostElement())
+            << element.name();
     }
     EXPECT_EQ(seen.size(), type.scalarCount());
   }
@@ -158,7 +159,7 @@ TEST(DataType, NumbersItsValuesInOrder) {
 TEST(DataType, HasAValueNearestToZero) {
   DataType type = DataType::record("All", {"below", "around", "any", "node"},
                                    {rangeOf(-5, -2), rangeOf(-1, 1), DataType(), nodeType()});
-  EXPECT_EQ(textOf(type, type.leastValue()), "{-2, 0, 0, {{{1, data}, {1, data}}, {}}}");
+  EXPECT_EQ(textOf(type, type.valueNearestZero()), "{-2, 0, 0, {{{1, data}, {1, data}}, {}}}");
 }
 
 TEST(ValueText, IsThatOfTheSource) {
@@ -171,7 +172,7 @@ TEST(ValueText, IsThatOfTheSource) {
 
 TEST(ValueText, HasTheMessagesThatAQueueWillGive) {
   DataType queue = DataType::queue(rangeOf(0, 9), 3, {.duplicates = true});
-  EXPECT_EQ(textOf(queue, queue.leastValue()), "[]");
+  EXPECT_EQ(textOf(queue, queue.valueNearestZero()), "[]");
   EXPECT_EQ(textOf(queue, valueOf({2, 7, 8, 9, 0, 1, 0})), "[7, 8, 8]");
 }
 

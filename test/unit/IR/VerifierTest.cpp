@@ -25,7 +25,7 @@ StmtRef around(Kind kind, std::vector<StmtRef> children) {
 }
 
 ExprRef own(DataType type) {
-  return use(newVariable("v", type, Storage::Own));
+  return variableExpr(newVariable("v", type, Storage::Own));
 }
 
 StmtRef callOf(const StmtRef &body, std::vector<ExprRef> arguments = {}) {
@@ -35,7 +35,7 @@ StmtRef callOf(const StmtRef &body, std::vector<ExprRef> arguments = {}) {
 }
 
 std::string faultOf(const StmtRef &body, Stage stage = Stage::Checked) {
-  return findFault({.name = "C", .stage = stage, .body = body});
+  return findViolatedInvariant({.name = "C", .stage = stage, .body = body});
 }
 
 std::string faultOf(const ExprRef &value, Stage stage = Stage::Checked) {
@@ -53,8 +53,8 @@ struct Verifier : testing::Test {
 TEST_F(Verifier, KeepsNodesToTheirStages) {
   EXPECT_EQ(faultOf(callOf(nothing), Stage::Assume), "");
   EXPECT_EQ(faultOf(callOf(nothing), Stage::Inline), "`call` does not belong to this stage");
-  EXPECT_EQ(faultOf(leaf(Kind::Access), Stage::Order), "");
-  EXPECT_EQ(faultOf(leaf(Kind::Access), Stage::Unroll), "`access` does not belong to this stage");
+  EXPECT_EQ(faultOf(leaf(Kind::AccessMarker), Stage::Order), "");
+  EXPECT_EQ(faultOf(leaf(Kind::AccessMarker), Stage::Unroll), "`access` does not belong to this stage");
   EXPECT_EQ(faultOf(leaf(Kind::Return, {n}), Stage::Order), "");
   EXPECT_EQ(faultOf(leaf(Kind::Return, {n}), Stage::Calls), "`return` still has a value");
   StmtRef action = make(Stmt{.kind = Kind::Action, .name = std::make_shared<const Name>()});
@@ -96,7 +96,7 @@ TEST_F(Verifier, ChecksTheTypesOfOperands) {
                         {Op::Span, integer, {n, n}, {n, b}},
                         {Op::Sum, integer, {set, n}, {set, b}},
                         {Op::Sum, integer, {set, n}, {n, n}},
-                        {Op::Then, integer, {b, n}, {n, b}}};
+                        {Op::AfterEvaluating, integer, {b, n}, {n, b}}};
   for (const Case &one : cases) {
     SCOPED_TRACE(&one - cases);
     VariableRef bound = isBinder(one.op) ? index : nullptr;
@@ -121,9 +121,9 @@ TEST_F(Verifier, ChecksTargets) {
 }
 
 TEST_F(Verifier, ChecksTests) {
-  EXPECT_EQ(faultOf(around(Kind::If, {around(Kind::All, {test, test}), nothing, nothing}), Stage::Order), "");
+  EXPECT_EQ(faultOf(around(Kind::If, {around(Kind::AndTest, {test, test}), nothing, nothing}), Stage::Order), "");
   EXPECT_EQ(faultOf(around(Kind::If, {nothing, nothing, nothing})), "`if` does not begin with a test");
-  EXPECT_EQ(faultOf(around(Kind::All, {test, nothing}), Stage::Order), "`all` has a part that is no test");
+  EXPECT_EQ(faultOf(around(Kind::AndTest, {test, nothing}), Stage::Order), "`all` has a part that is no test");
   EXPECT_EQ(faultOf(leaf(Kind::Assume, {n})), "`assume` has no condition");
 }
 
@@ -134,14 +134,14 @@ TEST_F(Verifier, KeepsJumpsInALoopOfTheirFunction) {
 }
 
 TEST_F(Verifier, KeepsMarksAndStepsOutOfOneStep) {
-  EXPECT_EQ(faultOf(around(Kind::Atomic, {leaf(Kind::Access)}), Stage::Order), "`access` stands within one step");
+  EXPECT_EQ(faultOf(around(Kind::Atomic, {leaf(Kind::AccessMarker)}), Stage::Order), "`access` stands within one step");
   StmtRef call = callOf(leaf(Kind::Accept));
   EXPECT_EQ(faultOf(call), "");
   EXPECT_EQ(faultOf(around(Kind::Block, {call, around(Kind::Atomic, {call})})), "`accept` stands within one step");
 }
 
 TEST_F(Verifier, KeepsSharedVariablesInAtomicSteps) {
-  ExprRef shared = use(newVariable("g", integer, Storage::Shared));
+  ExprRef shared = variableExpr(newVariable("g", integer, Storage::Shared));
   for (const StmtRef &access : {assign(n, shared, {}), assign(shared, n, {})}) {
     EXPECT_EQ(faultOf(access, Stage::Unroll), "");
     EXPECT_EQ(faultOf(around(Kind::Atomic, {access}), Stage::Order), "");
@@ -159,18 +159,18 @@ TEST_F(Verifier, LooksAtAllPartsOfAUnit) {
   std::vector<Unit> units(4);
   units[0].states.emplace_back().transitions.push_back({jump});
   units[1].operations = {around(Kind::Atomic, {jump})};
-  units[2].restart = around(Kind::Atomic, {jump});
+  units[2].restartStep = around(Kind::Atomic, {jump});
   units[3].condition = callOf(jump)->value();
   for (const Unit &unit : units)
-    EXPECT_EQ(findFault(unit), "`break` stands in no loop");
+    EXPECT_EQ(findViolatedInvariant(unit), "`break` stands in no loop");
 }
 
 TEST_F(Verifier, ChecksTheTargetsOfTransitions) {
   Unit unit;
   unit.states.emplace_back().transitions = {{assume(b), 0}, {assume(b), ErrorTarget}};
-  EXPECT_EQ(findFault(unit), "");
+  EXPECT_EQ(findViolatedInvariant(unit), "");
   unit.states.front().transitions.push_back({assume(b), 1});
-  EXPECT_EQ(findFault(unit), "a transition leads to no state");
+  EXPECT_EQ(findViolatedInvariant(unit), "a transition leads to no state");
 }
 
 } // namespace

@@ -16,7 +16,7 @@ std::string faultAfter(llvm::function_ref<void(ControlGraph &, ControlPoint &)> 
   LoweredText text("component C { bool b; if (b) go; }");
   ControlGraph graph = controlGraphOf(text.model().components.front());
   change(graph, *llvm::find_if(graph.points, [](const ControlPoint &point) { return point.edges.size() == 2; }));
-  std::string fault = findFault(graph);
+  std::string fault = findInvariantViolation(graph);
   return llvm::StringRef(fault).starts_with("at point") ? llvm::StringRef(fault).split(", ").second.str() : fault;
 }
 
@@ -24,7 +24,7 @@ TEST(ControlGraph, VerifierFindsEachKindOfFault) {
   using Graph = ControlGraph &;
   using Branch = ControlPoint &;
   EXPECT_EQ(faultAfter([](Graph, Branch) {}), "");
-  EXPECT_EQ(faultAfter([](Graph graph, Branch) { graph.restPoints.push_back(99); }),
+  EXPECT_EQ(faultAfter([](Graph graph, Branch) { graph.stepBoundaryPoints.push_back(99); }),
             "the graph begins, ends or rests at a point that it lacks");
   EXPECT_EQ(faultAfter([](Graph, Branch at) { at.edges[0].to = 99; }), "an edge leads to no point");
   EXPECT_EQ(faultAfter([](Graph, Branch at) { at.edges[0].breakTo = 99; }), "a jump leads to no point");
@@ -46,7 +46,7 @@ TEST(ControlGraph, VerifierFindsEachKindOfFault) {
   EXPECT_EQ(faultAfter([](Graph graph, Branch at) { graph.points[*graph.end].edges = at.edges; }),
             "the end has an edge");
   EXPECT_EQ(faultAfter([](Graph, Branch at) { at.stepRegion.emplace(98, 99); }), "it lies outside of its confinement");
-  EXPECT_EQ(faultAfter([](Graph, Branch at) { at.retest.emplace(); }), "its retest does no work");
+  EXPECT_EQ(faultAfter([](Graph, Branch at) { at.assumeRetestEdge.emplace(); }), "its retest does no work");
 }
 
 } // namespace

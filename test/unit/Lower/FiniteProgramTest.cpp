@@ -19,7 +19,7 @@ namespace {
 
 /// A monitor without constraints as an LTS over the names of channels; rejecting states are ERROR. Nothing for one that
 /// rejects at once.
-std::optional<Lts> monitorLts(const ProgramSystem &system, const ChannelValues &values, const Alphabet &occurring) {
+std::optional<Lts> monitorLts(const ProgramSystem &system, const MessagesByChannel &values, const Alphabet &occurring) {
   const Monitor &monitor = *system.monitor;
   const Program &program = monitor.program;
   auto isBad = [&](Location location) { return location == ErrorLocation || !program.locations[location].accepting; };
@@ -42,12 +42,12 @@ std::optional<Lts> monitorLts(const ProgramSystem &system, const ChannelValues &
     if (llvm::is_contained(alphabet, t.action.label))
       builder.add(t.from, t.action.label, isBad(t.to) ? ErrorState : t.to);
   Lts lts = builder.build("P", LtsBuilder::Keep::Reachable, program.initial);
-  return monitor.partial ? lts : completedProperty(lts);
+  return monitor.isObserver ? lts : completedProperty(lts);
 }
 
 /// No action of a random system begins with the name of a channel.
-ChannelValues valuesIn(const Network &network, const ProgramSystem &system) {
-  ChannelValues values;
+MessagesByChannel valuesIn(const Network &network, const ProgramSystem &system) {
+  MessagesByChannel values;
   Alphabet occurring = network.alphabet();
   for (const Program &program : system.components)
     for (LabelId channel : program.channels)
@@ -78,11 +78,11 @@ TEST(FiniteProgram, VerdictsAreThoseOfThePrograms) {
       continue;
     Network network = networkOfParts(system);
     if (system.monitor) {
-      ChannelValues values = valuesIn(network, system);
+      MessagesByChannel values = valuesIn(network, system);
       std::optional<Lts> monitor = monitorLts(system, values, network.alphabet());
       if (!monitor)
         continue;
-      network.components.push_back({"P", network.restrictToVisible(*network.overRules(
+      network.components.push_back({"P", network.restrictToVisible(*network.relabelledToRules(
                                              std::make_shared<const Lts>(withValues(*monitor, values))))});
     }
     SafetyOptions search;

@@ -27,7 +27,7 @@ struct RecordedBudget {
 TEST(WorkMeter, SpendsPortionsAndThenTheRest) {
   RecordedBudget recorded;
   {
-    WorkMeter meter(recorded.budget, {.unit = 3, .batchSize = 10, .firstBatch = 1});
+    WorkMeter meter(recorded.budget, {.workPerUnit = 3, .batchSize = 10, .firstBatch = 1});
     for (int i = 0; i < 8; ++i)
       EXPECT_TRUE(meter.spend(4));
     EXPECT_EQ(meter.spent(), 32U);
@@ -42,7 +42,7 @@ TEST(WorkMeter, CountsWithoutAskingAndSpendsNothingTwice) {
     meter.count(15);
     EXPECT_TRUE(recorded.portions.empty());
     EXPECT_TRUE(meter.spend(0));
-    meter.note(100);
+    meter.countAlreadyCharged(100);
     EXPECT_TRUE(meter.spend(9));
     EXPECT_TRUE(meter.spend(1));
     EXPECT_TRUE(meter.spend(1));
@@ -64,19 +64,19 @@ TEST(WorkMeter, KeepsItsFirstLimitAndLeavesAnEndedBudgetAlone) {
   EXPECT_FALSE(meter.isStopped());
   EXPECT_FALSE(meter.spend(10));
   meter.stop(Budget::Limit::Memory);
-  meter.allow(WorkMeter::Endless);
+  meter.resumeFor(WorkMeter::Unlimited);
   EXPECT_FALSE(meter.spend(20));
   EXPECT_EQ(meter.limit(), Budget::Limit::States);
 }
 
 TEST(WorkMeter, PausesAfterItsShareAndStopsAtItsMost) {
   Budget unlimited;
-  WorkMeter meter(unlimited, {.most = 20});
-  meter.allow(5);
+  WorkMeter meter(unlimited, {.maxUnits = 20});
+  meter.resumeFor(5);
   EXPECT_TRUE(meter.spend(4));
   EXPECT_FALSE(meter.spend(1));
   EXPECT_EQ(meter.limit(), Budget::Limit::None);
-  meter.allow(WorkMeter::Endless);
+  meter.resumeFor(WorkMeter::Unlimited);
   EXPECT_TRUE(meter.spend(14));
   EXPECT_FALSE(meter.spend(1));
   EXPECT_EQ(meter.limit(), Budget::Limit::States);
@@ -86,7 +86,7 @@ TEST(WorkMeter, IsNotStoppedBySettling) {
   RecordedBudget recorded(1);
   WorkMeter meter(recorded.budget);
   meter.spend(7);
-  meter.settle();
+  meter.chargeRemainder();
   EXPECT_EQ(recorded.portions, std::vector<Work>{7});
   EXPECT_FALSE(meter.isStopped());
 }

@@ -121,7 +121,7 @@ EMSCRIPTEN_KEEPALIVE void receive(char *text, size_t length) {
 }
 
 EMSCRIPTEN_KEEPALIVE int work() {
-  return server->work();
+  return server->processPendingWork();
 }
 
 /// Stores a progress report or the final answer of a worker.

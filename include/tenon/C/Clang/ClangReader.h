@@ -36,7 +36,7 @@ llvm::Expected<ClangInstallation> findClang();
 std::optional<std::string> defaultStandardOf(llvm::StringRef compiler, bool isCxx);
 
 /// Returns true if a target such as `x86_64-linux-gnu` has the same processor, system and type sizes as the host.
-bool matchesHost(llvm::StringRef triple);
+bool tripleMatchesHost(llvm::StringRef triple);
 
 /// Returns the arguments of a compile command as Clang sees them: `arguments` if given, or else `line` split into
 /// words. Expands each response file `@file`, whose path is relative to `folder`.
@@ -50,20 +50,25 @@ struct ClangRequest {
   /// Optional. May return a text to read in place of one of the program's files.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
   std::vector<std::string> overlaidFiles = {}; ///< Files to look up in the overlay even if they are system headers.
-  /// Optional callbacks that propose files which may define a missing symbol. The first returns the files that seem to define `name`, and the second the sources that belong to these headers (`a.c` for `a.h`). The file that really defines the symbol is added to the program.
-  std::function<std::vector<TranslationUnit>(llvm::StringRef name, bool allMentions)> definersOf = {};
-  std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers, llvm::StringRef name)> companionsOf =
-      {};
-  /// The files that the user named. Each must be a translation unit or be included by one. One of the files must define `main`.
-  std::vector<std::string> namedFiles = {};
+  /// Optional callbacks that propose files which may define a missing symbol. The first returns the files that seem to
+  /// define `name`, and the second the sources that belong to these headers (`a.c` for `a.h`). The file that really
+  /// defines the symbol is added to the program.
+  std::function<std::vector<TranslationUnit>(llvm::StringRef name, bool allMentions)> findUnitsDefining = {};
+  std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers, llvm::StringRef name)>
+      findUnitsForHeaders = {};
+  /// The files that the user named. Each must be a translation unit or be included by one. One of the files must define
+  /// `main`.
+  std::vector<std::string> userNamedFiles = {};
   /// Optional. Called for each file that might define a missing name, even if only under other flags.
-  std::function<void(llvm::StringRef path)> onCandidate = {};
-  /// Optional. Called for each translation unit that is linked into the program, with the flags that it was compiled with.
-  std::function<void(const TranslationUnit &unit)> onUnit = {};
+  std::function<void(llvm::StringRef path)> onCandidateFile = {};
+  /// Optional. Called for each translation unit that is linked into the program, with the flags that it was compiled
+  /// with.
+  std::function<void(const TranslationUnit &unit)> onUnitLinked = {};
   /// Optional. Called for each file that is added to the program because it defines a missing symbol.
-  std::function<void(llvm::StringRef path)> onAddition = {};
-  /// Optional. Called for each file that is not linked although it defines a needed function, because Tenon's library has a model of that function.
-  std::function<void(llvm::StringRef path, llvm::StringRef name)> onOmission = {};
+  std::function<void(llvm::StringRef path)> onFileAdded = {};
+  /// Optional. Called for each file that is not linked although it defines a needed function, because Tenon's library
+  /// has a model of that function.
+  std::function<void(llvm::StringRef path, llvm::StringRef name)> onFileOmitted = {};
 };
 
 /// Reads a program and sets its `clangBytecode`. Returns null after errors, or if the budget runs out. Clang's errors

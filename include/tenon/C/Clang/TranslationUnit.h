@@ -17,8 +17,9 @@ inline llvm::StringRef standardNamedBy(llvm::StringRef flag) {
   return flag.consume_front("-std=") || flag.consume_front("--std=") ? flag : "";
 }
 
-/// The flag that Tenon adds to cancel a `-DNDEBUG` from a compilation database. Tenon omits it when it compiles the release build of the program.
-constexpr llvm::StringLiteral CancelsNdebug = "--undefine-macro=NDEBUG";
+/// The flag that Tenon adds to cancel a `-DNDEBUG` from a compilation database. Tenon omits it when it compiles the
+/// release build of the program.
+constexpr llvm::StringLiteral UndefineNdebugFlag = "--undefine-macro=NDEBUG";
 
 struct TranslationUnit {
   std::string path;
@@ -28,8 +29,9 @@ struct TranslationUnit {
   std::vector<std::string> droppedFlags = {};
   std::string compiler = {};      ///< The compiler, as the compilation database names it.
   std::string crossCompiler = {}; ///< A compiler or target that suggests cross-compilation, if any.
-  /// Where the language standard comes from: a flag of the user (Given), the default of the user's compiler (Default), or a guess (Guessed). In the last two cases, Tenon has added a `-std=` as the first flag.
-  enum class Standard : uint8_t { Given, Default, Guessed } origin = Standard::Given;
+  /// Where the language standard comes from: a flag of the user (Given), the default of the user's compiler (Default),
+  /// or a guess (Guessed). In the last two cases, Tenon has added a `-std=` as the first flag.
+  enum class StandardOrigin : uint8_t { Given, Default, Guessed } standardOrigin = StandardOrigin::Given;
 
   /// Returns true if the unit is C++, according to the last `-x` flag or else the file name.
   bool isCxx() const {

@@ -27,32 +27,34 @@ struct TranslationOptions {
 struct InputChannel {
   InputId input = None; ///< The input, or None for a choice that the thread library makes.
   ScalarType type;
-  /// Set if the input is a whole array. Its values are then the arbitrary initial contents of this variable, and the received number is ignored.
+  /// Set if the input is a whole array. Its values are then the arbitrary initial contents of this variable, and the
+  /// received number is ignored.
   ir::VariableRef array = {};
 };
 
 /// What keeps a program from being translated.
-struct Untranslatable {
-  std::string what;    ///< A phrase such as "the recursion".
-  llvm::SMRange range; ///< The construct, or an invalid range if no single one is to blame.
+struct TranslationObstacle {
+  std::string description; ///< A phrase such as "the recursion".
+  llvm::SMRange range;     ///< The construct, or an invalid range if no single one is to blame.
 };
 
 struct Translation {
   /// The unit of the entry function, followed by one for each thread. All are in automaton form, and only the states at
   /// loop heads have a source location. The variables of a state have distinct names.
   std::vector<ir::Unit> units;
-  std::vector<InputChannel> inputChannels; ///< Indexed by channel number.
-  bool usesOptimism = false;               ///< True if TranslationOptions::isOptimistic made a difference.
-  std::optional<Untranslatable> obstacle;  ///< Why the translation failed, if it did. There are then no units.
+  std::vector<InputChannel> inputChannels;     ///< Indexed by channel number.
+  bool usesOptimism = false;                   ///< True if TranslationOptions::isOptimistic made a difference.
+  std::optional<TranslationObstacle> obstacle; ///< Why the translation failed, if it did. There are then no units.
 };
 
-/// Translates a C program into IR automata, one for each thread. In the worst case, the time is the program's size with all calls inlined, times the number of loops.
+/// Translates a C program into IR automata, one for each thread. In the worst case, the time is the program's size with
+/// all calls inlined, times the number of loops.
 Translation translate(const Program &program, const TranslationOptions &options, const Budget &budget);
 
 /// The least and the greatest value that an input of a type can have.
 struct InputRange {
   InputRange(const Program &program, ScalarType type);
-  llvm::DynamicAPInt nearestTo(const llvm::DynamicAPInt &value) const;
+  llvm::DynamicAPInt clamp(const llvm::DynamicAPInt &value) const;
 
   std::optional<llvm::DynamicAPInt> low, high;
 };

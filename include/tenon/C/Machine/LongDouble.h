@@ -16,17 +16,17 @@
 namespace tenon::seq::bytecode {
 
 /// Returns the register value for a floating-point constant of any type.
-Value valueOfReal(const llvm::APFloat &real);
+Value valueOfFloatConstant(const llvm::APFloat &real);
 /// Returns true if the value is a `long double` that no `double` equals.
-inline bool exceedsDouble(Value value) {
-  return value.kind == Value::Kind::Extended && value.end;
+inline bool needsLongDoublePrecision(Value value) {
+  return value.kind == Value::Kind::LongDouble && value.boundsEnd;
 }
 
 /// How a conversion from `long double` to `double` treats lost precision. It is stored in the instruction's `constant`.
 enum class Narrowing : uint8_t {
   Rounds,
-  Exact,      ///< The result is platform-dependent unless it equals the operand.
-  KeepsClass, ///< The result has the sign of the operand, and `fpclassify` gives the same for both.
+  Exact,               ///< The result is platform-dependent unless it equals the operand.
+  KeepsSignAndFpClass, ///< The result has the sign of the operand, and `fpclassify` gives the same for both.
 };
 
 /// Computes an instruction whose operands or result are of `long double`. The operands are numbers, and an instruction

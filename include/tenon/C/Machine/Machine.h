@@ -34,44 +34,48 @@ constexpr Value LiveLockBytes{static_cast<int64_t>(Gap::Kind::LiveLockBytes), Va
 enum AllocationForm : uint8_t { Malloc, New, NewArray, Aligned = 4 };
 
 /// The size, type and origin of the object that a pointer points to.
-struct ObjectFacts {
+struct ObjectInfo {
   int64_t bytes = -1;                  ///< The size, or a negative number if the lifetime has ended.
   VarId variable = None;               ///< The object's variable, or None on the heap.
   TypeId layout = None;                ///< The type of an aggregate or a heap block.
   int64_t alignment = MallocAlignment; ///< The alignment of a heap block.
   int64_t allocationForm = Malloc;     ///< How a live heap block was allocated.
-  bool lives() const { return bytes >= 0; }
+  bool isLive() const { return bytes >= 0; }
 };
 
 /// Why a run goes no further.
-enum class Stop : uint8_t { Exit, Assumption, Fault, Gap };
+enum class StopReason : uint8_t { Exit, Assumption, Fault, Gap };
 
 class Machine {
 public:
   struct Frame {
-    Address at = 0;  ///< The current instruction. In a caller, this is the call.
-    size_t base = 0; ///< The index of the frame's first register.
+    Address instructionAddress = 0; ///< The current instruction. In a caller, this is the call.
+    size_t firstRegister = 0;       ///< The index of the frame's first register.
   };
 
-  Machine(const Program &program, Purpose purpose);
+  Machine(const Program &program, CompilationPurpose purpose);
   virtual ~Machine() = default;
   Machine(const Machine &) = delete;
   Machine &operator=(const Machine &) = delete;
 
   // Accessors that tell an observer about the current instruction.
-  llvm::ArrayRef<Frame> calls() const { return frames; }
-  const Instruction &instruction() const { return code.instructions[frames.back().at]; }
-  Value operand(size_t position) const { return own[running->from[position]]; }
-  /// Returns the address of the current instruction or, inside the library, of the user's call that led there. If no frame has user code, returns the current instruction.
-  Address site() const;
-  llvm::SMRange where() const { return frames.empty() ? llvm::SMRange() : code.instructions[site()].range; }
+  llvm::ArrayRef<Frame> callStack() const { return frames; }
+  const Instruction &instruction() const { return code.instructions[frames.back().instructionAddress]; }
+  Value operand(size_t position) const { return frameRegisters[runningInstruction->operands[position]]; }
+  /// Returns the address of the current instruction or, inside the library, of the user's call that led there. If no
+  /// frame has user code, returns the current instruction.
+  Address innermostUserInstruction() const;
+  llvm::SMRange currentSourceRange() const {
+    return frames.empty() ? llvm::SMRange() : code.instructions[innermostUserInstruction()].range;
+  }
   /// Returns the integer that a value of the kind Number or BigInteger represents in this type.
   llvm::DynamicAPInt integerOf(Value value, ScalarType type) const;
 
-  /// The interpreter takes only names and types from this program. It executes `code`, never the program's statements or expressions.
+  /// The interpreter takes only names and types from this program. It executes `code`, never the program's statements
+  /// or expressions.
   const Program &program;
   Bytecode code;
-  std::vector<uint8_t> visited; ///< Nonzero for each instruction that has been executed.
+  std::vector<uint8_t> wasInstructionExecuted; ///< Nonzero for each instruction that has been executed.
 
 protected:
   using Kind = Value::Kind;
@@ -82,35 +86,38 @@ protected:
   /// Allocates the registers for a call, after those of the current frame.
   Frame newFrame(FunctionId function);
   /// Gives the running instruction its result, and goes on to the next one.
-  void finish(Value result);
-  void undefined(const char *what, const llvm::Twine &detail = "");
-  void cut(Gap::Kind kind);
-  /// Returns an operand as a concrete number. A symbolic operand causes a nondeterministic choice, and one without a numeric value, such as an address, ends the run with a Gap.
-  int64_t number(size_t position) {
-    return operand(position).kind == Kind::Number ? operand(position).bits : asNumber(position);
+  void finishInstruction(Value result);
+  void reportUndefinedBehavior(const char *what, const llvm::Twine &detail = "");
+  void cutOffRun(Gap::Kind kind);
+  /// Returns an operand as a concrete number. A symbolic operand causes a nondeterministic choice, and one without a
+  /// numeric value, such as an address, ends the run with a Gap.
+  int64_t operandAsNumber(size_t position) {
+    return operand(position).kind == Kind::Number ? operand(position).bits : concretizeOperandToNumber(position);
   }
   /// Applies the instruction's operator to two numbers. For a unary operator, pass the operand twice.
   Value computeNumbers(const Instruction &now, int64_t a, int64_t b);
   Value load(Value pointer, const Instruction &as);
   /// Returns the name that messages use for an object or, given a byte `offset`, for the element or member there.
-  std::string nameOf(ObjectFacts facts, std::optional<int64_t> offset = std::nullopt) const;
+  std::string nameOf(ObjectInfo facts, std::optional<int64_t> offset = std::nullopt) const;
   /// Returns true if the bytes at `pointer` may be accessed. Otherwise reports a fault, if that check is enabled.
   bool checkAccess(Value pointer, int64_t size, bool isWrite);
   /// Fills each scalar element of a variable with a value of the input `id`. Pointers become NULL.
   void fillWithInputs(Value pointer, VarId variable, InputId id);
   Value valueOf(const llvm::DynamicAPInt &integer);
-  /// Returns the index of the thread whose ID is in an operand, or a number above all indices if that thread no longer exists. A plain number is returned unchanged.
-  int64_t threadNumberAt(size_t position);
-  void reportMisuse();
+  /// Returns the index of the thread whose ID is in an operand, or a number above all indices if that thread no longer
+  /// exists. A plain number is returned unchanged.
+  int64_t operandAsThreadNumber(size_t position);
+  void reportInvalidLibraryCall();
   /// Reports a lock or similar object that is initialized twice, or used through a copy.
   void checkLockLifetime();
-  /// Explains why the current `free` or `delete` does not match how this live block was allocated. Returns an empty string if it matches.
-  std::string describeWrongRelease(ObjectFacts block);
+  /// Explains why the current `free` or `delete` does not match how this live block was allocated. Returns an empty
+  /// string if it matches.
+  std::string describeMismatchedFree(ObjectInfo block);
   /// Clears the tables that values of the kinds BigInteger and Pieces refer to.
   void clearValueTables();
 
   // Memory. Pointers refer to live objects, and all accesses are in bounds. A value has at most MaxValueBytes bytes.
-  virtual ObjectFacts factsOf(Value pointer, bool isAccess) = 0;
+  virtual ObjectInfo objectInfoOf(Value pointer, bool isAccess) = 0;
   /// Returns the object's alignment. Unlike objectInfoOf(), this does not depend on whether the object is live.
   virtual int64_t alignmentOf(Value pointer) = 0;
   virtual Value read(Value pointer, unsigned size) = 0;
@@ -122,11 +129,13 @@ protected:
   virtual Value declare(const Instruction &now, int64_t bytes) = 0;
   virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t allocationForm) = 0;
   virtual void destroy(Value pointer) = 0;
-  /// Destroys the local objects of all frames beyond the first `calls`. Only a search runs programs that unwind.
+  /// Destroys the local objects of all frames beyond the first `callStack`. Only a search runs programs that unwind.
   virtual void destroyLocalsAbove(size_t /*calls*/) {}
-  /// Records that the program uses the pointer as a pointer to this type, so that reports can name the members of a heap block.
-  virtual void noteType(Value /*pointer*/, TypeId) {}
-  /// Returns the value that a read of uninitialized memory gives, and reports the read if that check is enabled. `pointer` is NULL for a variable in a register.
+  /// Records that the program uses the pointer as a pointer to this type, so that reports can name the members of a
+  /// heap block.
+  virtual void recordPointeeType(Value /*pointer*/, TypeId) {}
+  /// Returns the value that a read of uninitialized memory gives, and reports the read if that check is enabled.
+  /// `pointer` is NULL for a variable in a register.
   virtual Value readUninitialized(Value pointer, ScalarType type, const std::string &name) = 0;
 
   // Platform-dependent behavior.
@@ -135,38 +144,40 @@ protected:
   /// Decides whether the first of two live objects has the lower address.
   virtual bool hasLowerAddress(ObjectId a, ObjectId b) = 0;
   /// Records that some possible continuations of the run are not explored.
-  virtual void noteGap(Gap::Kind kind) = 0;
+  virtual void recordGap(Gap::Kind kind) = 0;
 
   // Inputs, control and threads.
   virtual Value input(InputId id, ScalarType type, uint64_t element) = 0;
-  /// Executes the instructions that differ between a single run and a search: MakeUninitialized, UnknownConstant, CountIteration, Thread, and the primitives for a test's input and output.
-  virtual Value perform(const Instruction &now) = 0;
+  /// Executes the instructions that differ between a single run and a search: MakeUninitialized, UnknownConstant,
+  /// CountIteration, Thread, and the primitives for a test's input and output.
+  virtual Value executeInSubclass(const Instruction &now) = 0;
   /// Returns true if the call may begin. The new frame already holds its arguments.
-  virtual bool enter(FunctionId callee, const Frame &frame) = 0;
-  virtual void repeat() {}
+  virtual bool tryEnterCall(FunctionId callee, const Frame &frame) = 0;
+  virtual void onBackJump() {}
   /// Called before each instruction while `isInstructionHookOn` is set. Returns true if the instruction should run.
-  virtual bool watch(const Instruction &now) = 0;
+  virtual bool beforeInstruction(const Instruction &now) = 0;
   virtual void report(Fault fault, const char *what, const llvm::Twine &detail) = 0;
-  virtual void stop(Stop why) = 0;
+  virtual void stop(StopReason why) = 0;
 
   // Abstract values, such as intervals of inputs. Only a search has them.
   /// Makes an abstract value concrete in all its copies, and returns it. This may end the step.
-  virtual Value decide(Value value) { return value; }
+  virtual Value concretize(Value value) { return value; }
   /// Returns the result of an operator, if it can be computed without making the operands concrete.
-  virtual std::optional<Value> computeLazily(const Instruction & /*now*/) { return std::nullopt; }
+  virtual std::optional<Value> computeOnAbstractValues(const Instruction & /*now*/) { return std::nullopt; }
   /// Lets a search convert a loaded abstract value to the type that the program reads it as.
   virtual Value adaptLoadedValue(Value value, ScalarType /*type*/) { return value; }
-  virtual bool isTrue() { return number(0) != 0; }
+  virtual bool isConditionOperandTrue() { return operandAsNumber(0) != 0; }
   virtual Value prepareForStore(Value value) { return value; }
 
   bool checksUndefined = true, checksBounds = true;
-  bool isOver = false, callsWatchHook = false;
-  bool computesLazily = false; ///< If true, computeLazily() and prepareForStore() are also called for concrete numbers.
+  bool isRunOver = false, isInstructionHookOn = false;
+  bool abstractsConcreteNumbers =
+      false; ///< If true, computeOnAbstractValues() and prepareForStore() are also called for concrete numbers.
   std::vector<Frame> frames;
   std::vector<Value> registers;
   /// The instruction that is being executed, and the registers of the innermost frame.
-  const Instruction *running = nullptr;
-  Value *own = nullptr;
+  const Instruction *runningInstruction = nullptr;
+  Value *frameRegisters = nullptr;
   PieceTable pieces;
 
 private:
@@ -175,25 +186,25 @@ private:
   void call(const Instruction &now);
   Value convertIndirectArgument(size_t position, ScalarType from, ScalarType to);
   void leave(Value result);
-  Value handledType(int64_t position);
+  Value typeCaughtByHandler(int64_t position);
   void unwind();
   void executeAssertOrAssume(const Instruction &now);
   Value readVariable(const Instruction &now);
-  Gap::Kind gapOfNonNumber(Value value) const;
-  int64_t asNumber(size_t position);
+  Gap::Kind gapKindForNonNumber(Value value) const;
+  int64_t concretizeOperandToNumber(size_t position);
 
   // Memory (Accesses.cpp).
-  Value pointerAt(size_t position) {
-    return operand(position).kind == Kind::Pointer ? operand(position) : decide(operand(position));
+  Value operandAsPointer(size_t position) {
+    return operand(position).kind == Kind::Pointer ? operand(position) : concretize(operand(position));
   }
   void reportBadAccess(Value pointer, int64_t size, const char *what);
-  Value move(const Instruction &now, int64_t bytes);
-  Value offset(const Instruction &now);
-  Value member(const Instruction &now);
+  Value movePointerOperand(const Instruction &now, int64_t bytes);
+  Value executeOffset(const Instruction &now);
+  Value executeMember(const Instruction &now);
   Value cast(const Instruction &now);
-  void expectObject(const Instruction &now);
-  void expectFunction(const Instruction &now);
-  Value distance(const Instruction &now);
+  void executeCheckPointer(const Instruction &now);
+  void executeCheckFunctionType(const Instruction &now);
+  Value executePointerDifference(const Instruction &now);
   bool isUninitialized(Value value) const;
   Value toRegisterValue(Value value, const Instruction &as);
   void store(const Instruction &now);
@@ -206,32 +217,32 @@ private:
   Value compute(const Instruction &now);
   Value computeOnNonNumbers(const Instruction &now);
   Value computeFloating(const Operation &operation, ScalarType from, int64_t a, int64_t b);
-  Value computeExactly(const Instruction &now, const llvm::DynamicAPInt &a, const llvm::DynamicAPInt &b);
+  Value computeOnBigIntegers(const Instruction &now, const llvm::DynamicAPInt &a, const llvm::DynamicAPInt &b);
   Value computePlatformDependent(const Instruction &now, Gap::Kind why);
 
   // Partially initialized values (BitFields.cpp).
-  struct Bits {
-    uint64_t known = 0, unset = 0;
+  struct PartlyInitializedBits {
+    uint64_t valueBits = 0, uninitializedMask = 0;
   };
-  Bits bitsAt(size_t position, unsigned size);
-  Value computeOnBits(const Instruction &now);
-  Padding comparePadded(unsigned size);
+  PartlyInitializedBits operandAsBits(size_t position, unsigned size);
+  Value computeOnPartlyInitialized(const Instruction &now);
+  PaddingEffect compareWithPadding(unsigned size);
 
   // Addresses and thread IDs (Addresses.cpp).
   std::optional<bool> areEqual(Value a, Value b);
   bool areSameAddress(Value a, Value b);
-  bool areSameLiteral(Value a, Value b);
+  bool mayBeMergedLiterals(Value a, Value b);
   std::optional<Value> computeOnAddress(const Instruction &now, Value a, Value b);
   std::optional<Value> computeOnLowBits(Op op, Value address, int64_t bits);
 
   // The library (Primitives.cpp).
-  Value primitive(const Instruction &now);
+  Value executePrimitive(const Instruction &now);
   void freeBlock(Value pointer);
-  void printReal(Value to);
-  std::pair<int64_t, double> readReal(Value from, int64_t most, bool isFloat);
+  void formatFloatInto(Value to);
+  std::pair<int64_t, double> parseFloatAt(Value from, int64_t most, bool isFloat);
 
-  std::map<llvm::DynamicAPInt, int64_t> bigNumbers;
-  std::vector<const llvm::DynamicAPInt *> bigNumberList;
+  std::map<llvm::DynamicAPInt, int64_t> indexOfBigInteger;
+  std::vector<const llvm::DynamicAPInt *> bigIntegerByIndex;
 };
 
 } // namespace tenon::seq::bytecode

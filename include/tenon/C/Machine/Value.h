@@ -19,52 +19,59 @@ struct Value {
     Pointer,  ///< An object and a byte offset. It stays a Pointer when it is converted to a `long`.
     Dangling, ///< A pointer to a dead object, whose ID may have been reused.
     Function, ///< A pointer to the function `bits`.
-    Thread, ///< The ID of the thread with the index `bits`. If `bits` is 0, the thread no longer exists.
-    Unset,
+    Thread,   ///< The ID of the thread with the index `bits`. If `bits` is 0, the thread no longer exists.
+    Uninitialized,
     /// A partially initialized byte. `bits` holds the known bits, and above them a mask of the uninitialized ones.
-    Partial,
+    PartlyInitialized,
     Pieces,            ///< Bytes of several values, or a part of one value. `bits` is an index into a PieceTable.
-    Big,               ///< A mathematical integer beyond 64 bits. `bits` is an index into a table of the machine.
-    Extended, ///< A `long double` in memory, or one that is too precise for a `double` (LongDouble.h).
+    BigInteger,        ///< A mathematical integer beyond 64 bits. `bits` is an index into a table of the machine.
+    LongDouble,        ///< A `long double` in memory, or one that is too precise for a `double` (LongDouble.h).
     PlatformDependent, ///< A platform-dependent number, which can be copied. `bits` holds the Gap::Kind that says why.
     // The remaining kinds occur only in a state-space search.
-    Arbitrary, ///< An input that is known only up to an interval. `bits` is the index of the interval.
-    Ignored, ///< A number that the search has abstracted to an interval. `bits` identifies where it was computed.
-    Forgotten, ///< A value that the search dropped because it affects only printed output.
-    Handle,    ///< The ID of any one of several symmetric threads.
-    Argument,  ///< The pointer that one of several symmetric threads was started with.
-    Row, ///< `bits` refers to a sequence of values (a row) in the search's StateStore.
+    InputInterval,           ///< An input that is known only up to an interval. `bits` is the index of the interval.
+    AbstractedNumber,        ///< A number that the search has abstracted to an interval. `bits` identifies where it was
+                             ///< computed.
+    DroppedOutputValue,      ///< A value that the search dropped because it affects only printed output.
+    SymmetricThreadId,       ///< The ID of any one of several symmetric threads.
+    SymmetricThreadArgument, ///< The pointer that one of several symmetric threads was started with.
+    StateStoreRow,           ///< `bits` refers to a sequence of values (a row) in the search's StateStore.
   };
   static constexpr unsigned OffsetBits = 36, BoundBits = 28;
   /// The largest distance from the start of its object that a pointer can represent.
-  static constexpr int64_t MostOffset = int64_t(1) << (OffsetBits - 2);
+  static constexpr int64_t MaxPointerOffset = int64_t(1) << (OffsetBits - 2);
 
   int64_t bits = 0;
   Kind kind : 8 = Kind::Number;
-  /// The range of byte offsets that a pointer into a struct member may access. `boundsEnd` is 0 if the pointer may access its whole object.
-  uint64_t begin : BoundBits = 0;
-  uint64_t end : BoundBits = 0;
+  /// The range of byte offsets that a pointer into a struct member may access. `boundsEnd` is 0 if the pointer may
+  /// access its whole object.
+  uint64_t boundsBegin : BoundBits = 0;
+  uint64_t boundsEnd : BoundBits = 0;
 
   static Value pointer(ObjectId object, int64_t offset = 0) {
     return {(int64_t(object) << OffsetBits) + offset, Kind::Pointer};
   }
   /// Returns true for a kernel thread ID, as opposed to a `pthread_t`. A kernel ID is marked by a `boundsBegin` of 1.
-  bool isKernelThreadId() const { return kind == Kind::Thread && begin; }
+  bool isKernelThreadId() const { return kind == Kind::Thread && boundsBegin; }
   bool isAddress() const { return kind == Kind::Pointer || kind == Kind::Dangling; }
   ObjectId object() const { return static_cast<ObjectId>(((bits >> (OffsetBits - 1)) + 1) >> 1); }
   int64_t offset() const { return bits - (int64_t(object()) << OffsetBits); }
   Value movedBy(int64_t bytes) const {
     Value moved = *this;
-    moved.bits +=
-        std::clamp(offset() + std::clamp(bytes, -2 * MostOffset, 2 * MostOffset), -MostOffset, MostOffset) - offset();
+    moved.bits += std::clamp(offset() + std::clamp(bytes, -2 * MaxPointerOffset, 2 * MaxPointerOffset),
+                             -MaxPointerOffset, MaxPointerOffset) -
+                  offset();
     return moved;
   }
   /// Returns all fields except `bits`, packed into one number.
-  uint64_t tag() const { return uint64_t(kind) | uint64_t(begin) << 8 | uint64_t(end) << (8 + BoundBits); }
+  uint64_t packedKindAndBounds() const {
+    return uint64_t(kind) | uint64_t(boundsBegin) << 8 | uint64_t(boundsEnd) << (8 + BoundBits);
+  }
 
-  friend bool operator==(const Value &a, const Value &b) { return a.bits == b.bits && a.tag() == b.tag(); }
+  friend bool operator==(const Value &a, const Value &b) {
+    return a.bits == b.bits && a.packedKindAndBounds() == b.packedKindAndBounds();
+  }
   friend auto operator<=>(const Value &a, const Value &b) {
-    return std::pair(a.bits, a.tag()) <=> std::pair(b.bits, b.tag());
+    return std::pair(a.bits, a.packedKindAndBounds()) <=> std::pair(b.bits, b.packedKindAndBounds());
   }
 };
 
@@ -78,11 +85,12 @@ inline int64_t lowBytes(int64_t bits, unsigned size) {
 }
 
 /// Converts a register value to its representation in memory. Mathematical integers are not truncated.
-Value inMemory(Value value, ScalarType type, bool isMath);
+Value toMemoryRepresentation(Value value, ScalarType type, bool isMath);
 
-/// One byte of a value: the byte at `position` of `sourceValue`, which has `size` bytes. Numbers and uninitialized values are instead split into separate one-byte values.
+/// One byte of a value: the byte at `position` of `sourceValue`, which has `size` bytes. Numbers and uninitialized
+/// values are instead split into separate one-byte values.
 struct Piece {
-  Value whole;
+  Value sourceValue;
   uint8_t size = 1, position = 0;
   friend auto operator<=>(const Piece &, const Piece &) = default;
 };
@@ -98,16 +106,17 @@ public:
     return count == size ? value : extractBytes(value, size, first, count);
   }
   /// Returns the pieces of a value of Kind::Pieces.
-  const Pieces &of(Value value) const { return *all[value.bits]; }
-  /// Applies `replacement` to a value. If the value consists of bytes of other values, applies it to each of those, and joins the bytes again.
+  const Pieces &piecesOf(Value value) const { return *piecesByIndex[value.bits]; }
+  /// Applies `replacement` to a value. If the value consists of bytes of other values, applies it to each of those, and
+  /// joins the bytes again.
   Value rewrite(Value value, llvm::function_ref<Value(Value)> replacement);
   void clear();
 
 private:
   Value extractBytes(Value value, unsigned size, unsigned first, unsigned count);
 
-  std::map<Pieces, int64_t> numbers;
-  std::vector<const Pieces *> all;
+  std::map<Pieces, int64_t> indexOfPieces;
+  std::vector<const Pieces *> piecesByIndex;
 };
 
 } // namespace tenon::seq::bytecode

@@ -19,17 +19,18 @@
 namespace tenon::seq {
 
 /// Returns how many leading words form one compiler flag, or 0 if the first word is not a common flag.
-size_t lengthOfCompilerFlag(llvm::ArrayRef<llvm::StringRef> words);
+size_t wordCountOfFirstFlag(llvm::ArrayRef<llvm::StringRef> words);
 
 /// Returns the flags that may change the meaning of a source. Each is joined with its value into one word, so that
 /// Clang cannot mistake the value for anything else. Relative paths are resolved against `folder`. The header of an
 /// `-include` or `-imacros` is put in quotes if it is not found there.
-std::vector<std::string> meaningfulFlags(llvm::ArrayRef<llvm::StringRef> words, llvm::StringRef folder);
+std::vector<std::string> extractSemanticFlags(llvm::ArrayRef<llvm::StringRef> words, llvm::StringRef folder);
 
-/// Returns true if a flag from meaningfulFlags() is passed on to Clang.
-bool isPassedOn(llvm::StringRef flag);
+/// Returns true if a flag from extractSemanticFlags() is passed on to Clang.
+bool isPassedToClang(llvm::StringRef flag);
 
-/// For a flag that Clang does not get, returns parts of the macro names that the flag defines, such as `__OPTIMIZE_` for `-O2`. The result is empty if the flag may also have other effects.
+/// For a flag that Clang does not get, returns parts of the macro names that the flag defines, such as `__OPTIMIZE_`
+/// for `-O2`. The result is empty if the flag may also have other effects.
 llvm::SmallVector<llvm::StringRef> macrosOfFlag(llvm::StringRef flag);
 
 /// Returns true if a word tells the compiler to read more flags from a file.

@@ -19,13 +19,15 @@ enum class Reader { Auto, BuiltIn, Clang };
 struct ReaderOptions {
   Reader reader = Reader::Auto;
   std::map<std::string, std::string> macros = {}; ///< Macros that override the definitions in the files.
-  std::vector<std::string> folders = {};          ///< The include path.
-  std::vector<std::string> flags = {};            ///< Further compiler flags, as meaningfulFlags() returns them.
+  std::vector<std::string> includeFolders = {};   ///< The include path.
+  std::vector<std::string> flags = {};            ///< Further compiler flags, as extractSemanticFlags() returns them.
   std::string database = {};                      ///< A compilation database or its folder, if any.
   std::vector<std::string> arguments = {};        ///< The program's `argv`.
-  bool isMath = false;     ///< True for mathematical integers, which only the built-in reader supports.
-  bool needsTrees = false; ///< If true, the built-in reader is used whenever it accepts the files, as for a repair.
-  /// The folder that the file belongs in, if it is read from somewhere else. Its headers are also looked up in this folder.
+  bool usesMathIntegers = false; ///< True for mathematical integers, which only the built-in reader supports.
+  bool needsSyntaxTrees =
+      false; ///< If true, the built-in reader is used whenever it accepts the files, as for a repair.
+  /// The folder that the file belongs in, if it is read from somewhere else. Its headers are also looked up in this
+  /// folder.
   std::optional<std::string> homeFolder = {};
   /// Optional. May return a text to read in place of a file.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
@@ -42,20 +44,20 @@ public:
   const Program *read(llvm::ArrayRef<std::string> files, const Budget &budget);
 
   // These accessors refer to the reader that was chosen.
-  DiagnosticEngine &diagnostics() { return byClang ? byClang->diagnostics : frontend.diagnosticEngine(); }
-  const Program &program() const { return byClang ? *byClang->program : frontend.program(); }
+  DiagnosticEngine &diagnostics() { return clangResult ? clangResult->diagnostics : frontend.diagnosticEngine(); }
+  const Program &program() const { return clangResult ? *clangResult->program : frontend.program(); }
   /// Returns the built-in front end, or null if Clang was chosen.
-  CFrontend *builtIn() { return byClang ? nullptr : &frontend; }
+  CFrontend *builtInFrontendIfChosen() { return clangResult ? nullptr : &frontend; }
   /// Returns the built-in front end if it accepted the files, even if Clang was chosen. Otherwise returns null.
-  CFrontend *trees() { return hasSyntaxTrees ? &frontend : nullptr; }
+  CFrontend *frontendWithSyntaxTrees() { return hasSyntaxTrees ? &frontend : nullptr; }
   bool hasTriedBuiltIn() const { return !frontend.files().empty(); }
   /// Returns a sentence for reports that names Clang and says why it was chosen. Empty for the built-in reader.
-  const std::string &note() const { return readerNote; }
+  const std::string &readerChoiceNote() const { return readerNote; }
   /// Returns true if Clang was chosen only as the default, and not because the built-in reader lacks something.
-  bool isClangByDefault() const { return byClang && program().secondReading; }
+  bool isClangByDefault() const { return clangResult && program().otherReaderVersion; }
   /// Returns true if isClangByDefault() holds and both readers saw the same code. May run Clang's preprocessor.
   bool readersAgree() const {
-    return isClangByDefault() && program().trustsSecondReading(Program::Evidence::Violation);
+    return isClangByDefault() && program().trustsOtherReaderVersion(Program::Evidence::Violation);
   }
 
   const ReaderOptions options;
@@ -76,12 +78,13 @@ private:
   llvm::Expected<const MacroName *> findDivergentMacro(llvm::ArrayRef<std::string> files, const Budget &budget);
   std::optional<Doubt> findReaderMismatch(llvm::ArrayRef<std::string> files, const Budget &budget);
   Program *rereadWithClang(llvm::ArrayRef<std::string> files, const Budget &budget);
-  const Program *chooseReading(llvm::ArrayRef<std::string> files, const Budget &budget);
+  const Program *choosePrimaryVersion(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *retryWithClang(llvm::ArrayRef<std::string> files, const Budget &budget);
 
   CFrontend frontend;
-  std::unique_ptr<ClangResult> byClang;
-  std::unique_ptr<ClangResult> secondaryClang; ///< Clang's result, if the built-in reader's version is the primary one.
+  std::unique_ptr<ClangResult> clangResult;
+  std::unique_ptr<ClangResult>
+      secondaryClangResult; ///< Clang's result, if the built-in reader's version is the primary one.
   std::string readerNote;
   bool hasSyntaxTrees = false;
   std::map<std::pair<std::string, bool>, std::optional<std::string>> defaultStandards; ///< By compiler and language.

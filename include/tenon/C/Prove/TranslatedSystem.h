@@ -16,7 +16,8 @@ struct TranslatedSystem {
 
   /// Returns the input that a move reads, or null.
   const InputChannel *inputChannelOf(const ConcreteMove &move) const;
-  /// Returns the inputs on which the C program reproduces this run, as far as the translation models it. The result has one list for each input, plus a last one with the nondeterministic choices of the thread library.
+  /// Returns the inputs on which the C program reproduces this run, as far as the translation models it. The result has
+  /// one list for each input, plus a last one with the nondeterministic choices of the thread library.
   InputValues inputsOf(const Program &program, const ProgramRun &run) const;
 
   ProgramSystem system; ///< The lowered system. Its variables keep their names from the units.

@@ -13,18 +13,25 @@
 namespace tenon::seq {
 
 /// The primitive that returns 1 if undefined behavior is an error, and 0 if it is ignored.
-constexpr int64_t IsStrictPrimitive = static_cast<int64_t>(Primitive::Put) + 1;
-/// The primitive that returns 1 if its operand has a concrete value. That is always so in execution, but only for a constant in bounded model checking.
-constexpr int64_t IsKnownPrimitive = IsStrictPrimitive + 1;
-/// The primitive (a, b, size) that says, as a PaddingEffect, whether the bytewise equality of two values depends on their padding bytes. Only programs read by Clang use it.
-constexpr int64_t PaddingPrimitive = IsKnownPrimitive + 1;
-enum class Padding : uint8_t { None, Decides, DoesNotMatter }; ///< DoesNotMatter means that the values differ outside their padding too.
+constexpr int64_t ChecksUndefinedPrimitive = static_cast<int64_t>(Primitive::PutCharacter) + 1;
+/// The primitive that returns 1 if its operand has a concrete value. That is always so in execution, but only for a
+/// constant in bounded model checking.
+constexpr int64_t IsConcretePrimitive = ChecksUndefinedPrimitive + 1;
+/// The primitive (a, b, size) that says, as a PaddingEffect, whether the bytewise equality of two values depends on
+/// their padding bytes. Only programs read by Clang use it.
+constexpr int64_t PaddingPrimitive = IsConcretePrimitive + 1;
+enum class PaddingEffect : uint8_t {
+  None,
+  DecidesEquality,
+  DoesNotMatter
+}; ///< DoesNotMatter means that the values differ outside their padding too.
 /// The number of the primitive that reports `LibraryFaults[0]`. Those for the other entries follow consecutively.
 constexpr int64_t FirstFaultPrimitive = PaddingPrimitive + 1;
 
-/// A kind of undefined behavior that the library reports by calling `functionName`. The call's arguments replace the `#` signs in `detail`.
+/// A kind of undefined behavior that the library reports by calling `functionName`. The call's arguments replace the
+/// `#` signs in `detail`.
 struct LibraryFault {
-  const char *name, *what, *detail;
+  const char *functionName, *summary, *detail;
 };
 inline constexpr LibraryFault LibraryFaults[] = {
     {"__no_character", "invalid character", "# is neither a character nor EOF"},

@@ -16,7 +16,7 @@
 
 namespace tenon::seq {
 
-inline double realOf(int64_t bits) {
+inline double doubleFromBits(int64_t bits) {
   return std::bit_cast<double>(bits);
 }
 inline int64_t bitsOf(double real) {
@@ -37,7 +37,8 @@ struct FloatingResult {
   int64_t value;
   bool isDefined = true; ///< False for a number that does not fit into the integer type to which it is converted.
 };
-/// Applies an operator to the operands `a` and `b` of type `from`. That type is floating, except in a conversion from an integer to floating point. A unary operator ignores `b`.
+/// Applies an operator to the operands `a` and `b` of type `from`. That type is floating, except in a conversion from
+/// an integer to floating point. A unary operator ignores `b`.
 FloatingResult computeFloating(const Operation &node, ScalarType from, int64_t a, int64_t b);
 
 /// Returns the shortest text that identifies the value within its type.

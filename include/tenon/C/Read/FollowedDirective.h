@@ -19,20 +19,21 @@ namespace tenon {
 /// A name that a directive defines, or that a condition tests, directly or through a macro.
 struct MacroName {
   enum class Origin {
-    Program, ///< The program or the command line defines the macro.
+    Program,  ///< The program or the command line defines the macro.
     Standard, ///< Tenon defines the macro in place of a compiler or a system header.
-    Missing,
+    Undefined,
   };
   std::string name;
-  llvm::SMRange place;
-  Origin origin = Origin::Missing;
+  llvm::SMRange range;
+  Origin origin = Origin::Undefined;
   bool isDefinedAtEnd = false;
 };
 
-/// A directive that the preprocessor has executed: a `#define`, an `#undef`, the `#include` of a standard header, or an evaluated condition.
+/// A directive that the preprocessor has executed: a `#define`, an `#undef`, the `#include` of a standard header, or an
+/// evaluated condition.
 struct FollowedDirective {
-  std::string text;                 ///< The directive on one line, without the `#`, and with `if` for `elif`.
-  std::optional<bool> outcome = {}; ///< The value of a condition. Other directives have none.
+  std::string text;                        ///< The directive on one line, without the `#`, and with `if` for `elif`.
+  std::optional<bool> conditionValue = {}; ///< The value of a condition. Other directives have none.
   /// The names that a condition tests, or the name that a `#define` in a file defines.
   std::vector<MacroName> names = {};
 

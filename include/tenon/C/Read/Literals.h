@@ -11,7 +11,7 @@ namespace tenon::seq {
 inline bool mayShareStorage(const Variable &a, const Variable &b) {
   auto letter = [](const Variable &literal, size_t fromEnd) {
     size_t position = literal.length - fromEnd;
-    return position < literal.initial.size() ? literal.initial[position] : 0;
+    return position < literal.initialValues.size() ? literal.initialValues[position] : 0;
   };
   if (!a.isLiteral || !b.isLiteral)
     return false;
@@ -23,8 +23,8 @@ inline bool mayShareStorage(const Variable &a, const Variable &b) {
 
 /// Returns true if a constant is a plausible encoding of a pointer to an object (see pointerTo()).
 constexpr bool looksLikePointer(int64_t constant) {
-  return objectOf(constant) > 0 && objectOf(constant) <= MostCells && cellOf(constant) >= -MostCells &&
-         cellOf(constant) <= MostCells;
+  return objectOf(constant) > 0 && objectOf(constant) <= MaxObjectCells && cellOf(constant) >= -MaxObjectCells &&
+         cellOf(constant) <= MaxObjectCells;
 }
 
 } // namespace tenon::seq

@@ -14,7 +14,7 @@
 namespace tenon::seq {
 
 /// The library function that replaces an `abort` that is not a failure.
-constexpr llvm::StringLiteral AllowedAbort = "__allowed_abort";
+constexpr llvm::StringLiteral AllowedAbortFunction = "__allowed_abort";
 /// The library function that returns its argument, and fails if that is a failing exit status.
 constexpr llvm::StringLiteral CheckStatusFunction = "__check_status";
 

@@ -9,7 +9,8 @@
 
 namespace tenon::seq {
 
-/// Splits a text into names, numbers, literals and single characters, and drops comments and directives. Accepts any text, in linear time. Heuristics use it on files that only Clang can parse.
+/// Splits a text into names, numbers, literals and single characters, and drops comments and directives. Accepts any
+/// text, in linear time. Heuristics use it on files that only Clang can parse.
 std::vector<llvm::StringRef> roughTokensOf(llvm::StringRef text);
 
 } // namespace tenon::seq

@@ -21,7 +21,7 @@ inline int64_t filledWith(ScalarType type, int64_t byte) {
 
 /// The type that the cells of a Fill or a Copy must have; none if they are those of structs.
 inline std::optional<ScalarType> scalarPointee(const Program &program, const Expr &node) {
-  const ObjectType &type = program.types[program.innermost(node.type.pointee)];
+  const ObjectType &type = program.types[program.innermostElementType(node.type.pointee)];
   return type.kind == ObjectType::Kind::Scalar ? std::optional(type.scalar) : std::nullopt;
 }
 

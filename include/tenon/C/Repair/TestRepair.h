@@ -16,10 +16,10 @@
 namespace tenon::seq {
 
 struct ProgramTest {
-  std::string name, input; ///< The name is empty for a generated test.
-  std::string output;      ///< The expected output, after trimmedOutput().
-  std::string exactOutput; ///< The expected output, untrimmed.
-  uint64_t steps = 0;      ///< The number of steps that the reference solution takes on a generated test.
+  std::string name, input;     ///< The name is empty for a generated test.
+  std::string output;          ///< The expected output, after trimmedOutput().
+  std::string exactOutput;     ///< The expected output, untrimmed.
+  uint64_t referenceSteps = 0; ///< The number of steps that the reference solution takes on a generated test.
 };
 
 /// Removes trailing blanks from each line, and trailing line breaks from the text.
@@ -29,28 +29,32 @@ std::string trimmedOutput(llvm::StringRef output);
 llvm::Expected<std::vector<ProgramTest>> readTests(llvm::StringRef folder);
 
 struct TestOptions {
-  bool isExact = false; ///< If true, all white space in the output counts.
+  bool comparesAllWhiteSpace = false; ///< If true, all white space in the output counts.
   /// An analyzed reference solution, which gives the expected output for generated inputs.
-  CFrontend *reference = nullptr;
+  CFrontend *referenceSolution = nullptr;
   uint64_t seed = 1; ///< The random seed for generated inputs.
 };
 
 struct TestRepairResult {
   struct Repair {
-    std::vector<std::string> texts;
-    std::vector<std::pair<size_t, unsigned>> lines; ///< The file and the line of each edit.
+    std::vector<std::string> fileTexts;
+    std::vector<std::pair<size_t, unsigned>> editedLines; ///< The file and the line of each edit.
   };
   std::vector<Repair> repairs; ///< The repairs, the likeliest first. Each passes all tests.
-  size_t tests = 0, failing = 0;
+  size_t givenTestCount = 0, failingTestCount = 0;
   /// The number of generated inputs, and of those on which the program and the reference differ.
-  size_t varied = 0, differing = 0;
-  size_t unfinished = 0; ///< The number of tests and generated inputs whose run was abandoned at a limit.
-  std::vector<std::string> remarks; ///< Messages for the user on which tests fail and how the output differs, one line each.
-  Budget::Limit limit = Budget::Limit::None;
+  size_t generatedInputCount = 0, differingInputCount = 0;
+  size_t unfinishedRunCount = 0; ///< The number of tests and generated inputs whose run was abandoned at a limit.
+  std::vector<std::string>
+      remarks; ///< Messages for the user on which tests fail and how the output differs, one line each.
+  Budget::Limit exceededLimit = Budget::Limit::None;
   MutationStatistics statistics;
 };
 
-/// Searches for repairs with the fewest edits that make the analyzed program pass the tests. A further edit is tried only on the versions that pass the most tests, so a repair that needs several edits can be missed. Of the repair options, only `mutations`, `maxSize` and `maxRepairs` are used. Returns an error if the reference solution fails a test.
+/// Searches for repairs with the fewest edits that make the analyzed program pass the tests. A further edit is tried
+/// only on the versions that pass the most tests, so a repair that needs several edits can be missed. Of the repair
+/// options, only `mutations`, `maxSize` and `maxRepairs` are used. Returns an error if the reference solution fails a
+/// test.
 llvm::Expected<TestRepairResult> repairByTests(CFrontend &frontend, llvm::ArrayRef<ProgramTest> tests,
                                                const TestOptions &testing, const ReadingOptions &reading,
                                                const MutationRepairOptions &options, const Budget &budget);

@@ -23,11 +23,12 @@ class SmtSolver;
 namespace tenon::seq {
 
 struct BoundedOptions {
-  unsigned bound = 5;
-  bool checkBounds = false;
+  unsigned unwindingBound = 5;
+  bool checkArrayBounds = false;
   bool certify = false;
   bool checkUndefined = true;
-  bool isBoundGiven = false; ///< True if the user chose the unwinding bound. No method then explores executions beyond it.
+  bool isBoundGiven =
+      false; ///< True if the user chose the unwinding bound. No method then explores executions beyond it.
 };
 
 /// Checks whether some execution fails.
@@ -43,15 +44,17 @@ Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources,
                     const Budget &budget);
 
 /// Returns true if checkBounded() was inconclusive because it could not express the whole program as a formula.
-bool lacksFormula(const Answer &answer);
+bool isUnknownForLackOfFormula(const Answer &answer);
 
-/// Returns true if every execution certainly ends at a false assumption, so that a proof would be vacuous. The test is cheap, and may return false although that is so.
-bool hasNoRun(const Program &program, const BoundedOptions &options, const Budget &budget);
+/// Returns true if every execution certainly ends at a false assumption, so that a proof would be vacuous. The test is
+/// cheap, and may return false although that is so.
+bool allRunsViolateAssumption(const Program &program, const BoundedOptions &options, const Budget &budget);
 
 /// Returns options for running the program without a loop bound, while detecting the same errors as checkBounded().
-RunOptions unboundedRun(const BoundedOptions &options);
+RunOptions unboundedRunOptions(const BoundedOptions &options);
 
-/// Runs the program on these inputs, and returns a Violated answer if it fails. `named` holds the inputs that the counterexample lists.
+/// Runs the program on these inputs, and returns a Violated answer if it fails. `named` holds the inputs that the
+/// counterexample lists.
 std::optional<Answer> replayViolation(const Program &program, const llvm::SourceMgr &sources,
                                       const BoundedOptions &options, const InputValues &inputs,
                                       std::vector<Valuation> named, const Budget &budget);
@@ -63,7 +66,7 @@ std::string remarkOnProof(const Program &program, const BoundedOptions &options)
 std::string nameOfInput(const Program &program, InputId id, uint64_t element, unsigned repeated);
 
 /// Reports an error and returns true if the program uses floating point, which repair by assertions does not support.
-bool refuseFloating(const Program &program, DiagnosticEngine &diagnostics);
+bool rejectFloatingPoint(const Program &program, DiagnosticEngine &diagnostics);
 
 /// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
 /// their values. A very long run keeps only its beginning and its end.
@@ -74,14 +77,15 @@ Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, con
 /// Describes why a run from describeRun() fails, as in "division by 0 at prog.c:3:10: 7 / 0".
 std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
-/// Describes the library call at which a run without a loop bound was cut off, and why. Returns an empty string if the run ended otherwise.
+/// Describes the library call at which a run without a loop bound was cut off, and why. Returns an empty string if the
+/// run ended otherwise.
 std::string describeCutOff(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
 /// After a Satisfiable answer, returns for each input the values that the model's execution reads, in order.
 seq::InputValues inputsOf(const seq::Program &program, const seq::UnwoundFormula &formula, const SmtSolver &solver);
 
 /// Returns the file and line at which a range begins, or an unknown place if the range is in Tenon's C library.
-SourcePlace locatedPlace(const llvm::SourceMgr &sources, llvm::SMRange range);
+SourcePlace sourcePlaceOrUnknown(const llvm::SourceMgr &sources, llvm::SMRange range);
 /// Returns the place of the assertion or the undefined behavior at which a run has ended with an error.
 SourcePlace placeOfError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 /// Formats a position as `prog.c:12:3`, with the folders of the file if the program has several files or headers of its
@@ -94,13 +98,14 @@ std::string textOf(llvm::SMRange range);
 Run::Step stepAt(const llvm::SourceMgr &sources, llvm::SMRange range, std::string text, const std::string &function);
 
 /// The number of steps that a very long trace keeps from its beginning. It keeps at least as many from its end.
-constexpr size_t KeptSteps = 500;
-/// Removes the middle of a very long trace, and returns the number of steps removed. If that is not 0, the caller must replace the step at index KeptLeadingTraceSteps with a note made by textOfOmission().
+constexpr size_t KeptLeadingTraceSteps = 500;
+/// Removes the middle of a very long trace, and returns the number of steps removed. If that is not 0, the caller must
+/// replace the step at index KeptLeadingTraceSteps with a note made by textOfOmission().
 template <typename Step> size_t omitMiddle(std::vector<Step> &trace) {
-  if (trace.size() < 4 * KeptSteps)
+  if (trace.size() < 4 * KeptLeadingTraceSteps)
     return 0;
-  size_t count = trace.size() - 2 * KeptSteps;
-  trace.erase(trace.begin() + KeptSteps, trace.end() - KeptSteps);
+  size_t count = trace.size() - 2 * KeptLeadingTraceSteps;
+  trace.erase(trace.begin() + KeptLeadingTraceSteps, trace.end() - KeptLeadingTraceSteps);
   return count;
 }
 inline std::string textOfOmission(size_t removed) {

@@ -19,36 +19,45 @@ namespace tenon::seq {
 
 struct ThreadOptions {
   bool checkUndefined = true, checkBounds = false;
-  unsigned maxThreads = 128;  ///< The limit on running and unjoined threads, including `main`. At most MostThreads.
+  unsigned maxThreads =
+      128; ///< The limit on running and unjoined threads, including `main`. At most MaxLibraryThreads.
   unsigned maxBlocks = 65536; ///< The limit on live heap blocks of one type that one thread has allocated.
-  bool hasSpurious = true;    ///< If true, waits may wake spuriously, and a weak compare-exchange may fail spuriously.
+  bool allowsSpuriousSteps =
+      true; ///< If true, waits may wake spuriously, and a weak compare-exchange may fail spuriously.
   /// If true, a `trylock` or similar call may fail although it could succeed. Such runs need not be real.
-  bool attemptsMayFail = false;
+  bool tryLockMayFailSpuriously = false;
   bool wantsCoverage = false;
   /// True if the user asked whether a thread can get stuck, so the report always answers that.
-  bool listsStuck = false;
-  bool wantsStuck = true; ///< True if `stuck` is a goal.
-  /// How much more work the search does once a goal is violated or a run is cut off. After a goal is proved instead, it does ten times as much.
+  bool alwaysReportsStuckGoal = false;
+  bool checksStuckThreads = true; ///< True if `stuck` is a goal.
+  /// How much more work the search does once a goal is violated or a run is cut off. After a goal is proved instead, it
+  /// does ten times as much.
   std::optional<Work> workAfterFinding = 5000 * WorkPerMillisecond;
-  std::vector<int64_t> samples = {}; ///< The values to try first for an input that has too many to enumerate.
-  /// A callback that tells whether another method has decided `safety`. Once it returns true, this search's answer for `safety` is meaningless.
+  std::vector<int64_t> inputSamples = {}; ///< The values to try first for an input that has too many to enumerate.
+  /// A callback that tells whether another method has decided `safety`. Once it returns true, this search's answer for
+  /// `safety` is meaningless.
   std::function<bool()> isSafetyDecided = {};
 };
 
 struct ProgramAnswers {
   std::vector<Answer> answers;
   std::optional<Coverage> coverage = {};
-  bool hasNoRun = false;         ///< True if every run ends at a false assumption.
-  llvm::SMRange weakOrder = {}; ///< The first executed atomic access whose memory order is not sequentially consistent.
-  bool hasFailedAttempt = false; ///< True if a `trylock` or similar call fails in some run.
-  Budget::Limit limit = Budget::Limit::None; ///< The limit that has ended the search.
+  bool allRunsFailAssumption = false; ///< True if every run ends at a false assumption.
+  llvm::SMRange firstWeakOrderAccess =
+      {}; ///< The first executed atomic access whose memory order is not sequentially consistent.
+  bool hasFailedTryLock = false;                     ///< True if a `trylock` or similar call fails in some run.
+  Budget::Limit exceededLimit = Budget::Limit::None; ///< The limit that has ended the search.
 };
 
-/// Answers `safety`, `race` and `deadlock` in this order, and then `stuck` if that is wanted and no deadlock has answered it. A goal that is not violated is Unknown if a limit has ended the search, or if some run could not be explored. The result is deterministic, except for a time limit in the budget.
+/// Answers `safety`, `race` and `deadlock` in this order, and then `stuck` if that is wanted and no deadlock has
+/// answered it. A goal that is not violated is Unknown if a limit has ended the search, or if some run could not be
+/// explored. The result is deterministic, except for a time limit in the budget.
 ProgramAnswers searchThreads(const Program &program, const llvm::SourceMgr &sources, const ThreadOptions &options,
                              const Budget &budget);
 
-/// Returns the first loop that is not known to terminate, or an invalid range. Skips loops in which the user allows a thread to get stuck. In a program without threads, it also skips loops with no exit, which are meant to run forever. Takes about linear time.
+/// Returns the first loop that is not known to terminate, or an invalid range. Skips loops in which the user allows a
+/// thread to get stuck. In a program without threads, it also skips loops with no exit, which are meant to run forever.
+/// Takes about linear time.
 llvm::SMRange findUnboundedLoop(const Program &program, const ThreadOptions &options);
 
 } // namespace tenon::seq

@@ -29,9 +29,9 @@ std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome
 struct ProgressClaim {
   const ProgressRequirement &requirement;
   /// The reported terminal sets. A search may report only some of those that violate the requirement.
-  std::vector<const TerminalSet *> sets;
+  std::vector<const TerminalSet *> terminalSets;
   /// The total number of terminal sets that violate the requirement, or nullopt if no number is claimed.
-  std::optional<uint64_t> count;
+  std::optional<uint64_t> violatingSetCount;
   /// Says which threads take each step. If bounds or spurious wakeups change the terminal sets, the claim is about the
   /// sets that searchStarvation() describes.
   const ThreadRoles *threads = nullptr;
@@ -51,10 +51,11 @@ std::optional<bool> certifyProgress(const Network &network, const ProgressClaim 
 struct FormulaQuestion {
   const Model &model;
   const TemporalFormula &formula;
-  Choice choice = Choice::Fair;
+  Choice fairness = Choice::Fair;
   /// True if only finite prefixes are checked, whether or not they extend to an infinite run.
-  bool byPrefix = false;
-  const ThreadRoles *threads = nullptr; ///< Says which threads take each step. Required for Choice::Weak, bounds and spurious wakeups.
+  bool checksOnlyPrefixes = false;
+  const ThreadRoles *threads =
+      nullptr; ///< Says which threads take each step. Required for Choice::Weak, bounds and spurious wakeups.
 };
 
 /// Checks whether the formula holds:

@@ -13,7 +13,8 @@ struct FormulaCertificate {
   llvm::StringRef obstacle = {};
 };
 
-/// Like certifyFormula() and certifyViolation(), but the result also names an unsupported feature that prevented the check.
+/// Like certifyFormula() and certifyViolation(), but the result also names an unsupported feature that prevented the
+/// check.
 FormulaCertificate certificateOfFormula(const Network &network, const FormulaQuestion &question, const Budget &budget);
 FormulaCertificate certificateOfViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                           const Budget &budget);

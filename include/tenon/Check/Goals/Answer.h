@@ -51,15 +51,16 @@ enum class Expectation { None, Holds, Violated, Vacuous };
 struct TerminalSetReport {
   Run run; ///< A trace into the set and a cycle within it. There is no cycle if the run ends there.
   std::vector<std::string> actions; ///< All actions that occur in the set, in label order.
-  std::vector<std::string> missing; ///< The test requires one of these actions to occur. The default test requires all of them.
-  uint64_t states = 0;
+  std::vector<std::string>
+      missingActions; ///< The test requires one of these actions to occur. The default test requires all of them.
+  uint64_t stateCount = 0;
 };
 
 /// An automaton that is reported with an answer, such as an assumption or an interface.
 struct AutomatonReport {
   std::string name;
-  uint64_t states = 0;
-  uint64_t transitions = 0;
+  uint64_t stateCount = 0;
+  uint64_t transitionCount = 0;
   std::vector<std::string> alphabet; ///< The automaton's actions, sorted by label.
   std::string source;                ///< The automaton as a complete FSP definition.
 };
@@ -67,7 +68,8 @@ struct AutomatonReport {
 /// An assumption that an assume-guarantee proof relies on.
 struct AssumptionReport {
   AutomatonReport automaton;
-  std::string about; ///< The part of the system that satisfies the assumption. Several parts are joined by ` || `.
+  std::string
+      satisfyingPart; ///< The part of the system that satisfies the assumption. Several parts are joined by ` || `.
   LtsRef lts;
 };
 
@@ -76,44 +78,48 @@ struct InterfaceReport {
   enum class Outcome {
     NotBegun, ///< The computation of an interface could not start.
     Unknown,
-    All,   ///< Every environment is safe.
-    None,  ///< No environment is safe.
-    Some,  ///< The automaton describes the safe environments.
-    Given, ///< The user has given the interface.
+    AllEnvironmentsSafe,  ///< Every environment is safe.
+    NoEnvironmentSafe,    ///< No environment is safe.
+    SomeEnvironmentsSafe, ///< The automaton describes the safe environments.
+    GivenByUser,          ///< The user has given the interface.
   };
-  enum class Permissive { NotBegun, Unknown, Proved, NotRefuted, Refuted };
+  enum class Permissiveness { NotBegun, Unknown, Proved, NotRefuted, Refuted };
 
   Outcome outcome = Outcome::NotBegun;
   std::optional<AutomatonReport> automaton; ///< Unset if no environment is safe.
   /// True if the interface is known to be safe.
   bool safe = false;
   /// Whether the interface allows every safe environment.
-  Permissive permissive = Permissive::NotBegun;
-  std::vector<std::string> alphabet;                 ///< The actions that an environment sees, in label order.
-  std::vector<std::string> internal; ///< The actions of the component and the property that an environment does not see.
-  std::optional<std::vector<std::string>> allowed;   ///< A shortest word that a given interface wrongly allows.
-  std::optional<std::vector<std::string>> forbidden; ///< A shortest word that a given interface wrongly forbids.
+  Permissiveness permissive = Permissiveness::NotBegun;
+  std::vector<std::string> alphabet; ///< The actions that an environment sees, in label order.
+  std::vector<std::string>
+      internalActions; ///< The actions of the component and the property that an environment does not see.
+  std::optional<std::vector<std::string>>
+      wronglyAllowedTrace; ///< A shortest word that a given interface wrongly allows.
+  std::optional<std::vector<std::string>>
+      wronglyForbiddenTrace; ///< A shortest word that a given interface wrongly forbids.
   /// A predicate of the may and must abstractions, with the program location that it belongs to.
   struct Predicate {
-    std::string place, condition;
+    std::string programLocation, condition;
   };
   std::vector<Predicate> predicates;
-  /// If the may/must abstraction method ends undecided: the largest interface that is known to be safe, and the smallest
-  /// interface that is known to be permissive.
+  /// If the may/must abstraction method ends undecided: the largest interface that is known to be safe, and the
+  /// smallest interface that is known to be permissive.
   std::optional<AutomatonReport> bestSafe, bestPermissive;
-  std::optional<std::vector<std::string>> difference; ///< A shortest word that only bestPermissive allows.
+  std::optional<std::vector<std::string>> distinguishingTrace; ///< A shortest word that only bestPermissive allows.
 };
 
 /// A node in a tree of actions: one action, and the subtrees of what can follow it.
 struct ActionTree {
   std::string action; ///< An action, `ERROR` or `END` for a final state, or `…` where the tree is truncated.
-  std::vector<ActionTree> then;
+  std::vector<ActionTree> children;
 };
 
 /// One edit in the repair of a component, with the error trace that prompted it.
 struct RepairStepReport {
-  std::string trigger; ///< What found the error trace: `membership query`, `equivalence query`, or `check` if several copies were repaired together.
-  std::string trace;      ///< The component's part of the error trace, as source.
+  std::string trigger; ///< What found the error trace: `membership query`, `equivalence query`, or `check` if several
+                       ///< copies were repaired together.
+  std::string trace;   ///< The component's part of the error trace, as source.
   std::string constraint; ///< The inserted constraint. Empty if traces were removed instead.
   std::string location;   ///< Where the constraint was inserted, or where the trace ended.
 };
@@ -121,8 +127,8 @@ struct RepairStepReport {
 enum class RepairOutcome {
   Verified,     ///< The property holds without a repair.
   Repaired,     ///< The property holds after the repair.
-  Trivial, ///< The repair removes too much behavior, such as all accepting executions.
-  Diverges, ///< Removing the error traces one by one (the `exact` method) would not terminate.
+  Trivial,      ///< The repair removes too much behavior, such as all accepting executions.
+  Diverges,     ///< Removing the error traces one by one (the `exact` method) would not terminate.
   Unrepairable, ///< The method finds no repair, for example because the other components alone violate the property.
   Unknown,
 };
@@ -131,26 +137,29 @@ enum class RepairOutcome {
 struct RepairReport {
   std::string component;
   RepairOutcome outcome = RepairOutcome::Unknown;
-  std::string method;     ///< The method used: `exact`, `approximate` or `aggressive`.
-  uint64_t states = 0;    ///< The number of states of the component, after the repair if there is one.
-  std::string source;     ///< The whole repaired file. Empty if there is no repair.
-  std::string diff;       ///< The repair as a unified diff.
+  std::string method;               ///< The method used: `exact`, `approximate` or `aggressive`.
+  uint64_t componentStateCount = 0; ///< The number of states of the component, after the repair if there is one.
+  std::string source;               ///< The whole repaired file. Empty if there is no repair.
+  std::string diff;                 ///< The repair as a unified diff.
   std::string assumption; ///< The assumption of the assume-guarantee proof, as source text. Empty if there is none.
   std::vector<RepairStepReport> steps;
-  /// Sentences on the side effects of the repair: goals that no longer hold, actions that no longer occur, new deadlocks,
-  /// and constraints that are always false. A sentence may also say that the side effects are unknown.
-  std::vector<std::string> costs;
-  std::vector<std::string> remarks; ///< Further remarks on how the repair was made.
-  std::vector<std::string> cycle;   ///< If the outcome is Diverges, the steps that the error traces repeat.
+  /// Sentences on the side effects of the repair: goals that no longer hold, actions that no longer occur, new
+  /// deadlocks, and constraints that are always false. A sentence may also say that the side effects are unknown.
+  std::vector<std::string> sideEffects;
+  std::vector<std::string> remarks;        ///< Further remarks on how the repair was made.
+  std::vector<std::string> divergingCycle; ///< If the outcome is Diverges, the steps that the error traces repeat.
   struct Alternative {
     std::string source, diff;
-    std::vector<std::string> changes, costs; ///< User-visible descriptions.
-    std::string difference = {};         ///< Describes a shortest run that distinguishes this repair from the best one.
-    std::optional<RepairKind> kind = {}; ///< Unset if the repair was found by mutating the code, as in repair by contract.
-    std::vector<std::string> grounds = {}; ///< Sentences on what is proved about the repair, or why it is a guess.
-    std::vector<unsigned> lines = {};      ///< The 1-based line of each change in the faulty text, or 0 if unknown.
+    std::vector<std::string> changes, sideEffects; ///< User-visible descriptions.
+    std::string differenceFromBest = {}; ///< Describes a shortest run that distinguishes this repair from the best one.
+    std::optional<RepairKind> kind =
+        {}; ///< Unset if the repair was found by mutating the code, as in repair by contract.
+    std::vector<std::string> justification =
+        {};                                  ///< Sentences on what is proved about the repair, or why it is a guess.
+    std::vector<unsigned> changedLines = {}; ///< The 1-based line of each change in the faulty text, or 0 if unknown.
   };
-  std::vector<Alternative> alternatives; ///< The candidate repairs, best first. The first is the one in `source` and `diff`.
+  std::vector<Alternative>
+      alternatives;                 ///< The candidate repairs, best first. The first is the one in `source` and `diff`.
   std::vector<std::string> details; ///< Lines about the methods used and their statistics, for --verbose.
   std::vector<std::string> diagnosis = {}; ///< Without a repair, these sentences say where the failure becomes certain.
 };
@@ -159,21 +168,25 @@ struct RepairReport {
 struct ControlReport {
   std::optional<AutomatonReport> automaton;
   bool isMostPermissive = false;
-  std::vector<std::string> abandoned; ///< The goals that the controller may give up by making an assumption fail.
+  std::vector<std::string> abandonedGoals; ///< The goals that the controller may give up by making an assumption fail.
 
   struct Position {
     std::string turn;  ///< `environment`, `controller`, `blocked`, `deadlock` or `error`.
     std::string state; ///< The names of the local processes that the plant's components are in. Empty if unknown.
-    std::vector<std::pair<std::string, uint32_t>> moves; ///< The outgoing moves, as pairs of an action and the index of the next position.
+    std::vector<std::pair<std::string, uint32_t>>
+        moves; ///< The outgoing moves, as pairs of an action and the index of the next position.
   };
-  std::vector<Position> play; ///< The first positions of the environment's winning strategy, in breadth-first order.
+  std::vector<Position>
+      counterStrategy; ///< The first positions of the environment's winning strategy, in breadth-first order.
   uint64_t positionCount = 0;
-  std::vector<std::string> goalsToDrop, actionsToControl; ///< A controller would exist without these goals, or if these actions were controllable.
+  std::vector<std::string> goalsToDrop,
+      actionsToControl; ///< A controller would exist without these goals, or if these actions were controllable.
 };
 
 /// The terminal sets that violate a progress test.
 struct TerminalSets {
-  std::vector<TerminalSetReport> listed; ///< Sorted by trace length. The first set supplies the answer's counterexample.
+  std::vector<TerminalSetReport>
+      listedSets;     ///< Sorted by trace length. The first set supplies the answer's counterexample.
   uint64_t count = 0; ///< The total number of violating sets, including those that are not listed.
 };
 
@@ -185,7 +198,7 @@ struct InvariantReport {
 
 /// A bounded check of a C program is undecided because some executions go beyond the bound.
 struct BoundExceededReport {
-  std::string places; ///< Where executions exceed the bound, such as `loop at sum.c:4`.
+  std::string sourceLocations; ///< Where executions exceed the bound, such as `loop at sum.c:4`.
 };
 
 /// A proof by contracts, which may be incomplete (Contracts/ContractEngine.h).
@@ -198,23 +211,24 @@ struct ContractReport {
     Verdict verdict = Verdict::Unknown;
     SearchStatistics statistics;
     std::string engine;
-    uint32_t goal = 0; ///< The index of the contract among the model's goals.
+    uint32_t goalIndex = 0; ///< The index of the contract among the model's goals.
     std::vector<Value> arguments;
     /// The protocols in the contract's `follows` clause.
-    std::vector<std::string> followed = {};
+    std::vector<std::string> followedProtocols = {};
     std::vector<std::string> assumedConditions = {}, guaranteedConditions = {}; ///< The texts of bracketed conditions.
   };
   /// A step of one component that violates an assumption of another component, or violates the goal.
   struct UnmetAssumption {
-    std::string mover;                   ///< The part that takes the step. Empty if the clause is false initially.
+    std::string actingPart;              ///< The part that takes the step. Empty if the clause is false initially.
     std::vector<std::string> guarantees; ///< The guarantees that allow the step. Empty if the part has no contract.
     std::string assumingPart;            ///< The part that assumes the clause. Empty if the clause is the goal.
     std::string clause;
-    std::vector<std::string> before, after; ///< The values of variables before and after the step, as in `x = 1`.
+    std::vector<std::string> valuesBefore,
+        valuesAfter; ///< The values of variables before and after the step, as in `x = 1`.
   };
   /// Records that `part` makes an assumption about actions in which `dependsOnPart` participates.
   struct Dependency {
-    std::string part, assumption, on;
+    std::string part, assumption, dependsOnPart;
   };
   std::vector<Premise> premises;
   std::vector<Dependency> dependencies;
@@ -227,26 +241,29 @@ struct ContractReport {
 
 /// The system sizes that a verdict covers, if the goal was asked for all values of a constant such as N (--every).
 struct SizeReport {
-  Sizes asked;
-  bool isProved = false; ///< True if the goal holds at all of the `requestedSizes`.
-  std::optional<int32_t> checkedUpTo = {}; ///< The goal was checked, and holds, at each size up to this one.
-  std::optional<int32_t> at = {};          ///< The smallest size at which the goal is violated.
-  unsigned members = 0; ///< The number of identical threads in each view (projected state) of the view abstraction.
-  uint64_t views = 0;
-  std::vector<std::string> grounds = {};  ///< Sentences on what the proof relies on.
-  std::shared_ptr<const void> store = {}; ///< Keeps alive the data that a counterexample for a different system size points into.
+  Sizes requestedSizes;
+  bool isProved = false;                             ///< True if the goal holds at all of the `requestedSizes`.
+  std::optional<int32_t> checkedUpTo = {};           ///< The goal was checked, and holds, at each size up to this one.
+  std::optional<int32_t> smallestViolatingSize = {}; ///< The smallest size at which the goal is violated.
+  unsigned threadsPerView =
+      0; ///< The number of identical threads in each view (projected state) of the view abstraction.
+  uint64_t viewCount = 0;
+  std::vector<std::string> justification = {}; ///< Sentences on what the proof relies on.
+  std::shared_ptr<const void> counterexampleOwner =
+      {}; ///< Keeps alive the data that a counterexample for a different system size points into.
 };
 
 /// How far an engine got before it stopped without a verdict.
-struct Attempt {
+struct EngineProgress {
   std::string engine;
   std::string progress; ///< A user-visible text, such as "120000 states to depth 9".
 };
 
 /// A verdict that was found, but counts as Unknown because its certificate or its run is missing.
-struct Unconfirmed {
+struct UnconfirmedVerdict {
   Verdict verdict = Verdict::Holds;
-  std::string missingEvidence; ///< A clause that says what is missing and can follow "but", such as "was not certified: …".
+  std::string
+      missingEvidence; ///< A clause that says what is missing and can follow "but", such as "was not certified: …".
 
   /// Returns the text that explains the Unknown verdict. `holds` and `violated` are the phrases for the found verdict.
   std::string reason(const char *holds = "it holds", const char *violated = "it is violated") const {
@@ -257,7 +274,7 @@ struct Unconfirmed {
 /// Downgrades an answer or an engine's claim to Unknown, and records the verdict `found` and what it lacks.
 template <typename Result> void markUnconfirmed(Result &result, Verdict found, std::string missingEvidence) {
   result.verdict = Verdict::Unknown;
-  result.unconfirmed = Unconfirmed{found, std::move(missingEvidence)};
+  result.unconfirmed = UnconfirmedVerdict{found, std::move(missingEvidence)};
   result.reason = result.unconfirmed->reason();
 }
 
@@ -265,40 +282,43 @@ template <typename Result> void markUnconfirmed(Result &result, Verdict found, s
 struct Answer {
   CheckKind kind = CheckKind::Deadlock;
   std::string system;
-  std::string property;               ///< Empty if `kind` already identifies the check.
-  std::string method;                 ///< The name of the method in reports. Empty for the direct search.
+  std::string property; ///< Empty if `kind` already identifies the check.
+  std::string method;   ///< The name of the method in reports. Empty for the direct search.
   std::string engine; ///< The name of the engine that answered, if the method has several. It may differ between runs.
   const Engine *answeredBy = nullptr; ///< The engine that answered, which the EngineTable owns. May be null.
   /// The name of the engine `answeredBy` if that engine works on networks of LTSs, and otherwise empty. The name is
   /// copied because answers outlive the EngineTable.
   std::string networkEngine;
-  bool isAboutPrograms = false; ///< True if the engines got the system as programs with variables, and not as a network of LTSs.
+  bool isAboutPrograms =
+      false; ///< True if the engines got the system as programs with variables, and not as a network of LTSs.
   bool hitLoweringLimit = false;  ///< True if the verdict is Unknown because lowering reached a limit.
   bool isDefaultProperty = false; ///< True if the default checks chose `property`, which is not part of `system`.
-  std::string fairness; ///< For a formula, the fairness to show in reports: `weak`, `on` or `off`. Empty if none is shown.
+  std::string fairness; ///< For a formula, the fairness to show in reports: `weak`, `dependsOnPart` or `off`. Empty if
+                        ///< none is shown.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
   std::string reason;                ///< The reason for Unknown, or an optional remark on Violated.
   std::optional<Run> counterexample; ///< For a Reachability goal that holds, the witness run.
   /// A counterexample to simulation (a tree of actions that only one system can do), or the environment's winning
   /// strategy in a control game.
-  std::optional<std::vector<ActionTree>> tree;
+  std::optional<std::vector<ActionTree>> counterexampleTree;
   /// The evidence that is specific to one kind of answer.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport,
                ContractReport, BoundExceededReport>
       evidence;
   /// The assumptions of an assume-guarantee proof. The assumption about the largest part of the system comes first.
   std::vector<AssumptionReport> assumptions;
-  std::vector<std::string> components; ///< The components that the proof used, if it did not need all of them.
-  std::vector<Attempt> attempts;       ///< How far each engine got, if the verdict is Unknown.
-  std::optional<uint64_t> iterations;  ///< The number of assumptions that an assume-guarantee rule has conjectured.
-  std::optional<uint64_t> membershipQueries; ///< The number of membership queries, if the method learns an automaton.
+  std::vector<std::string> componentsInProof; ///< The components that the proof used, if it did not need all of them.
+  std::vector<EngineProgress> engineProgress; ///< How far each engine got, if the verdict is Unknown.
+  std::optional<uint64_t> iterations; ///< The number of assumptions that an assume-guarantee rule has conjectured.
+  std::optional<uint64_t> membershipQueries;  ///< The number of membership queries, if the method learns an automaton.
   std::optional<uint64_t> equivalenceQueries; ///< The number of equivalence queries, if the method learns an automaton.
-  std::optional<uint64_t> satVariables; ///< The number of SAT variables, if an assume-guarantee rule has used a SAT solver.
+  std::optional<uint64_t>
+      satVariables; ///< The number of SAT variables, if an assume-guarantee rule has used a SAT solver.
   std::optional<uint64_t> satClauses; ///< The number of SAT clauses, if an assume-guarantee rule has used a SAT solver.
-  std::vector<std::string> notes; ///< User-visible: which techniques the method used, or why it did not apply.
+  std::vector<std::string> notes;     ///< User-visible: which techniques the method used, or why it did not apply.
   SearchStatistics statistics;
-  bool searched = false;             ///< True if `statistics` is meaningful.
+  bool hasStatistics = false;        ///< True if `statistics` is meaningful.
   bool hasCountsOfOtherGoal = false; ///< True if `statistics` come from another goal's search, so reports hide them.
   /// Whether the system's `bound` cuts off a step. Unset if the search cannot tell.
   std::optional<bool> hitsBound = {};
@@ -310,13 +330,14 @@ struct Answer {
   double seconds = 0;
   Work work = 0;        ///< The work that the engines spent on this answer.
   bool vacuous = false; ///< True if the property observed nothing, so that the verdict says nothing about the system.
-  std::vector<std::string> without; ///< For a deadlock check, the properties removed from the system.
+  std::vector<std::string> removedProperties; ///< For a deadlock check, the properties removed from the system.
 
   /// For a deadlock check, whether some run ends in ERROR. Unset if the search did not find out.
   std::optional<bool> reachesError;
-  std::optional<Unconfirmed> unconfirmed = {}; ///< Set if a found verdict was downgraded to Unknown. `reason` then has its text.
-  std::vector<std::string> verboseNotes = {};  ///< Notes that are shown only with --verbose.
-  std::optional<SizeReport> every = {};        ///< Set if the goal was asked for all values of a constant.
+  std::optional<UnconfirmedVerdict> unconfirmed =
+      {}; ///< Set if a found verdict was downgraded to Unknown. `reason` then has its text.
+  std::vector<std::string> verboseNotes = {}; ///< Notes that are shown only with --verbose.
+  std::optional<SizeReport> sizeReport = {};  ///< Set if the goal was asked for all values of a constant.
   /// The location of the goal, or else of the system's definition. For a C program, that of its entry function.
   SourcePlace source = {};
 
@@ -328,7 +349,7 @@ struct Answer {
   const ContractReport *contracts() const { return std::get_if<ContractReport>(&evidence); }
   llvm::ArrayRef<TerminalSetReport> terminalSets() const {
     const auto *sets = std::get_if<TerminalSets>(&evidence);
-    return sets ? llvm::ArrayRef(sets->listed) : llvm::ArrayRef<TerminalSetReport>();
+    return sets ? llvm::ArrayRef(sets->listedSets) : llvm::ArrayRef<TerminalSetReport>();
   }
   /// Returns the counterexample and the run into each terminal set.
   std::vector<Run *> runs();
@@ -336,7 +357,7 @@ struct Answer {
   /// Marks the answer as vacuous, adds `why` to the reason, and drops its certificate.
   void setVacuous(const std::string &why);
   /// Returns the user-visible verdict, which is `vacuous` for a goal that holds because nothing was checked.
-  llvm::StringRef word() const;
+  llvm::StringRef verdictText() const;
   bool meetsExpectation() const {
     return vacuous == (expectation == Expectation::Vacuous) &&
            verdict == (expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds);

@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// Checks whether a controller exists, or whether the assumptions are compatible. The verdict is Unknown if the controller,
-/// or the environment's winning strategy, fails certification. The controller is printed as source if it has at most
-/// `maxWrittenStates` states.
+/// Checks whether a controller exists, or whether the assumptions are compatible. The verdict is Unknown if the
+/// controller, or the environment's winning strategy, fails certification. The controller is printed as source if it
+/// has at most `maxWrittenStates` states.
 Answer checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64_t maxWrittenStates);
 /// Checks a composite for which hasVerdict() holds, with its default parameters. Returns nullopt after an error.
 std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,

@@ -13,8 +13,8 @@
 namespace tenon {
 
 struct Coverage {
-  /// A piece of source code that no run has executed. Code nested in it, or following it in a chain such as `a -> b -> P`,
-  /// is not listed separately.
+  /// A piece of source code that no run has executed. Code nested in it, or following it in a chain such as `a -> b ->
+  /// P`, is not listed separately.
   struct Gap {
     enum class Kind { Statement, Function, Alternative, Action };
     Kind kind = Kind::Statement;
@@ -24,9 +24,9 @@ struct Coverage {
   };
   std::vector<Gap> gaps; ///< In the order of the source.
   /// One sentence for each system whose search was incomplete. If there are any, a gap may still be reachable.
-  std::vector<std::string> obstacles;
+  std::vector<std::string> incompleteSearchNotes;
   /// The processes for which no gaps are listed, because their transitions cannot be traced to the source.
-  std::vector<std::string> skipped;
+  std::vector<std::string> skippedProcesses;
 };
 
 llvm::StringRef gapKindName(Coverage::Gap::Kind kind);

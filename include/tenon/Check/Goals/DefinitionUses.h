@@ -25,7 +25,7 @@ struct DefinitionUse {
 llvm::ArrayRef<DefinitionUse> usesOfDefinition(llvm::StringRef definition, Lowering &lowering);
 
 /// Returns the systems with data that a goal asks about, followed by those that are not part of another system.
-std::vector<const SystemModel *> systemsOfFile(Lowering &lowering);
+std::vector<const SystemModel *> topLevelAndGoalSystems(Lowering &lowering);
 
 /// Returns the `given` arguments of a definition, completed with the defaults.
 std::vector<Value> withDefaultArguments(llvm::StringRef definition, llvm::ArrayRef<Value> given, const Model &model);

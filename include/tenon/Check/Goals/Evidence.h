@@ -19,7 +19,8 @@ struct Claim {
   std::optional<Run> counterexample;
   std::optional<bool> certified; ///< Set if the engine had to certify the claim itself, while it still held the proof.
   std::vector<std::string> notes;
-  std::optional<Unconfirmed> unconfirmed = {}; ///< Set if a found verdict was downgraded to Unknown. `reason` then has its text.
+  std::optional<UnconfirmedVerdict> unconfirmed =
+      {}; ///< Set if a found verdict was downgraded to Unknown. `reason` then has its text.
 };
 
 /// The result of checking whether programs reach ERROR or a deadlock.
@@ -28,8 +29,9 @@ struct ProgramEvidence : Claim {
   std::optional<InvariantReport> invariant;
   SearchStatistics statistics;
   /// True if `statistics` is meaningful.
-  bool searched = false;
-  bool hasFewStates = false; ///< True if the system is so small that a search without reductions has visited all states, and could list them.
+  bool hasStatistics = false;
+  bool isSmallAndFullyExplored = false; ///< True if the system is so small that a search without reductions has visited
+                                        ///< all states, and could list them.
   std::optional<bool> reachesError;
   /// True if the programs without their monitor were also proved to reach neither ERROR nor a deadlock.
   bool isErrorAndDeadlockFree = false;
@@ -41,11 +43,12 @@ struct ProgramEvidence : Claim {
 };
 
 /// The outcome of an assume-guarantee rule.
-struct RuleEvidence : Claim {
-  llvm::StringRef rule; ///< The name of the assume-guarantee rule, or `assumption` if the user's assumptions about data were checked.
+struct AssumeGuaranteeEvidence : Claim {
+  llvm::StringRef rule; ///< The name of the assume-guarantee rule, or `assumption` if the user's assumptions about data
+                        ///< were checked.
   /// True if the claim is that the property simulates the system. A violation then has a `counterexampleTree`.
   bool isSimulation = false;
-  std::optional<std::vector<ActionTree>> tree;
+  std::optional<std::vector<ActionTree>> counterexampleTree;
   std::vector<AssumptionReport> assumptions;
   std::optional<uint64_t> iterations, membershipQueries, equivalenceQueries, satVariables, satClauses;
   std::optional<ContractReport> contracts;
@@ -58,10 +61,10 @@ struct InterfaceEvidence : Claim {
   std::optional<uint64_t> membershipQueries, equivalenceQueries;
 };
 
-/// Each overload converts an engine's evidence into an answer. The one for programs leaves the names of the system and the
-/// property to the checker, because one search can answer several questions.
+/// Each overload converts an engine's evidence into an answer. The one for programs leaves the names of the system and
+/// the property to the checker, because one search can answer several questions.
 Answer answerFrom(ProgramEvidence evidence);
-Answer answerFrom(RuleEvidence evidence, llvm::StringRef system, llvm::StringRef property);
+Answer answerFrom(AssumeGuaranteeEvidence evidence, llvm::StringRef system, llvm::StringRef property);
 Answer answerFrom(InterfaceEvidence evidence, llvm::StringRef system, llvm::StringRef property);
 
 } // namespace tenon

@@ -21,28 +21,29 @@ namespace tenon {
 /// the budget ends.
 class FormulaTranslator {
 public:
-  /// The arguments must outlive this object. The search for reachable fluent valuations starts only once a translation has
-  /// used `workBeforeValuationSearch`.
+  /// The arguments must outlive this object. The search for reachable fluent valuations starts only once a translation
+  /// has used `workBeforeValuationSearch`.
   FormulaTranslator(const Network &network, const Model &model, const TemporalFormula &formula, const Budget &budget,
-                    Work headStart = 20 * WorkPerMillisecond)
-      : network(network), model(model), formula(formula), budget(budget), headStart(headStart),
-        occurring(network.visibleAlphabet()) {}
+                    Work workBeforeValuationSearch = 20 * WorkPerMillisecond)
+      : network(network), model(model), formula(formula), budget(budget),
+        workBeforeValuationSearch(workBeforeValuationSearch), visibleLabels(network.visibleAlphabet()) {}
 
   /// Returns the monitor of bad prefixes, as safetyMonitor() does.
   std::optional<Lts> monitor();
   /// Returns the automaton that accepts the violating runs. For Choice::Fair, it is limit-deterministic.
-  std::optional<BuchiAutomaton> violations(Choice choice);
+  std::optional<BuchiAutomaton> violationAutomaton(Choice choice);
 
-  struct Reducible {
-    BuchiAutomaton violations;
-    /// If false, a reduction may add and remove the steps outside the automaton's alphabet without changing the verdict.
-    bool dependsOnOtherSteps;
+  struct AutomatonForReduction {
+    BuchiAutomaton violationAutomaton;
+    /// If false, a reduction may add and remove the steps outside the automaton's alphabet without changing the
+    /// verdict.
+    bool dependsOnUnnamedSteps;
   };
   /// Like violationAutomaton(), but also tells whether a reduction may ignore the steps that the formula does not name.
-  std::optional<Reducible> reducibleViolations(Choice choice);
+  std::optional<AutomatonForReduction> automatonForReduction(Choice choice);
 
   /// Whether the automata have only the combinations of fluents that the network reaches.
-  bool isRestricted() const { return reachableValuations != nullptr; }
+  bool usesReachableValuations() const { return reachableValuations != nullptr; }
 
 private:
   void raceWithValuationSearch(llvm::function_ref<void(const Budget &)> translate);
@@ -53,8 +54,8 @@ private:
   const Model &model;
   const TemporalFormula &formula;
   const Budget &budget;
-  Work headStart;
-  Alphabet occurring;
+  Work workBeforeValuationSearch;
+  Alphabet visibleLabels;
   /// The reachable valuations of the fluents, or null if they are not known.
   std::unique_ptr<FluentValuations> reachableValuations;
 };

@@ -10,11 +10,12 @@ namespace tenon {
 
 /// Whether a question asks for the default checks of a model without components, whose verdicts must match LTSA's.
 inline bool keepsLtsaDefaults(const Question &question, const Model &model) {
-  return !question.aim && model.components.empty();
+  return !question.goalKind && model.components.empty();
 }
 
-/// Whether an implicit search for ERROR must accompany this question, because no goal checks its system for ERROR and no
-/// source comment turns that check off. True only for the first goal about a system, and for its first goal with `every`.
+/// Whether an implicit search for ERROR must accompany this question, because no goal checks its system for ERROR and
+/// no source comment turns that check off. True only for the first goal about a system, and for its first goal with
+/// `every`.
 bool impliesErrorCheck(const Question &question, Lowering &lowering);
 
 } // namespace tenon

@@ -18,7 +18,8 @@ constexpr llvm::StringLiteral ReducedMethod = "reduced";
 /// The method that proves goals by assume-guarantee contracts, and also checks each contract by itself.
 constexpr llvm::StringLiteral ContractsMethod = "contracts";
 
-/// The methods for interface goals. The first three compute an interface, and `given` checks one that the user has written.
+/// The methods for interface goals. The first three compute an interface, and `given` checks one that the user has
+/// written.
 constexpr llvm::StringLiteral ConstructMethod = "construct", LearnMethod = "learn", MayMustMethod = "maymust",
                               GivenMethod = "given";
 

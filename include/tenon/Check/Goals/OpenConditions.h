@@ -20,10 +20,11 @@ llvm::StringSet<> namesReadBy(llvm::StringRef observer, const Model &model);
 /// Returns the names that occur in the bounds of a system, and in the functions that they call.
 llvm::StringSet<> namesReadByBounds(const SystemModel &system, const Model &model);
 
-/// Returns an explanation if a bound of the system, or the `observer`, reads a shared variable that only other components use.
-/// Otherwise returns an empty string. `ofOthers` lists the variables of the other components. `observer` may be empty.
-std::string whyConditionsDependOnOthers(const SystemModel &system, llvm::StringRef observer,
-                                        llvm::ArrayRef<const VariableModel *> ofOthers, const Model &model);
+/// Returns an explanation if a bound of the system, or the `observer`, reads a shared variable that only other
+/// components use. Otherwise returns an empty string. `ofOthers` lists the variables of the other components.
+/// `observer` may be empty.
+std::string whyConditionsReadForeignData(const SystemModel &system, llvm::StringRef observer,
+                                         llvm::ArrayRef<const VariableModel *> ofOthers, const Model &model);
 
 } // namespace tenon
 

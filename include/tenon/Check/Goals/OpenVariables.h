@@ -16,17 +16,18 @@ namespace tenon {
 /// Returns the systems of the composites with data, and of the components that spawn threads.
 std::vector<const SystemModel *> compositionsOf(const Model &model);
 
-/// Returns the components that may run in parallel with a definition. `alone` is the system of that definition by itself. The
-/// result has the components that some composition combines with it, including its own further instances. If the definition
-/// is a single thread, the result also has all other components. The time is linear in the systems of the model.
-std::vector<const ComponentModel *> componentsBeside(llvm::StringRef definition, const SystemModel &alone,
-                                                     const Model &model);
+/// Returns the components that may run in parallel with a definition. `alone` is the system of that definition by
+/// itself. The result has the components that some composition combines with it, including its own further instances.
+/// If the definition is a single thread, the result also has all other components. The time is linear in the systems of
+/// the model.
+std::vector<const ComponentModel *> componentsInParallelWith(llvm::StringRef definition, const SystemModel &alone,
+                                                             const Model &model);
 
 /// Whether compareInEnvironment() compares the values of some variable.
 bool areVariablesCompared(const ComparedSystem &left, const ComparedSystem &right, bool isSymmetric = false);
 
 /// Whether the environment that compareInEnvironment() adds to the two systems writes to their shared variables.
-bool areChangedByOthers(const ComparedSystem &left, const ComparedSystem &right);
+bool environmentWritesVariables(const ComparedSystem &left, const ComparedSystem &right);
 
 /// How the right system of a comparison must match the left system.
 enum class ComparisonKind : uint8_t {
@@ -35,14 +36,14 @@ enum class ComparisonKind : uint8_t {
   Equivalence,   ///< Each side must match all actions of the other.
 };
 
-/// Strengthens a comparison of two definitions in isolation. If `result` holds, and the definitions share variables with other
-/// components (docs/semantics.md), `result` is replaced by that of `compare` in an environment that accesses those variables.
-/// It becomes Unknown if the variables have too many values, or if the budget ends. Both systems are composed in full. The
-/// right system determines which variables are compared, except in an equivalence.
+/// Strengthens a comparison of two definitions in isolation. If `result` holds, and the definitions share variables
+/// with other components (docs/semantics.md), `result` is replaced by that of `compare` in an environment that accesses
+/// those variables. It becomes Unknown if the variables have too many values, or if the budget ends. Both systems are
+/// composed in full. The right system determines which variables are compared, except in an equivalence.
 ///
 /// In this second comparison, labels also include the arguments of steps, where both systems have values after the same
-/// name. If there are such steps, it runs even if no variable is shared with others. Holds becomes Unknown if the systems
-/// write values in labels differently, or give a shared variable different types.
+/// name. If there are such steps, it runs even if no variable is shared with others. Holds becomes Unknown if the
+/// systems write values in labels differently, or give a shared variable different types.
 void compareInEnvironment(Answer &result, const ComparedSystem &left, const ComparedSystem &right,
                           llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare,
                           ComparisonKind kind);

@@ -18,8 +18,8 @@ public:
   ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, const Budget &budget);
   ~ProgramWalks();
 
-  /// Continues the walks as Walker::run() does, and returns a shortened run to the fault if one is found. If `shortening` is given,
-  /// the work after finding the fault is charged to that budget instead of the constructor's.
+  /// Continues the walks as Walker::run() does, and returns a shortened run to the fault if one is found. If
+  /// `shortening` is given, the work after finding the fault is charged to that budget instead of the constructor's.
   std::optional<ProgramRun> run(Work until, bool stopsWhenStale = false, const Budget *shortening = nullptr);
   WalkCounts counts() const;
 

@@ -20,9 +20,9 @@ struct SearchOptions {
   bool compress = true; ///< Whether stored states are compressed (SafetyOptions::compress).
   /// If set, replaces searchSafety() with a search that is distributed over several processes.
   std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> distributedSearch = {};
-  /// Searches programs on several processes. If this is set, the direct engine also takes programs, and delegates them to the
-  /// explicit-state engine.
-  DistributedSearch sharedSteps = {};
+  /// Searches programs on several processes. If this is set, the direct engine also takes programs, and delegates them
+  /// to the explicit-state engine.
+  DistributedSearch distributedProgramSearch = {};
 };
 
 /// Creates the engine that searches all states, with searchSafety(), searchProgress() and searchAcceptance().
@@ -36,14 +36,16 @@ std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});
 /// Returns why a task has no network of LTSs. An engine that needs a network gives this as its reason for declining.
 std::string whyNoNetwork(const Task &task);
 
-/// Searches for a bad prefix of a formula: adds the formula's `monitor` to the network as the last component, and calls `searchError`.
-/// Fails if the monitor depends on steps outside its alphabet. The result is inconclusive if the system itself reaches ERROR.
+/// Searches for a bad prefix of a formula: adds the formula's `monitor` to the network as the last component, and calls
+/// `searchError`. Fails if the monitor depends on steps outside its alphabet. The result is inconclusive if the system
+/// itself reaches ERROR.
 llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
                                                  llvm::function_ref<SafetySearch(const Network &)> searchError);
 
 /// Whether steps that a formula does not name can change its value, given the valuations of fluents that the network
 /// reaches. Returns nullopt if the budget ends.
-std::optional<bool> dependsOnOtherSteps(const FormulaQuestion &question, const Network &network, const Budget &budget);
+std::optional<bool> dependsOnUnnamedSteps(const FormulaQuestion &question, const Network &network,
+                                          const Budget &budget);
 
 /// Whether the question needs searchEndComponent(), which only the direct engine implements.
 bool needsEndComponents(const FormulaQuestion &question);
@@ -55,7 +57,8 @@ bool needsEndComponents(const FormulaQuestion &question);
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
                       llvm::function_ref<Finding(FormulaAim)> search);
 
-/// Splits a formula into conjuncts, as `[](a && b)` into `[]a` and `[]b`. Each names fewer labels, so a reduction can hide more actions.
+/// Splits a formula into conjuncts, as `[](a && b)` into `[]a` and `[]b`. Each names fewer labels, so a reduction can
+/// hide more actions.
 std::vector<TemporalFormula> conjunctsOf(const TemporalFormula &formula);
 
 } // namespace tenon

@@ -16,14 +16,14 @@ struct RawRun {
 
 /// Replays a run of `programs`, which are the translation of `system`, with reference::replay(). Returns nullopt if the
 /// reference interpreter does not support the system or gives up.
-std::optional<reference::Replay> replayInSource(const SystemModel &system, Lowering &lowering,
-                                                const ProgramSystem &programs, const RawRun &run,
-                                                reference::SystemOptions options = {},
-                                                llvm::function_ref<void(const reference::Step &)> onStep = {});
+std::optional<reference::Replay> replayInInterpreter(const SystemModel &system, Lowering &lowering,
+                                                     const ProgramSystem &programs, const RawRun &run,
+                                                     reference::SystemOptions options = {},
+                                                     llvm::function_ref<void(const reference::Step &)> onStep = {});
 
-/// Returns a definition flattened to its process and component instances, as the reference interpreter needs it. This also works for
-/// definitions without data.
-std::optional<SystemModel> sourceLeavesOf(llvm::StringRef name, Lowering &lowering);
+/// Returns a definition flattened to its process and component instances, as the reference interpreter needs it. This
+/// also works for definitions without data.
+std::optional<SystemModel> instancesForInterpreter(llvm::StringRef name, Lowering &lowering);
 
 /// Finds the parts of the source that none of these runs exercises, in time linear in their lengths.
 Coverage coverageOfRuns(const SystemModel &system, Lowering &lowering, const ProgramSystem &programs,

@@ -15,18 +15,20 @@ namespace tenon {
 /// Returns the LTS with `labels` added to its alphabet, so that it blocks them. Takes linear time.
 Lts withBlockedLabels(const Lts &lts, llvm::ArrayRef<LabelId> labels);
 
-/// Returns the alphabet of a specification, independently of how it is lowered: its visible actions, and the labels in `occurring` that
-/// are messages or calls on its visible channels, including failing ones. Visits no state if isPlainProduct() holds.
+/// Returns the alphabet of a specification, independently of how it is lowered: its visible actions, and the labels in
+/// `occurring` that are messages or calls on its visible channels, including failing ones. Visits no state if
+/// isPlainProduct() holds.
 Lowered<Alphabet> specificationAlphabet(llvm::StringRef specification, const Alphabet &occurring, Lowering &lowering);
 
-/// Adapts the LTS `behavior` of a specification to a system with these channels and labels. The result's alphabet includes
-/// specificationAlphabet(), and a channel name such as `c` is replaced by its messages `c.0`, `c.1`, …. Takes linear time.
+/// Adapts the LTS `behavior` of a specification to a system with these channels and labels. The result's alphabet
+/// includes specificationAlphabet(), and a channel name such as `c` is replaced by its messages `c.0`, `c.1`, …. Takes
+/// linear time.
 Lowered<LtsRef> asSpecification(const Lts &behavior, llvm::StringRef specification, const ChannelNames &channels,
-                           const Alphabet &occurring, Lowering &lowering);
+                                const Alphabet &occurring, Lowering &lowering);
 
 /// Composes a specification, and applies asSpecification().
 Lowered<LtsRef> lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
-                              const Alphabet &occurring, Lowering &lowering);
+                                   const Alphabet &occurring, Lowering &lowering);
 
 } // namespace tenon
 

@@ -10,7 +10,7 @@
 namespace tenon::reference {
 
 /// The values of the FSP parameters and indices in scope, with the innermost last.
-using Bindings = std::vector<std::pair<const ast::Identifier *, Words>>;
+using Bindings = std::vector<std::pair<const ast::Identifier *, LabelWords>>;
 
 /// A state predicate: an invariant, a target, or a bracketed condition in a fluent or formula.
 struct Condition {
@@ -22,12 +22,12 @@ struct Condition {
 /// it true and false.
 struct Fluent {
   Condition condition = {};
-  std::vector<Words> starting = {}, ending = {};
-  bool initially = false;
+  std::vector<LabelWords> initiatingActions = {}, terminatingActions = {};
+  bool initialValue = false;
 
   /// Returns the fluent's value after a step with this label, or nullopt if the step does not affect it. `name` is the
   /// label's channel, or else the label itself. A match of the full label takes precedence over a match of the channel.
-  std::optional<bool> after(const Words &label, const Words &name) const;
+  std::optional<bool> valueAfterAction(const LabelWords &label, const LabelWords &name) const;
 };
 
 /// A temporal formula in which quantifiers, parameters and references to other formulas have been expanded.
@@ -38,8 +38,8 @@ struct Formula {
     ast::TemporalUnary unary = {};
     ast::TemporalBinary binary = {};
     std::vector<Node> operands = {}; ///< The operands. `&&` and `||` have one or more.
-    std::vector<Words> labels = {};
-    uint32_t fluent = 0;
+    std::vector<LabelWords> labels = {};
+    uint32_t fluentIndex = 0;
   };
   Node root;
   std::vector<Fluent> fluents; ///< The fluents that the nodes refer to. Each condition in the source is its own fluent.

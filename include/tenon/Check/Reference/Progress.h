@@ -9,8 +9,8 @@ namespace tenon::reference {
 
 /// A progress test with values for its indices.
 struct Progress {
-  std::optional<std::vector<Words>> condition;
-  std::vector<Words> labels;
+  std::optional<std::vector<LabelWords>> conditionLabels;
+  std::vector<LabelWords> labels;
 };
 
 /// Expands the tests with these names, such as `P.1`, in source order. The time is linear in the number of all tests

@@ -9,9 +9,9 @@
 namespace tenon::reference {
 
 enum class ExploreResult {
-  All,     ///< Every reachable state was visited.
-  Stopped, ///< The visitor has returned false.
-  Some, ///< The search hit the state limit or the budget, or could not try all values of some variable.
+  Complete,   ///< Every reachable state was visited.
+  Stopped,    ///< The visitor has returned false.
+  Incomplete, ///< The search hit the state limit or the budget, or could not try all values of some variable.
 };
 
 /// Visits the states of a freshly created system breadth first, in the order of their numbers, until `visit` returns
@@ -20,30 +20,30 @@ ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
                       llvm::function_ref<bool(State, const Expansion &)> visit);
 
 /// The observable part of one step of a run.
-struct SeenStep {
+struct StepToReplay {
   llvm::SmallVector<uint32_t, 2> leaves; ///< The participating instances, in ascending order (Step::leaves).
   std::string label;                     ///< The text of Step::label, or empty for a hidden step.
   std::vector<Rational> inputs;          ///< The scalars that the environment sends in this step.
   bool fails = false; ///< True if the step goes to ERROR. Its leaves and label are then not compared.
   /// Whether the given scalar of a variable has the given value after the step.
-  std::function<bool(const Slot &, const Rational &)> hasValue;
+  std::function<bool(const ScalarSlot &, const Rational &)> hasValue;
 };
 
 struct Replay {
-  enum class Outcome { Followed, Refused, GivenUp };
-  Outcome outcome = Outcome::Followed;
-  size_t steps = 0;            ///< The number of steps that could be followed.
-  std::vector<Expansion> ends; ///< The states that the run can end in. There are none if it ends in ERROR.
+  enum class Outcome { Reproduced, Mismatch, GivenUp };
+  Outcome outcome = Outcome::Reproduced;
+  size_t replayedStepCount = 0;       ///< The number of steps that could be followed.
+  std::vector<Expansion> finalStates; ///< The states that the run can end in. There are none if it ends in ERROR.
   /// True if the run ends in ERROR, and its last step also makes the property's monitor fail.
   bool violatesMonitor = false;
-  bool breaksInvariant = false; ///< True if the last step violates the invariant (Step::breaksInvariant).
+  bool violatesInvariant = false; ///< True if the last step violates the invariant (Step::violatesInvariant).
 };
 
-/// Checks that the system can take the steps that `next` yields, until `next` returns nullopt. The property's monitor is
-/// unconstrained. Several states may match, since a run need not fix the local variables, and the replay gives up if they
-/// are too many. The time is linear in the length of the run. After a successful replay, `onStep` gets the steps of one
-/// matching run, in reverse order.
-Replay replay(System &system, llvm::function_ref<std::optional<SeenStep>()> next, const Budget &budget,
+/// Checks that the system can take the steps that `next` yields, until `next` returns nullopt. The property's monitor
+/// is unconstrained. Several states may match, since a run need not fix the local variables, and the replay gives up if
+/// they are too many. The time is linear in the length of the run. After a successful replay, `onStep` gets the steps
+/// of one matching run, in reverse order.
+Replay replay(System &system, llvm::function_ref<std::optional<StepToReplay>()> next, const Budget &budget,
               llvm::function_ref<void(const Step &)> onStep = {});
 
 /// Whether a freshly created system refines another under the mapping of a goal. Returns nullopt if either has more

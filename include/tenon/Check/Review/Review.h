@@ -27,7 +27,7 @@ public:
   void warnAboutSystem(llvm::StringRef system) override { reviewedSystemOf(system); }
   /// Warns of trivial goals, and of errors or deadlocks that an action priority hides. Finding those takes a bounded
   /// search, once for each system.
-  void warnWithoutAnswer(const Question &question) override;
+  void warnAboutUnansweredQuestion(const Question &question) override;
 
   /// Reviews the results of one question:
   /// - A result is vacuous if the system does none of the actions that its property, or a property within it, allows.
@@ -55,15 +55,16 @@ private:
   ReviewedSystem &reviewedSystemOf(llvm::StringRef system);
   /// Warns of errors or deadlocks that an action priority hides. `result` is the first answer to the question, or null.
   void warnOfPriorityMasking(const Question &question, const Answer *result);
-  void addUncheckedError(std::vector<Answer> &results, const Question &question, ReviewedSystem &subject);
+  void addImplicitErrorCheck(std::vector<Answer> &results, const Question &question, ReviewedSystem &subject);
   /// Returns true if a complete search shows that the system `name` never does any of these actions. The search is kept
-  /// short, unless the one for `result` was long too, or the goal has `expect vacuous`. It usually finds an action quickly.
-  bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
+  /// short, unless the one for `result` was long too, or the goal has `expect vacuous`. It usually finds an action
+  /// quickly.
+  bool provesActionsUnreachable(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
   std::optional<PropertyAlphabet> propertyAlphabetOf(const Question &question);
   void warnOfAbsentActions(const PropertyAlphabet &watcher, const SystemActions &actions);
   void markIfVacuous(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions);
-  void markIfNothingCompared(Answer &result, const std::string &specification, const SystemActions &actions);
-  void reviewNamesOf(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions);
+  void markIfComparisonVacuous(Answer &result, const std::string &specification, const SystemActions &actions);
+  void reviewPropertyActionNames(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions);
   std::optional<Answer> findHiddenDeadlock(const ReviewedSystem &subject, bool mayReachError, double seconds);
   void annotateRuns(Answer &result, ReviewedSystem &subject);
   /// Marks the result as vacuous if none of the `watched` labels occurs. `formula` is null for progress tests.
@@ -79,8 +80,8 @@ private:
 };
 
 /// Describes the actions of a system that a property, formula or target overlooks: it names similar actions that do not
-/// exist, or omits the versions in spawned threads. Returns an empty string if it overlooks none, or if the model has the
-/// comment `// tenon: allow absent-action`. Compares only alphabets, without a search.
+/// exist, or omits the versions in spawned threads. Returns an empty string if it overlooks none, or if the model has
+/// the comment `// tenon: allow absent-action`. Compares only alphabets, without a search.
 std::string describeWrongNames(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
 /// Creates a Review. This is Tenon's EngineTable::makeReviewer.

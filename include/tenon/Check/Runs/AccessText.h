@@ -7,8 +7,9 @@
 
 namespace tenon {
 
-/// Describes one access of a data race. The first line gives the thread, operation, location and locks. One line follows for each call on the thread's call stack.
-std::vector<std::string> describeAccess(const Run::Access &access, const Run &run);
+/// Describes one access of a data race. The first line gives the thread, operation, location and locks. One line
+/// follows for each call on the thread's call stack.
+std::vector<std::string> describeAccess(const Run::RacingAccess &access, const Run &run);
 
 } // namespace tenon
 

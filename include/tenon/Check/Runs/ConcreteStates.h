@@ -26,40 +26,44 @@ namespace tenon {
 /// variable that is not read before it is written does not distinguish states, unless the monitor reads it.
 class ConcreteStates {
 public:
-  /// The system must outlive this object. State numbers begin at `first`. Each step is tried with the sampler's input values, and with those that the same step has in any of the `known` moves.
+  /// The system must outlive this object. State numbers begin at `firstNumber`. Each step is tried with the sampler's
+  /// input values, and with those that the same step has in any of the `movesWithExtraInputs` moves.
   ConcreteStates(const ProgramSystem &system, ValueSampler sampler, StateId first = 0,
                  std::vector<ConcreteMove> known = {});
 
   /// Returns the number of a state, and assigns one if it is new. A violating state gets a number too, but has no
   /// steps.
   StateId numberOf(const ConcreteState &state) { return numberOf(*steps.rowOf(state)); }
-  /// Returns the state with this number. Of states that differ only in dead variables, this is the first one found. It stays valid as long as this object lives.
-  const ConcreteState &operator[](StateId state) const { return states[state - first]; }
+  /// Returns the state with this number. Of states that differ only in dead variables, this is the first one found. It
+  /// stays valid as long as this object lives.
+  const ConcreteState &operator[](StateId state) const { return states[state - firstNumber]; }
 
-  /// Appends the initial states of the system to `found`, or a sample of them. Returns EdgeCoverage::Sampled for a sample.
-  Extent initialStates(std::vector<ConcreteState> &found) const;
+  /// Appends the initial states of the system to `found`, or a sample of them. Returns EdgeCoverage::Sampled for a
+  /// sample.
+  EdgeCoverage initialStates(std::vector<ConcreteState> &found) const;
 
   /// A step together with inputs that satisfy its guard. It stays valid as long as the ConcreteStates object lives.
-  struct Choice {
+  struct EnabledStep {
     const SystemStep *step; ///< The step. Its target locations are valid only for the participating components.
     llvm::ArrayRef<DataValue> inputs;
-    const FlatStep *flat = nullptr;
+    const FlatStep *flatStep = nullptr;
   };
   /// Lists the enabled steps of a state with their inputs, in the order of stepsFrom() and then by input.
-  std::vector<Choice> choicesAt(StateId state);
+  std::vector<EnabledStep> enabledStepsAt(StateId state);
   /// Returns the state that an enabled step leads to, which is ErrorState for a violation.
-  StateId follow(StateId state, const Choice &choice);
+  StateId successor(StateId state, const EnabledStep &choice);
 
   /// Returns whether all inputs are tried in a state, or only a sample.
-  Extent extent(StateId state);
-  /// Returns true if enabledStepsAt() may miss a step of this state, because no sampled input satisfies the step's guard.
+  EdgeCoverage edgeCoverage(StateId state);
+  /// Returns true if enabledStepsAt() may miss a step of this state, because no sampled input satisfies the step's
+  /// guard.
   bool mayMissStep(StateId state);
 
   Work work = 0; ///< The work units spent so far on numbering states and on listing and taking steps.
 
 private:
   std::vector<const FlatStep *> stepsAt(StateId state);
-  const ValueSampler::Choices &inputsOf(const FlatStep &step);
+  const ValueSampler::Combinations &inputsOf(const FlatStep &step);
   StateId numberOf(StateRow row);
   bool isLive(const Place &place, VariableId id) const;
 
@@ -68,14 +72,14 @@ private:
   ExactSteps steps{rules, /*keepsAll=*/true};
   RowLayout layout{system.variables};
   ValueSampler sampler;
-  StateId first;
-  std::vector<ConcreteMove> known;
-  std::vector<std::vector<llvm::BitVector>> live; ///< The live variables, by component and location.
-  llvm::BitVector monitoredVariables;             ///< The variables that the monitor reads.
-  std::map<const FlatStep *, ValueSampler::Choices> inputs;
+  StateId firstNumber;
+  std::vector<ConcreteMove> movesWithExtraInputs;
+  std::vector<std::vector<llvm::BitVector>> liveVariablesAt; ///< The live variables, by component and location.
+  llvm::BitVector monitoredVariables;                        ///< The variables that the monitor reads.
+  std::map<const FlatStep *, ValueSampler::Combinations> inputsOfStep;
   StateNumbers numbers;
   std::deque<ConcreteState> states;
-  std::deque<StateRow> rows; ///< The flat encoding of each state in `states`, on which steps are evaluated.
+  std::deque<StateRow> encodedStates; ///< The flat encoding of each state in `states`, on which steps are evaluated.
 };
 
 } // namespace tenon

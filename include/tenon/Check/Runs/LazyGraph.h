@@ -20,11 +20,11 @@
 namespace tenon {
 
 /// Whether the edges that a graph has for a state cover all steps that the system can take there.
-enum class Extent : uint8_t {
+enum class EdgeCoverage : uint8_t {
   /// Every step of the state has an edge.
-  Whole,
-  Sampled, ///< Only some of the possible input values were tried.
-  Cut,     ///< A limit was reached, so any step may be missing.
+  Complete,
+  Sampled,   ///< Only some of the possible input values were tried.
+  Truncated, ///< A limit was reached, so any step may be missing.
 };
 
 /// A graph that computes the edges of a state on first request, and caches them. States have small numbers, such as
@@ -38,32 +38,38 @@ public:
   LazyGraph(const LazyGraph &) = delete;
   LazyGraph &operator=(const LazyGraph &) = delete;
   virtual ~LazyGraph() {
-    for (const CachedState &state : known)
-      std::destroy_n(state.edges, state.count);
+    for (const CachedState &state : cachedStates)
+      std::destroy_n(state.edges, state.edgeCount);
   }
 
-  /// Returns the edges that leave a state, in constant time from the second call on. They stay valid as long as the graph lives. While `work` exceeds `maxWork`, a state that has not been expanded yet has no edges and EdgeCoverage::Truncated.
+  /// Returns the edges that leave a state, in constant time from the second call on. They stay valid as long as the
+  /// graph lives. While `work` exceeds `maxWork`, a state that has not been expanded yet has no edges and
+  /// EdgeCoverage::Truncated.
   llvm::ArrayRef<Edge> edges(StateId state) {
     const CachedState &own = lookUp(state);
-    return {own.edges, own.count};
+    return {own.edges, own.edgeCount};
   }
-  Extent extent(StateId state) { return lookUp(state).extent; }
-  /// Returns true if the system may legitimately stop in a state, so that a lack of edges is no deadlock. Also true for a state with EdgeCoverage::Truncated, since nothing is known about it.
-  bool mayRest(StateId state) { return extent(state) == Extent::Cut || isAtRest(state); }
-  bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
+  EdgeCoverage edgeCoverage(StateId state) { return lookUp(state).coverage; }
+  /// Returns true if the system may legitimately stop in a state, so that a lack of edges is no deadlock. Also true for
+  /// a state with EdgeCoverage::Truncated, since nothing is known about it.
+  bool mayBeValidEndState(StateId state) {
+    return edgeCoverage(state) == EdgeCoverage::Truncated || isValidEndState(state);
+  }
+  bool isDeadlock(StateId state) { return edges(state).empty() && !mayBeValidEndState(state); }
 
   /// Returns true if only a sample of the inputs was tried in some state queried so far.
-  bool isSampled() const { return hasSampled; }
-  /// Returns true if all states queried so far have all their edges. Only then does a search of the graph prove anything.
-  bool isExact() const { return !hasSampled && !hasCut; }
+  bool isSampled() const { return hasSampledState; }
+  /// Returns true if all states queried so far have all their edges. Only then does a search of the graph prove
+  /// anything.
+  bool isExact() const { return !hasSampledState && !hasTruncatedState; }
 
   /// The edges of a run from state 0.
-  using Walk = llvm::ArrayRef<const Edge *>;
+  using EdgePath = llvm::ArrayRef<const Edge *>;
   /// Passes random runs to `visit` until it returns false or `effort` more work is done, at one unit per step. The runs
   /// reach states that are too deep for a breadth-first search, and are the same in each call. A run ends after
   /// `maxSteps`, in ErrorState, in a state without edges, or before an edge that is not `allowed`.
   void sampleRuns(uint64_t effort, size_t maxSteps, llvm::function_ref<bool(const Edge &)> allowed,
-                  llvm::function_ref<bool(Walk run, StateId last)> visit) {
+                  llvm::function_ref<bool(EdgePath run, StateId last)> visit) {
     std::minstd_rand random;
     std::vector<const Edge *> run;
     for (uint64_t end = work + effort; work < end; run.clear()) {
@@ -86,44 +92,46 @@ public:
   uint64_t maxWork = UINT64_MAX; ///< The limit on `work`. It may be raised later.
 
 private:
-  /// Computes the edges of a state into `found`, which is empty, and adds the cost to `work`. An implementation must not call edges().
-  virtual Extent expand(StateId state, std::vector<Edge> &found) = 0;
-  /// Returns true if the system may legitimately stop in this state. Called only for states that are expanded and not truncated.
-  virtual bool isAtRest(StateId state) = 0;
+  /// Computes the edges of a state into `found`, which is empty, and adds the cost to `work`. An implementation must
+  /// not call edges().
+  virtual EdgeCoverage expand(StateId state, std::vector<Edge> &found) = 0;
+  /// Returns true if the system may legitimately stop in this state. Called only for states that are expanded and not
+  /// truncated.
+  virtual bool isValidEndState(StateId state) = 0;
 
   struct CachedState {
     Edge *edges = nullptr;
-    uint32_t count = 0;
-    Extent extent = Extent::Cut;
+    uint32_t edgeCount = 0;
+    EdgeCoverage coverage = EdgeCoverage::Truncated;
     bool isExpanded = false;
   };
 
   const CachedState &lookUp(StateId state) {
     assert(state != ErrorState);
-    return state < known.size() && known[state].isExpanded ? known[state] : add(state);
+    return state < cachedStates.size() && cachedStates[state].isExpanded ? cachedStates[state] : expandAndCache(state);
   }
 
-  const CachedState &add(StateId state) {
-    if (state >= known.size())
-      known.resize(state + size_t(1));
-    CachedState &own = known[state];
+  const CachedState &expandAndCache(StateId state) {
+    if (state >= cachedStates.size())
+      cachedStates.resize(state + size_t(1));
+    CachedState &own = cachedStates[state];
     if (work <= maxWork) {
       scratch.clear();
-      own.extent = expand(state, scratch);
+      own.coverage = expand(state, scratch);
       own.edges = arena.Allocate<Edge>(scratch.size());
-      own.count = static_cast<uint32_t>(scratch.size());
+      own.edgeCount = static_cast<uint32_t>(scratch.size());
       own.isExpanded = true;
       std::uninitialized_move(scratch.begin(), scratch.end(), own.edges);
     }
-    hasSampled |= own.extent == Extent::Sampled;
-    hasCut |= own.extent == Extent::Cut;
+    hasSampledState |= own.coverage == EdgeCoverage::Sampled;
+    hasTruncatedState |= own.coverage == EdgeCoverage::Truncated;
     return own;
   }
 
-  std::vector<CachedState> known;
+  std::vector<CachedState> cachedStates;
   std::vector<Edge> scratch;
   llvm::BumpPtrAllocator arena;
-  bool hasSampled = false, hasCut = false;
+  bool hasSampledState = false, hasTruncatedState = false;
 };
 
 } // namespace tenon

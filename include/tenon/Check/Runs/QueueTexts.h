@@ -22,7 +22,8 @@ std::vector<std::vector<std::string>> queuedMessages(DataType type, llvm::ArrayR
 std::vector<std::string> bufferedMessages(const ProgramSystem &system, uint32_t buffer,
                                           llvm::ArrayRef<DataValue> values);
 
-/// Sets Valuation::queueTexts to texts such as `net[1] = [3, 0]`, for the queues whose contents in `values` differ from `before`. If `before` is empty, does so for the nonempty queues.
+/// Sets Valuation::queueTexts to texts such as `net[1] = [3, 0]`, for the queues whose contents in `values` differ from
+/// `before`. If `before` is empty, does so for the nonempty queues.
 void describeQueues(llvm::MutableArrayRef<Valuation> shown, llvm::ArrayRef<ProgramVariable> variables,
                     llvm::ArrayRef<DataValue> values, llvm::ArrayRef<DataValue> before);
 

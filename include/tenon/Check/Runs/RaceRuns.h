@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// `probed` is `system` with instrumentation that goes to ERROR at a data race. Converts a run to that ERROR into a run of `system` that ends in the race.
+/// `probed` is `system` with instrumentation that goes to ERROR at a data race. Converts a run to that ERROR into a run
+/// of `system` that ends in the race.
 Run runToRace(const Run &found, RaceSystem probed, const std::shared_ptr<const ProgramSystem> &system,
               Lowering &lowering);
 

@@ -14,9 +14,9 @@ namespace tenon {
 /// technique for effective debugging of concurrent programs", 2010).
 ///
 /// The intermediate states change, so do not use this on a run that violates a temporal formula. The result is only for
-/// display, and has no network. The time is quadratic in the number of steps, and runs of over tuning::MaxStepsToReorder steps are not
-/// reordered.
-Run withFewerSwitches(Run run);
+/// display, and has no network. The time is quadratic in the number of steps, and runs of over
+/// tuning::MaxStepsToReorder steps are not reordered.
+Run withFewerContextSwitches(Run run);
 
 } // namespace tenon
 

@@ -18,7 +18,8 @@ using StateKey = llvm::SmallVector<int64_t, 32>;
 /// key's length. A key is stored with one byte for each small number.
 class StateNumbers {
 public:
-  /// The numbers below `first` are reserved for states without a key, such as an extra state whose edges choose the initial values.
+  /// The numbers below `first` are reserved for states without a key, such as an extra state whose edges choose the
+  /// initial values.
   explicit StateNumbers(StateId first = 0) : keys(first) {}
 
   StateId numberOf(llvm::ArrayRef<int64_t> key);
@@ -27,9 +28,9 @@ public:
   size_t size() const { return keys.size(); }
 
 private:
-  using Numbers = llvm::StringMap<StateId, llvm::BumpPtrAllocator>;
-  Numbers numbers;
-  std::vector<const Numbers::value_type *> keys;
+  using NumberMap = llvm::StringMap<StateId, llvm::BumpPtrAllocator>;
+  NumberMap numberOfKey;
+  std::vector<const NumberMap::value_type *> keys;
 };
 
 } // namespace tenon

@@ -13,12 +13,14 @@ namespace tenon {
 
 /// Encodes numbers as `W:TEXT`. TEXT is base64 with W little-endian bytes per number, where W is the least of 1, 2 and
 /// 4 that fits.
-std::string packed(llvm::ArrayRef<uint32_t> numbers);
+std::string encodeNumbersAsBase64(llvm::ArrayRef<uint32_t> numbers);
 
 /// Stores the user-visible form of a value in `shownValues[variable][text]`, if it differs from the value's text().
 void recordShownValue(const Valuation &value, llvm::json::Object &shownValues);
 
-/// Returns the JSON with which the HTML page steps through a network. The page composes the automata itself, so the JSON has the rules for that: the `hidden` labels, those of `low` priority, and in `rest` the states where stopping is no deadlock.
+/// Returns the JSON with which the HTML page steps through a network. The page composes the automata itself, so the
+/// JSON has the rules for that: the `hidden` labels, those of `low` priority, and in `rest` the states where stopping
+/// is no deadlock.
 llvm::json::Value steppingJson(const Network &network);
 
 /// Returns the JSON for stepping through programs: the states near the initial ones, or null if they cannot be listed.

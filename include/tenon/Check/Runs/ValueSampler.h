@@ -16,13 +16,16 @@ public:
   ValueSampler(llvm::ArrayRef<Rational> numbers, uint64_t maxExhaustive);
 
   /// A value for each input.
-  using Row = std::vector<DataValue>;
-  struct Choices {
-    std::vector<Row> rows; ///< The distinct combinations to try.
+  using Combination = std::vector<DataValue>;
+  struct Combinations {
+    std::vector<Combination> all; ///< The distinct combinations to try.
     bool isSampled = false;
   };
-  /// Returns the combinations of input values to try. When sampling, each input's samples are combined with all combinations so far, as long as there are only a few dozen. Beyond that, and for all inputs after the first `important` ones, each combination gets just one sample, in rotation. Values near zero come first, since users expect to see those. All elements of an array get the same value.
-  Choices choicesFor(llvm::ArrayRef<StepInput> inputs, TermContext &terms, size_t important = SIZE_MAX) const;
+  /// Returns the combinations of input values to try. When sampling, each input's samples are combined with all
+  /// combinations so far, as long as there are only a few dozen. Beyond that, and for all inputs after the first
+  /// `important` ones, each combination gets just one sample, in rotation. Values near zero come first, since users
+  /// expect to see those. All elements of an array get the same value.
+  Combinations combinationsFor(llvm::ArrayRef<StepInput> inputs, TermContext &terms, size_t important = SIZE_MAX) const;
 
 private:
   std::vector<DataValue> samplesFor(const StepInput &input, TermContext &terms) const;

@@ -13,9 +13,11 @@ namespace tenon {
 
 /// Two instances of a component that the pass `symmetry` could not prove interchangeable.
 struct Asymmetry {
-  uint32_t first = 0, second = 0;
-  llvm::SMRange statement = {}; ///< The statement that treats the two instances differently, or invalid if their variables differ.
-  bool isUndecided = false; ///< True if the proof gave up without finding a difference. `statement`, if valid, says where.
+  uint32_t firstComponent = 0, secondComponent = 0;
+  llvm::SMRange statement =
+      {}; ///< The statement that treats the two instances differently, or invalid if their variables differ.
+  bool isUndecided =
+      false; ///< True if the proof gave up without finding a difference. `statement`, if valid, says where.
 
   /// Returns a one-line explanation for the user. `sources` may be null.
   std::string describe(const ProgramSystem &system, const llvm::SourceMgr *sources) const;

@@ -16,11 +16,11 @@
 namespace tenon {
 
 /// One scalar of a state: a component's location, a variable or an array element.
-struct Cell {
-  Term name; ///< The variable by which terms refer to the cell. Its id is the index of the cell.
+struct ScalarCell {
+  Term variableTerm; ///< The variable by which terms refer to the cell. Its id is the index of the cell.
   uint32_t component;
-  bool isWide; ///< True if smallDomainOf() gives no domain for the cell's variable.
-  std::vector<Term> initial; ///< The possible initial values, which are independent of the other cells.
+  bool hasLargeDomain;             ///< True if smallDomainOf() gives no domain for the cell's variable.
+  std::vector<Term> initialValues; ///< The possible initial values, which are independent of the other cells.
 };
 
 /// A simultaneous assignment, as pairs of a cell's index and its new value.
@@ -32,8 +32,8 @@ struct Command {
   CellWrites writes = {};
   /// For each array access with a computed index, the term of the element and the term of the index.
   std::vector<std::pair<Term, Term>> indexedReads = {};
-  bool fails = false; ///< True if the command leads to ERROR, in which case `writes` is empty.
-  uint32_t origin = 0;
+  bool leadsToError = false; ///< True if the command leads to ERROR, in which case `writes` is empty.
+  uint32_t originIndex = 0;
   std::vector<DataValue> inputs = {};
   Term changesSharedOrReader =
       nullptr; ///< With StepPasses::preservesThreadRoles, the condition for NamedStep::changesSharedOrReader.
@@ -44,40 +44,41 @@ struct Command {
 class CommandSystem {
 public:
   /// A callback that counts work, and returns false to stop.
-  using Spend = llvm::function_ref<bool(Work)>;
+  using WorkCallback = llvm::function_ref<bool(Work)>;
 
   /// Returns true if FiniteStates::canEnumerate() holds, the steps are few enough to list, and no component starts in
   /// ERROR. Each combination of synchronizing transitions counts as a separate step. Takes O(size of the system) time.
-  static bool canList(const ProgramSystem &system);
+  static bool canListCommands(const ProgramSystem &system);
 
-  /// Requires canListCommands(). The result is incomplete if `spend` returns false. The system must outlive this object.
-  /// Only the constructor creates terms in the system's context.
-  CommandSystem(const ProgramSystem &system, StepPasses passes, bool stopsAtViolation, Spend spend);
+  /// Requires canListCommands(). The result is incomplete if `spend` returns false. The system must outlive this
+  /// object. Only the constructor creates terms in the system's context.
+  CommandSystem(const ProgramSystem &system, StepPasses passes, bool stopsAtViolation, WorkCallback spend);
 
   /// Returns the run that starts at `state` (a value for each cell) and, for each entry of `changes`, takes a command
-  /// that makes exactly those writes. Such a command must exist. With `fails`, a command to ERROR follows, unless the
-  /// last state is already a violation. The run is replayed. Returns nullopt if `spend` returns false.
-  std::optional<ProgramRun> runAlong(std::vector<Term> state, llvm::ArrayRef<CellWrites> changes, bool fails,
-                                     Spend spend) const;
+  /// that makes exactly those writes. Such a command must exist. With `leadsToError`, a command to ERROR follows,
+  /// unless the last state is already a violation. The run is replayed. Returns nullopt if `spend` returns false.
+  std::optional<ProgramRun> reconstructRun(std::vector<Term> state, llvm::ArrayRef<CellWrites> changes, bool fails,
+                                           WorkCallback spend) const;
 
   /// Returns the SystemStep that a command comes from. Its target locations are not filled in.
-  const SystemStep &stepOf(const Command &command) const { return origins[command.origin].step; }
+  const SystemStep &stepOf(const Command &command) const { return origins[command.originIndex].step; }
   /// Returns the condition that a component has ended or is idle.
-  Term isResting(uint32_t component);
+  Term endedOrIdleCondition(uint32_t component);
 
   TermContext terms; ///< Owns all terms in the cells, commands and conditions.
-  std::vector<Cell> cells; ///< For each component, the cell of its location and then those of its variables. The monitor comes last.
+  std::vector<ScalarCell>
+      cells; ///< For each component, the cell of its location and then those of its variables. The monitor comes last.
   std::vector<Command> commands;
   /// With `stopsAtViolation`, the condition for states that violate the property without any command leading to ERROR.
-  Term violation = nullptr;
-  Term rest = nullptr; ///< The condition under which a state without steps is not a deadlock.
+  Term violationCondition = nullptr;
+  Term validEndCondition = nullptr; ///< The condition under which a state without steps is not a deadlock.
   /// True if a cell has too many initial values to list, so that `cells` does not describe the system.
-  bool hasUnlistedStarts = false;
+  bool hasTooManyInitialValues = false;
 
 private:
   class Builder;
   /// A SystemStep without its target, and the source and target location of each component in it.
-  struct Origin {
+  struct CommandOrigin {
     struct LocationChange {
       uint32_t component;
       Location from, to;
@@ -88,8 +89,8 @@ private:
 
   const ProgramSystem &system;
   /// The location cell of each component, and the first cell of each variable.
-  std::vector<uint32_t> locationCells, firstCells;
-  std::vector<Origin> origins;
+  std::vector<uint32_t> locationCellOfComponent, firstCellOfVariable;
+  std::vector<CommandOrigin> origins;
 };
 
 } // namespace tenon

@@ -24,18 +24,22 @@ struct StepReducers;
 struct NamedStep {
   const SystemStep *step = nullptr; ///< The step. No component takes part in it if it leads to an initial state.
   std::vector<DataValue> message;
-  bool isEager = false; ///< True if partial-order reduction took this step first, and omitted the steps of other components.
-  bool changesSharedOrReader = false; ///< True if the step changes a shared variable, or a variable of its second participant (the reader).
-  bool overwrites = false; ///< True if the step writes shared variables without reading any.
+  bool isEager =
+      false; ///< True if partial-order reduction took this step first, and omitted the steps of other components.
+  bool changesSharedOrReader =
+      false; ///< True if the step changes a shared variable, or a variable of its second participant (the reader).
+  bool isBlindSharedWrite = false; ///< True if the step writes shared variables without reading any.
   bool changesState = false; ///< True if the step changes the state. Set only for a step that is subject to fairness.
-  std::vector<std::string> dutyValues = {}; ///< For each fairness obligation of the step, a key that identifies its values.
+  std::vector<std::string> fairnessDutyKeys =
+      {}; ///< For each fairness obligation of the step, a key that identifies its values.
   /// If symmetries were applied after the step, the component to which they map each component.
-  std::vector<uint32_t> images = {};
+  std::vector<uint32_t> componentImages = {};
 };
 
 /// Returns true if a change of the variable by this step counts for NamedStep::changesSharedOrReader. A change of a
 /// lock does not count if the thread may poll.
-inline bool isReaderVariable(const ProgramVariable &variable, const SystemStep &step, const ProgramSystem &system) {
+inline bool isSharedOrReaderVariable(const ProgramVariable &variable, const SystemStep &step,
+                                     const ProgramSystem &system) {
   if (variable.isLock && llvm::any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).mayPoll; }))
     return false;
   return variable.isShared || (step.movers.size() > 1 && variable.component == step.movers[1].first);
@@ -57,19 +61,19 @@ public:
   CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation);
   ~CompiledSteps() override;
 
-  llvm::ArrayRef<uint64_t> endsOfFields() const override;
+  llvm::ArrayRef<uint64_t> fieldEndMask() const override;
   std::unique_ptr<Generator> generator() const override;
   bool mayRest(const uint64_t *state) const override;
   Work workOfState() const override;
 
   /// Returns true if a reduction other than resetting dead variables has an effect. If not, the search sees exactly the
   /// runs of the system.
-  bool reduces() const;
+  bool appliesReduction() const;
   /// Returns true if successors were left out, because a number overflowed its field or a step had millions of inputs.
   /// No result of a search can be trusted then.
   bool isIncomplete() const;
   /// Returns true if some state so far had a step that exceeds the model's `bound`. Never true with CutSteps::Vanish.
-  bool hasSeenCut() const;
+  bool hasSeenStepCutByBound() const;
   /// Returns true if a step was seen to change the variable. The answer is approximate: long searches stop recording
   /// changes, and the resetting of dead variables affects it.
   bool hasSeenChangeOf(VariableId variable) const;
@@ -78,16 +82,16 @@ public:
   /// Returns the greatest length of a list or sorted set on a few seeded random walks. No search may run meanwhile.
   unsigned longestListOnWalks();
   /// Returns true if StepPlan::reservedCapacity leaves some list or set less space than its type allows.
-  bool hasLists() const;
+  bool hasReducedCapacity() const;
   const StepPlan &plan() const;
   /// Returns the number of initial valuations of the live variables, saturating at 2^64 - 1.
-  uint64_t initialCount() const;
-  /// Expands a path to ERROR or to a deadlock into a run with all its steps. Among the input values with which the steps
-  /// reach such a fault, it picks the first in the order 0, 1, 2, ..., -1, -2, .... Returns nullopt if the budget
+  uint64_t initialValuationCount() const;
+  /// Expands a path to ERROR or to a deadlock into a run with all its steps. Among the input values with which the
+  /// steps reach such a fault, it picks the first in the order 0, 1, 2, ..., -1, -2, .... Returns nullopt if the budget
   /// runs out.
-  std::optional<ProgramRun> runAlong(const StatePath &path, const Budget &budget) const;
+  std::optional<ProgramRun> runToFault(const StatePath &path, const Budget &budget) const;
   /// Returns the run through exactly the states of a path, which need not end in a fault. Requires !appliesReduction().
-  std::optional<ProgramRun> runThrough(const StatePath &path, const Budget &budget) const;
+  std::optional<ProgramRun> runThroughStates(const StatePath &path, const Budget &budget) const;
 
   /// Returns the NamedStep of each action number. The order depends on thread timing. No search may run meanwhile.
   const std::deque<NamedStep> &namedSteps() const;
@@ -95,10 +99,11 @@ public:
   /// Returns the value of a variable, or nullopt if the plan treats it as dead in this state.
   std::optional<DataValue> valueIn(const uint64_t *state, VariableId variable) const;
   /// Compiles a condition on variables that are never reset as dead. Only one thread may use the result.
-  std::function<bool(const uint64_t *)> testOf(Term condition) const;
+  std::function<bool(const uint64_t *)> compileCondition(Term condition) const;
   /// Compiles a function that appends to a buffer a key for the values of `scalars` in a state. Equal values have equal
   /// keys in all systems. The restrictions of compileCondition() apply.
-  std::function<void(const uint64_t *, llvm::SmallVectorImpl<char> &)> keyOf(llvm::ArrayRef<Term> scalars) const;
+  std::function<void(const uint64_t *, llvm::SmallVectorImpl<char> &)>
+  compileKeyFunction(llvm::ArrayRef<Term> scalars) const;
 
 private:
   std::optional<ProgramRun> reconstructRun(const StatePath &path, bool keepsStates, const Budget &budget) const;

@@ -43,19 +43,19 @@ public:
   size_t size() const { return states.size(); }
   Place place(uint32_t state) const;
   std::vector<int64_t> row(uint32_t state) const;
-  RowEvaluator &evaluator() { return terms; }
+  RowEvaluator &evaluator() { return rowEvaluator; }
   SmallDomain domain(VariableId variable) const { return *domainOf(system.variables[variable]); }
   /// Returns true if the variable is live when the components are at the locations `place`.
   bool isLive(const Place &place, VariableId variable) const;
 
   /// Returns the number of initial valuations of the live variables, saturating at 2^64 - 1.
-  uint64_t initialCount() const;
+  uint64_t initialValuationCount() const;
   /// Visits the initial states in lexicographic order of their values, until `visit` returns false.
-  void initialStates(llvm::function_ref<bool(uint32_t state)> visit);
+  void forEachInitialState(llvm::function_ref<bool(uint32_t state)> visit);
 
   struct Successor {
-    const ProgramAction &action; ///< The action of the first component that takes part in the step.
-    uint32_t position;                ///< The index of the step in stepsFrom().
+    const ProgramAction &action;      ///< The action of the first component that takes part in the step.
+    uint32_t stepIndex;               ///< The index of the step in stepsFrom().
     llvm::ArrayRef<DataValue> inputs; ///< The values of SystemStep::inputs.
     llvm::ArrayRef<Term> message;     ///< The terms of SystemStep::message, which evaluator() can evaluate.
     Delivery delivery;
@@ -64,7 +64,7 @@ public:
   };
   /// Visits the successors of a state, ordered by step and then by input. Subtracts the number of attempts from
   /// `maxSteps`, and returns false if that would not suffice. `visit` must not call this function.
-  bool successors(uint32_t state, uint64_t &maxSteps, llvm::function_ref<void(const Successor &)> visit);
+  bool forEachSuccessor(uint32_t state, uint64_t &maxSteps, llvm::function_ref<void(const Successor &)> visit);
 
   /// A state that is neither stored nor numbered. The following functions take single steps on such states.
   struct UnstoredState {
@@ -73,55 +73,56 @@ public:
   };
   /// A step whose guard holds, ignoring its conditions on inputs from the environment. A step with nondeterministic
   /// choices gives one CandidateStep for each combination of their values.
-  struct Offer {
+  struct CandidateStep {
     const ProgramAction *action;
-    uint64_t name;                    ///< Identifies the step across states.
-    uint32_t position;                ///< The index of the step in stepsFrom().
+    uint64_t stableId;                ///< Identifies the step across states.
+    uint32_t stepIndex;               ///< The index of the step in stepsFrom().
     llvm::ArrayRef<StepInput> inputs; ///< The inputs that the environment sends, without the step's own choices.
     /// The components that move, each with the index of its transition.
     llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers;
     bool mayRejectInputs; ///< True if the guard may reject some inputs.
-    bool fails;           ///< True if the step takes a component to ERROR.
+    bool leadsToError;    ///< True if the step takes a component to ERROR.
     const PackedStep *step;
-    const SystemStep *source; ///< The step. Its target locations are valid only for the components in `movers`.
-    llvm::SmallVector<int64_t, 2> chosen = {};
+    const SystemStep *sourceStep; ///< The step. Its target locations are valid only for the components in `movers`.
+    llvm::SmallVector<int64_t, 2> choiceValues = {};
 
     /// Returns the values of all inputs of the step, given those that the environment sends.
-    std::vector<DataValue> withChosen(std::vector<DataValue> sent) const;
+    std::vector<DataValue> appendChoiceValues(std::vector<DataValue> sent) const;
   };
-  /// Creates an initial state, calling `choose` for each value that is not fixed. Returns false if a value does not fit.
-  bool start(llvm::function_ref<int64_t(SmallDomain)> choose, UnstoredState &state);
+  /// Creates an initial state, calling `choose` for each value that is not fixed. Returns false if a value does not
+  /// fit.
+  bool makeInitialState(llvm::function_ref<int64_t(SmallDomain)> choose, UnstoredState &state);
   /// Lists the candidate steps of a state, and returns how many guards it has evaluated.
-  uint32_t offers(const UnstoredState &state, std::vector<Offer> &list);
+  uint32_t listCandidateSteps(const UnstoredState &state, std::vector<CandidateStep> &list);
   /// Returns true if a candidate from the last call of listCandidateSteps() is enabled with these inputs.
-  bool admits(const Offer &offer, llvm::ArrayRef<DataValue> inputs);
+  bool isEnabledWith(const CandidateStep &offer, llvm::ArrayRef<DataValue> inputs);
   /// Computes the successor by a candidate from the last listCandidateSteps(). Returns false if a value does not fit.
-  bool follow(const Offer &offer, llvm::ArrayRef<DataValue> inputs, UnstoredState &state);
+  bool computeSuccessor(const CandidateStep &offer, llvm::ArrayRef<DataValue> inputs, UnstoredState &state);
 
 private:
   /// A packed state, followed by a bit for each component that is set if it is in ERROR.
-  using Words = llvm::SmallVector<uint64_t, 8>;
+  using PackedState = llvm::SmallVector<uint64_t, 8>;
 
-  Words wordsOf(uint32_t state) const;
-  Place placeOf(const Words &words) const;
-  void unpack(const Words &words, UnstoredState &state) const;
-  uint32_t listOffers(std::vector<Offer> &list);
-  void addChoices(Offer offer, std::vector<Offer> &list);
-  const int64_t *numbersOf(llvm::ArrayRef<DataValue> inputs, llvm::ArrayRef<int64_t> chosen = {});
-  bool take(const PackedStep &step, llvm::ArrayRef<DataValue> inputs);
-  void fail(const PackedStep &step, llvm::ArrayRef<DataValue> inputs);
-  uint32_t numberOfNext();
+  PackedState wordsOf(uint32_t state) const;
+  Place placeOf(const PackedState &words) const;
+  void unpack(const PackedState &words, UnstoredState &state) const;
+  uint32_t listCurrentCandidates(std::vector<CandidateStep> &list);
+  void addCandidatePerChoice(CandidateStep offer, std::vector<CandidateStep> &list);
+  const int64_t *flattenInputs(llvm::ArrayRef<DataValue> inputs, llvm::ArrayRef<int64_t> chosen = {});
+  bool takeStep(const PackedStep &step, llvm::ArrayRef<DataValue> inputs);
+  void takeStepToError(const PackedStep &step, llvm::ArrayRef<DataValue> inputs);
+  uint32_t internNextState();
 
   const ProgramSystem &system;
   std::unique_ptr<StepTable> table;
   std::unique_ptr<StepRunner> runner;
-  RowEvaluator terms;
+  RowEvaluator rowEvaluator;
   /// The number of each state, keyed by the bytes of its words.
-  llvm::StringMap<uint32_t, llvm::BumpPtrAllocator> numbers;
+  llvm::StringMap<uint32_t, llvm::BumpPtrAllocator> numberOfState;
   std::vector<llvm::StringRef> states;
-  Words currentWords, next;
-  std::vector<Offer> offerBuffer;
-  std::vector<int64_t> sent;
+  PackedState currentWords, nextWords;
+  std::vector<CandidateStep> candidateBuffer;
+  std::vector<int64_t> flattenedInputs;
 };
 
 } // namespace tenon

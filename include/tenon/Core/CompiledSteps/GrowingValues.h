@@ -19,7 +19,7 @@ namespace tenon {
 
 struct GrowingVariable {
   VariableId variable = 0;
-  uint64_t values = 0;    ///< The number of different values seen.
+  uint64_t distinctValueCount = 0; ///< The number of different values seen.
   bool overflows = false; ///< True if some number has overflowed 32 bits, and this variable is the likeliest cause.
 };
 

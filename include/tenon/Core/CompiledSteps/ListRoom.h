@@ -14,18 +14,18 @@
 namespace tenon {
 
 /// Returns the elements of a variable that belong to list items beyond the first `listLength`. They hold the variable's
-/// leastValue() as long as no list is longer. The result is empty if `listLength` is 0.
-llvm::BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength);
+/// valueNearestZero() as long as no list is longer. The result is empty if `listLength` is 0.
+llvm::BitVector elementsBeyondLength(const ProgramVariable &variable, unsigned listLength);
 
 /// Chooses StepPlan::reservedCapacity and StepPasses::maxListLengthInProofs for successive attempts at a search.
 class ListRoom {
 public:
   /// `first` is the number of items that states reserve for each container in the first attempt. 0 means full capacity.
-  explicit ListRoom(unsigned first = 8) : room{first, first} {}
+  explicit ListRoom(unsigned first = 8) : capacityInStates{first, first} {}
 
-  StateRoom stateRoom() const { return room; }
+  ReservedCapacity reservedCapacity() const { return capacityInStates; }
   /// Returns the greatest list length that a symmetry proof must cover, or 0 for the full capacity.
-  unsigned lengthInProofs() const { return provedLength; }
+  unsigned maxLengthInProofs() const { return proofLengthLimit; }
 
   /// Returns true if guessLengths() has not been called yet, and the system has lists with a large capacity.
   bool needsLengthGuess(const ProgramSystem &system) const;
@@ -36,12 +36,13 @@ public:
   /// their symmetries were proved. Returns true if so. Steps that rely on such proofs must then be planned again.
   bool growIfOutgrown(const CompiledSteps &steps);
   /// Raises the list length after a proof has failed, possibly because a list got longer. `capacity` is the greatest
-  /// capacity of any list. With `growsSteeply`, an unused element costs more than another attempt, so only one is added.
-  void growTowards(unsigned capacity, bool growsSteeply = false);
+  /// capacity of any list. With `growsSteeply`, an unused element costs more than another attempt, so only one is
+  /// added.
+  void growForNextProof(unsigned capacity, bool growsSteeply = false);
 
 private:
-  StateRoom room;
-  unsigned provedLength = 0;
+  ReservedCapacity capacityInStates;
+  unsigned proofLengthLimit = 0;
 };
 
 } // namespace tenon

@@ -24,7 +24,7 @@ public:
   void setInputs(llvm::ArrayRef<DataValue> values);
 
   DataValue evaluate(Term term, ValueRow row);
-  Rational scalar(Term term, ValueRow row);
+  Rational evaluateScalar(Term term, ValueRow row);
   /// Assigns to a variable in `after`, where it must still have its value from `row`. The time is proportional to the
   /// changed elements. Returns false if one of them needs more than 64 bits.
   bool assign(VariableId variable, Term value, ValueRow row, llvm::MutableArrayRef<int64_t> after);
@@ -40,7 +40,7 @@ private:
   std::unique_ptr<EvaluatorState> evaluatorState;
   llvm::ArrayRef<DataValue> inputs;
   llvm::SmallVector<int64_t, 4> inputNumbers;
-  bool areInputsSmall = true; ///< True if all inputs fit into 64 bits, so that `inputNumbers` is valid.
+  bool inputsFitInt64 = true; ///< True if all inputs fit into 64 bits, so that `inputNumbers` is valid.
 };
 
 } // namespace tenon

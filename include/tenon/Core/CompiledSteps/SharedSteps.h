@@ -9,7 +9,7 @@
 namespace tenon {
 
 /// The outcome of a search of CompiledSteps. The members are copied from StateSearch and CompiledSteps.
-struct StepsSearch {
+struct StepSearchResult {
   StateSearch::Status status = StateSearch::Status::Paused;
   SearchStatistics statistics = {};
   bool hasSeenError = false, hasSeenDeadlock = false, isIncomplete = false;
@@ -19,7 +19,7 @@ struct StepsSearch {
 /// Runs the equivalent of a StateSearch of the compiled steps to its end, with the states distributed over several
 /// processes.
 using DistributedSearch =
-    std::function<StepsSearch(const ProgramSystem &, const StepPasses &, const SafetyOptions &, const Budget &)>;
+    std::function<StepSearchResult(const ProgramSystem &, const StepPasses &, const SafetyOptions &, const Budget &)>;
 
 } // namespace tenon
 

@@ -28,11 +28,11 @@ public:
   ~SteeredWalks();
 
   /// Takes one short walk, adds it to `counts`, and returns its work.
-  Work advance(WalkCounts &counts);
+  Work takeOneWalk(WalkCounts &counts);
   /// Returns true if a walk has met a fault, too many successors or an overflow. Do not call takeOneWalk() after that.
   bool isFinished() const;
   /// Returns the path to the fault, if one was found.
-  const std::optional<StatePath> &fault() const;
+  const std::optional<StatePath> &pathToFault() const;
   /// Returns the compiled steps that pathToFault() refers to. They apply no reduction.
   const CompiledSteps &steps() const;
 

@@ -31,7 +31,7 @@ struct StepAccess {
 
 /// A step of stepsFrom(), valid in every state in which its participants are at their source locations.
 struct StaticStep {
-  struct Part {
+  struct StepParticipant {
     uint32_t component;
     Location from, to;
   };
@@ -45,19 +45,22 @@ struct StaticStep {
   SystemStep step;
   /// The components whose locations matter to the step, including those that hold its shared variables. The component
   /// that initiates the step comes first, and the monitor last.
-  llvm::SmallVector<Part, 2> parts;
+  llvm::SmallVector<StepParticipant, 2> participants;
   std::optional<uint32_t> reader; ///< The component that the step sends a message to, or calls.
-  llvm::SmallVector<Bounds, 2> bounds;
-  /// The slots that the step reads and writes. It reads the locations of all participants, and writes those that change.
-  /// Resetting a dead variable does not count as a write.
+  llvm::SmallVector<Bounds, 2> variableBounds;
+  /// The slots that the step reads and writes. It reads the locations of all participants, and writes those that
+  /// change. Resetting a dead variable does not count as a write.
   StepAccess access;
-  bool fails = false; ///< True if the step takes a component to ERROR, in which case it counts as writing nothing.
-  uint32_t variant = 0; ///< The index among the steps that the same SystemRule has at the same locations.
-  /// With StepPasses::preservesThreadRoles, a number for each participant's statement and kind of action. A symmetry must
-  /// preserve these numbers.
-  llvm::SmallVector<uint32_t, 2> roles = {};
+  bool leadsToError =
+      false; ///< True if the step takes a component to ERROR, in which case it counts as writing nothing.
+  uint32_t indexInRule = 0; ///< The index among the steps that the same SystemRule has at the same locations.
+  /// With StepPasses::preservesThreadRoles, a number for each participant's statement and kind of action. A symmetry
+  /// must preserve these numbers.
+  llvm::SmallVector<uint32_t, 2> participantRoles = {};
 
-  uint32_t roleOf(const Part &part) const { return roles.empty() ? 0 : roles[&part - parts.data()]; }
+  uint32_t roleOf(const StepParticipant &part) const {
+    return participantRoles.empty() ? 0 : participantRoles[&part - participants.data()];
+  }
 };
 
 /// Numbers the slots (locations and scalars) of a system's state, and finds the slots that each step reads and writes.
@@ -70,7 +73,9 @@ public:
   /// Returns the number of slots. The locations come first, as in a Place, and then the scalars of the variables, as in
   /// a row.
   unsigned size() const { return slotOf(static_cast<VariableId>(system.variables.size())); }
-  unsigned slotOf(VariableId variable) const { return static_cast<unsigned>(locationCount + rows.offset(variable)); }
+  unsigned slotOf(VariableId variable) const {
+    return static_cast<unsigned>(locationCount + rowLayout.offset(variable));
+  }
   /// Returns the variables of a component whose bounds at this location are narrower than their types.
   llvm::ArrayRef<StaticStep::Bounds> boundsAt(uint32_t component, Location location) const;
 
@@ -78,26 +83,27 @@ public:
   /// accessing all elements within the bounds that interval arithmetic gives it.
   StepAccess accessOf(const SystemStep &step, llvm::ArrayRef<StaticStep::Bounds> bounds = {});
 
-  /// Lists all steps that a reachable state can have, by initiating component and then in source order. Each combination
-  /// of the participants' locations gives a step, so an event of many components can have very many. Returns nullopt if
-  /// more than `most` combinations would have to be tried, or if the budget runs out. The work is spent from the budget.
+  /// Lists all steps that a reachable state can have, by initiating component and then in source order. Each
+  /// combination of the participants' locations gives a step, so an event of many components can have very many.
+  /// Returns nullopt if more than `most` combinations would have to be tried, or if the budget runs out. The work is
+  /// spent from the budget.
   std::optional<std::vector<StaticStep>> listSteps(size_t most, const Budget &budget);
 
 private:
   /// A component whose location matters to a transition of another, and the locations at which it can take part.
-  struct Choice {
+  struct PartnerLocations {
     uint32_t component;
     llvm::SmallVector<Location, 2> locations;
   };
 
   void findBounds(VariableId variable);
-  void applyBounds(llvm::ArrayRef<StaticStep::Bounds> bounds, bool isOn);
-  void addSteps(const SystemRules &rules, const SystemRule &rule, llvm::ArrayRef<Choice> choices,
+  void setVariableBounds(llvm::ArrayRef<StaticStep::Bounds> bounds, bool isOn);
+  void addSteps(const SystemRules &rules, const SystemRule &rule, llvm::ArrayRef<PartnerLocations> choices,
                 std::vector<StaticStep> &list);
 
   const ProgramSystem &system;
   Work work = 0; ///< The work done by accessOf().
-  RowLayout rows;
+  RowLayout rowLayout;
   size_t locationCount;
   std::vector<ProgramVariable> narrowedVariables;
   /// The bounds of variables, indexed by component and location.

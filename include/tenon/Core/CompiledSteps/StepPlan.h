@@ -27,9 +27,10 @@
 namespace tenon {
 
 struct StepPasses {
-  bool resetDead = true;   ///< Reset a variable where it is dead, that is, written before it is read.
+  bool resetDeadVariables = true; ///< Reset a variable where it is dead, that is, written before it is read.
   bool dropUnused = false; ///< With resetDeadVariables, also reset a variable that is read only to compute dead ones.
-  bool mergeLocal = false; ///< Let a step in which only one component takes part go first, as a safe step of partial-order reduction.
+  bool mergeLocal =
+      false; ///< Let a step in which only one component takes part go first, as a safe step of partial-order reduction.
   /// Let a receive from a nonempty queue go first if the queue has only one reader, and likewise a send to a queue with
   /// free space if it has only one writer.
   bool orderBuffers = false;
@@ -43,10 +44,10 @@ struct StepPasses {
   bool narrowFields = false;
   /// Require symmetries to map each step to one of the same statement and kind of action. They then preserve what each
   /// thread can still do, provided that the search tracks threads by NamedStep::componentImages.
-  bool keepsRoles = false;
+  bool preservesThreadRoles = false;
   /// If not 0, prove symmetries only for states in which no list or sorted set is longer than this. The cost of the
   /// proof is then independent of any greater capacity.
-  unsigned longestList = 0;
+  unsigned maxListLengthInProofs = 0;
 
   /// The four passes from mergeLocal to persistentSets make up the partial-order reduction.
   static StepPasses all(bool partialOrder = true, bool symmetry = true) {
@@ -55,61 +56,64 @@ struct StepPasses {
 };
 
 /// The number of members that a state reserves space for in each container. 0 means the full capacity of the type.
-struct StateRoom {
-  unsigned items = 0; ///< The limit for a list or a sorted set.
-  unsigned flags = 0; ///< The limit for a set with very many possible members, which is then stored as a list and not as bits.
+struct ReservedCapacity {
+  unsigned listItems = 0; ///< The limit for a list or a sorted set.
+  unsigned sparseSetMembers =
+      0; ///< The limit for a set with very many possible members, which is then stored as a list and not as bits.
 };
 
 struct StepReductions;
 
 struct StepPlan {
-  struct AtLocation {
-    llvm::BitVector live; ///< The component's variables that are not reset at this location.
-    /// The indices of the safe transitions, which are invisible and independent of other components. The component moves
-    /// before all others if `eagerCondition` holds and one of them is enabled.
-    llvm::SmallVector<uint32_t, 2> safe = {};
-    Term condition = nullptr;
-    bool isLocal = true; ///< True if no safe transition here sends to or receives from a buffer.
+  struct LocationPlan {
+    llvm::BitVector liveVariables; ///< The component's variables that are not reset at this location.
+    /// The indices of the safe transitions, which are invisible and independent of other components. The component
+    /// moves before all others if `eagerCondition` holds and one of them is enabled.
+    llvm::SmallVector<uint32_t, 2> safeTransitions = {};
+    Term eagerCondition = nullptr;
+    bool usesNoBuffer = true; ///< True if no safe transition here sends to or receives from a buffer.
   };
-  std::vector<std::vector<AtLocation>> components;
+  std::vector<std::vector<LocationPlan>> locationPlans;
   /// For each buffer, the components that may go first (be eager) depending on how full it is.
   std::vector<llvm::SmallVector<uint32_t, 2>> bufferUsers;
   /// The domain of each slot (StepAccess.h) after StepPasses::narrowFields. Empty if no domain was narrowed.
-  std::vector<SmallDomain> domains;
+  std::vector<SmallDomain> slotDomains;
   /// The results of StepPasses::persistentSets and StepPasses::symmetry, or null.
   std::shared_ptr<const StepReductions> reductions;
   /// True if a pass other than resetDeadVariables, persistentSets and narrowFields has had an effect. See also
   /// CompiledSteps::appliesReduction().
-  bool reduces = false;
+  bool appliesReduction = false;
   /// If set, steps are never merged into one transition, and the action of each transition is an index into
   /// CompiledSteps::namedSteps().
   bool namesSteps = false;
-  /// If set, a step that exceeds the model's `bound` has no successor, and only sets CompiledSteps::hasSeenStepCutByBound().
-  bool dropsCuts = false;
+  /// If set, a step that exceeds the model's `bound` has no successor, and only sets
+  /// CompiledSteps::hasSeenStepCutByBound().
+  bool dropsStepsCutByBound = false;
   /// The system with its binders and choices expanded, or null. If set, the plan's components and slots refer to it.
-  std::shared_ptr<const ProgramSystem> copies;
+  std::shared_ptr<const ProgramSystem> expandedSystem;
   /// The space for containers. A step that needs more makes the search incomplete (CompiledSteps::isIncomplete()).
-  StateRoom room;
-  /// True if the symmetries were proved only up to StepPasses::maxListLengthInProofs. `slotDomains` then caps list lengths
-  /// there, and a longer list makes the search incomplete.
-  bool limitsLists = false;
+  ReservedCapacity reservedCapacity;
+  /// True if the symmetries were proved only up to StepPasses::maxListLengthInProofs. `slotDomains` then caps list
+  /// lengths there, and a longer list makes the search incomplete.
+  bool assumesMaxListLength = false;
 };
 
 /// Plans the reductions that `passes` asks for. For a deadlock to be preserved, the monitor must have no constraints.
 /// Takes a few passes over the transitions for each component and each level of nested loops. The passes mergePrivate,
-/// persistentSets, symmetry and narrowFields list all steps, and do nothing if there are many thousands. The system must
-/// outlive the plan.
+/// persistentSets, symmetry and narrowFields list all steps, and do nothing if there are many thousands. The system
+/// must outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
-/// Like planSteps() without a budget, but the passes that list all steps spend from `budget`, and stop when it runs out.
+/// Like planSteps() without a budget, but the passes that list all steps spend from `budget`, and stop when it runs
+/// out.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget);
 /// Returns the greatest capacity of any list or sorted set, or 0 if there is none.
-unsigned greatestCapacityOf(const ProgramSystem &system);
+unsigned maxListCapacityOf(const ProgramSystem &system);
 /// Returns true if some list or sorted set has such a large capacity that omitting its unused elements saves work.
 bool hasLongLists(llvm::ArrayRef<ProgramVariable> variables);
 /// If this variable stores the lengths of lists or sorted sets, returns their capacity, and otherwise 0.
-unsigned capacityOfColumn(const ProgramVariable &variable);
+unsigned capacityOfLengthVariable(const ProgramVariable &variable);
 /// Like capacityOfLengthVariable(), but for a sorted set at most the number of values of its element type.
-unsigned maxLengthOfColumn(const ProgramVariable &variable);
+unsigned maxValueOfLengthVariable(const ProgramVariable &variable);
 /// Returns the variables with their ranges narrowed to states in which no list or sorted set is longer than `longest`.
 std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variables, unsigned longest);
 
@@ -130,9 +134,10 @@ bool needsPlanExpansion(const ProgramSystem &system, StepPasses passes);
 /// Returns true if `plan` may leave fewer states than `other`, which planSteps() has made without symmetry.
 bool leavesFewerStates(const StepPlan &plan, const StepPlan &other);
 /// Returns log2 of the number of permutations of the instances of each component. No symmetry saves more bits.
-double bitsOfSymmetry(const ProgramSystem &system);
-/// Describes the plan for debugging. Each location gets a line with its live variables and the condition under which its
-/// component goes first. Then come the steps that violate the cycle proviso, the symmetries and the narrowed variables.
+double maxBitsSavedBySymmetry(const ProgramSystem &system);
+/// Describes the plan for debugging. Each location gets a line with its live variables and the condition under which
+/// its component goes first. Then come the steps that violate the cycle proviso, the symmetries and the narrowed
+/// variables.
 
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan);
 

@@ -22,8 +22,9 @@ struct SystemRule {
   /// A component that has to synchronize with the rule's transition.
   struct Partner {
     uint32_t component;
-    llvm::BitVector isReady; ///< The locations at which the component can take part.
-    std::vector<const ProgramTransition *> transitions = {}; ///< The transitions with which the component can take part.
+    llvm::BitVector readyLocations; ///< The locations at which the component can take part.
+    std::vector<const ProgramTransition *> transitions =
+        {}; ///< The transitions with which the component can take part.
   };
   uint32_t component; ///< The component that initiates the rule (its leader). The monitor counts as the last component.
   const ProgramTransition *transition;
@@ -31,9 +32,10 @@ struct SystemRule {
   llvm::SmallVector<const Partner *, 1> partners; ///< The other components that take part, with the reader first.
   bool dependsOnMonitor;                          ///< True if the location of the monitor matters.
 
-  bool isReadyAt(const Place &place) const;
-  /// Returns the locations in `place` that the rule's steps depend on: those of the partners, and of the monitor if needed.
-  Place locationsIn(const Place &place) const;
+  bool arePartnersReadyAt(const Place &place) const;
+  /// Returns the locations in `place` that the rule's steps depend on: those of the partners, and of the monitor if
+  /// needed.
+  Place relevantLocationsIn(const Place &place) const;
 };
 
 class SystemRules {
@@ -50,8 +52,8 @@ public:
     return rulesByLocation[component][location];
   }
   /// Returns the steps of a rule at `place`, where the rule's transition must be able to start. The steps also apply at
-  /// every place with the same relevantLocationsIn(). Their target locations are valid only for the rule's components, and
-  /// for the monitor if it observes the step.
+  /// every place with the same relevantLocationsIn(). Their target locations are valid only for the rule's components,
+  /// and for the monitor if it observes the step.
   std::vector<SystemStep> stepsOf(const SystemRule &rule, const Place &place) const;
   /// Returns the slots that a rule's steps can read and write at any place, including their messages but not the
   /// monitor. Unlike StepSlots::listSteps(), it does not list the steps, of which an event of many components has very
@@ -61,16 +63,16 @@ public:
   const ProgramSystem &system;
 
 private:
-  struct Users {
+  struct LabelUsers {
     std::vector<SystemRule::Partner> readers, eventPartners;
     unsigned channelUserCount = 0;
   };
 
-  void findUsers();
+  void findLabelUsers();
   void addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent);
   void addAccess(StepAccess &access, uint32_t component, const ProgramTransition &transition, StepSlots &slots) const;
 
-  std::map<LabelId, Users> users;
+  std::map<LabelId, LabelUsers> usersOfLabel;
   std::vector<SystemRule> rules;
   std::vector<std::vector<std::vector<uint32_t>>> rulesByLocation;
 };

@@ -9,9 +9,10 @@ namespace tenon {
 
 /// A proposition that some actions make true, and others false.
 struct PlantFluent {
-  std::vector<LabelId> starting, ending;
+  std::vector<LabelId> initiatingActions, terminatingActions;
   bool initially = false;
-  bool isInstant = false; ///< True if every action that does not initiate the fluent ends it. Its labels then add no actions to the game.
+  bool endsAtAnyOtherAction = false; ///< True if every action that does not initiate the fluent ends it. Its labels
+                                     ///< then add no actions to the game.
 };
 
 /// A condition on a state. `holds` gets the value of each fluent of the problem, by index.
@@ -33,13 +34,13 @@ struct ControlProblem {
   /// infinitely often must do the same for each goal in `liveness`. Where an uncontrollable action is possible, it may
   /// come before any controllable one.
   std::vector<StateCondition> assumptions, liveness;
-  std::optional<StateCondition> buchi;
+  std::optional<StateCondition> buchiCondition;
 
-  /// If set, replaces the liveness goals: a state that satisfies this condition must always stay reachable. Under partial
-  /// information the game checks this only on the sets of states that the controller cannot distinguish. That is necessary
-  /// but not sufficient, so the closed loop has to be checked.
+  /// If set, replaces the liveness goals: a state that satisfies this condition must always stay reachable. Under
+  /// partial information the game checks this only on the sets of states that the controller cannot distinguish. That
+  /// is necessary but not sufficient, so the closed loop has to be checked.
   std::optional<StateCondition> marking;
-  bool mayEndMarked = false; ///< True if the plant may stop in a marked state.
+  bool mayStopInMarkedState = false; ///< True if the plant may stop in a marked state.
   /// Uncontrollable actions that may never occur. So the controller must not wait for them if it has a move of its own.
   llvm::DenseSet<LabelId> disturbances;
 
@@ -57,7 +58,7 @@ struct CounterStrategy {
   enum class Turn {
     Environment, ///< The environment takes the one listed move. A tau move means an infinite run of silent steps.
     Controller,  ///< The controller must allow one of the moves. If there is none, this is a deadlock.
-    Blocked, ///< No marked state is reachable except through positions of a lower rank. All moves are listed.
+    Blocked,     ///< No marked state is reachable except through positions of a lower rank. All moves are listed.
     Error,
   };
   struct Move {
@@ -78,18 +79,19 @@ struct Synthesis {
   /// tuning::MaxStatesToMinimizeController states. If the closed loop has more than tuning::MaxReadableControllerStates
   /// states, the controller may offer actions that the plant refuses.
   std::optional<Lts> controller;
-  /// For each controller state, a matching state of each plant component, or nothing if that is not known. Filled only for
-  /// controllers of up to tuning::MaxNamedControllerStates states.
+  /// For each controller state, a matching state of each plant component, or nothing if that is not known. Filled only
+  /// for controllers of up to tuning::MaxNamedControllerStates states.
   std::vector<std::vector<StateId>> plantStates;
   bool isMostPermissive = false;
   /// The indices of the goals in `liveness` that become unreachable after some run. From there the controller wins only
   /// because an assumption fails.
-  std::vector<size_t> abandoned;
+  std::vector<size_t> abandonedGoals;
   std::vector<size_t> neverTrueGoals; ///< The goals that hold in no state, if the whole game was explored.
 
-  std::optional<CounterStrategy> play;       ///< Shows how the environment wins if there is no controller.
-  Budget::Limit limit = Budget::Limit::None; ///< The limit that was hit, if there is neither a controller nor a counterstrategy.
-  SearchStatistics statistics;               ///< Counts only the part of the game that was explored.
+  std::optional<CounterStrategy> counterStrategy; ///< Shows how the environment wins if there is no controller.
+  Budget::Limit exceededLimit =
+      Budget::Limit::None;     ///< The limit that was hit, if there is neither a controller nor a counterstrategy.
+  SearchStatistics statistics; ///< Counts only the part of the game that was explored.
 };
 
 /// Decides whether there is a controller. The game is explored in growing portions, the first of `firstStates` states.
@@ -117,8 +119,8 @@ struct Remedy {
   std::vector<std::string> names; ///< The goals or actions to change. None of them can be left out.
   bool isSmallest = false;        ///< True if no shorter list works either.
 };
-/// goalsToDrop() and actionsToControl() find a Remedy by solving variants of the problem. Each function explores at most
-/// about half a million states in total. `states` is the number of states that the original game took.
+/// goalsToDrop() and actionsToControl() find a Remedy by solving variants of the problem. Each function explores at
+/// most about half a million states in total. `states` is the number of states that the original game took.
 Remedy goalsToDrop(const ControlProblem &problem, uint64_t states, const Budget &budget);
 Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Budget &budget);
 

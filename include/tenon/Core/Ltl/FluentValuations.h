@@ -10,17 +10,19 @@
 
 namespace tenon {
 
-/// The combinations of truth values that the tracked fluents of a StepAlphabet can have in one system, including the initial one. An LTL translation that is given this set builds no states for other valuations. A sequence of steps *strays* if it leads to a valuation outside the set.
+/// The combinations of truth values that the tracked fluents of a StepAlphabet can have in one system, including the
+/// initial one. An LTL translation that is given this set builds no states for other valuations. A sequence of steps
+/// *strays* if it leads to a valuation outside the set.
 class FluentValuations {
 public:
-  explicit FluentValuations(std::vector<llvm::BitVector> possible) : all(std::move(possible)) {}
+  explicit FluentValuations(std::vector<llvm::BitVector> possible) : valuations(std::move(possible)) {}
 
   /// Returns true if some valuation agrees with `values` on the fluents in `support`. The first call for each support
   /// is linear in the valuations, and later calls take one lookup.
-  bool admits(llvm::BitVector values, const llvm::BitVector &support);
+  bool hasMatchingValuation(llvm::BitVector values, const llvm::BitVector &support);
 
 private:
-  std::vector<llvm::BitVector> all;
+  std::vector<llvm::BitVector> valuations;
   llvm::DenseMap<llvm::BitVector, llvm::DenseSet<llvm::BitVector>> projectionsBySupport;
 };
 

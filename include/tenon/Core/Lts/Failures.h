@@ -9,8 +9,10 @@ namespace tenon {
 
 /// The result of compareFailures(). If `refusalSet` is not set, any difference is one of traces, as in compareLts().
 struct FailuresComparison : ComparisonResult {
-  /// After the distinguishing trace, only one LTS (the left one if `leftHas`) can be in a stable state that refuses all these actions. They are the actions that the stable states of the other LTS offer there, so the list is empty if it has no stable state there.
-  std::optional<std::vector<std::string>> refused;
+  /// After the distinguishing trace, only one LTS (the left one if `leftHas`) can be in a stable state that refuses all
+  /// these actions. They are the actions that the stable states of the other LTS offer there, so the list is empty if
+  /// it has no stable state there.
+  std::optional<std::vector<std::string>> refusalSet;
 };
 
 /// Decides stable-failures equivalence (Roscoe, "The Theory and Practice of Concurrency", chapter 8), with a shortest

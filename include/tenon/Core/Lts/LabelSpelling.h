@@ -26,15 +26,17 @@ public:
 
   /// How likely it is that one name is a typo for another, the most likely first.
   enum class Likeness {
-    Typo, ///< A likely typing error, such as `aquire` for `acquire` or `gte` for `get`.
+    Typo,    ///< A likely typing error, such as `aquire` for `acquire` or `gte` for `get`.
     Related, ///< Similar names that may both be real words, such as `opened` and `open`, or `ping` and `pong`.
-    Faint, ///< Names so short that the similarity is probably chance, such as `pot` and `put`.
+    Faint,   ///< Names so short that the similarity is probably chance, such as `pot` and `put`.
     None,
   };
-  /// Returns the labels and prefixes of the alphabet that differ from `path` by a letter or two in one dot-separated part, the most likely first. To bound the time, it finds nothing if the alphabet has more than 2,000 names, and stops looking up new parts once 100 parts have had a similar name.
-  std::vector<std::pair<Likeness, llvm::StringRef>> respellings(LabelPath path) const;
+  /// Returns the labels and prefixes of the alphabet that differ from `path` by a letter or two in one dot-separated
+  /// part, the most likely first. To bound the time, it finds nothing if the alphabet has more than 2,000 names, and
+  /// stops looking up new parts once 100 parts have had a similar name.
+  std::vector<std::pair<Likeness, llvm::StringRef>> similarLabels(LabelPath path) const;
   /// Returns the best of similarLabels(), or an empty string if there is none or it is only Likeness::Faint.
-  llvm::StringRef nearest(LabelPath path) const;
+  llvm::StringRef mostSimilarLabel(LabelPath path) const;
 
   /// Returns "; did you mean 'X'?", or an empty string.
   std::string suggestion(LabelPath path) const;
@@ -45,7 +47,7 @@ private:
   /// A summary of a name that quickly rules out most pairs of names.
   struct NameSummary {
     explicit NameSummary(llvm::StringRef name);
-    uint64_t letters = 0; ///< A bit for each character of the name, ignoring case.
+    uint64_t characterMask = 0; ///< A bit for each character of the name, ignoring case.
     /// The name without digits and single-letter words, so that `door1` and `doorB` have the same stem.
     std::string stem;
   };
@@ -54,13 +56,15 @@ private:
   llvm::StringSet<> prefixes;
   llvm::StringMap<NameSummary> names;
   mutable size_t similarPartCount = 0; ///< The number of label parts so far that resembled some name.
-  mutable llvm::StringMap<std::vector<std::pair<Likeness, llvm::StringRef>>> similarNames;
+  mutable llvm::StringMap<std::vector<std::pair<Likeness, llvm::StringRef>>> similarNameCache;
 };
 
-/// A likely typo in a list of labels from the source: a label that matches nothing in the alphabet, but resembles one that the list lacks. Matching nothing is not a mistake in itself, because one list may be used for several processes.
+/// A likely typo in a list of labels from the source: a label that matches nothing in the alphabet, but resembles one
+/// that the list lacks. Matching nothing is not a mistake in itself, because one list may be used for several
+/// processes.
 struct LabelTypo {
   size_t index; ///< The index of the misspelled label in the list given to findLabelTypos().
-  std::string meant;
+  std::string intendedLabel;
 };
 std::vector<LabelTypo> findLabelTypos(llvm::ArrayRef<LabelId> written, const Alphabet &alphabet);
 

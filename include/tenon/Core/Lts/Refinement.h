@@ -23,7 +23,7 @@ llvm::Error budgetError(const WorkMeter &meter, llvm::StringRef what);
 
 /// The algorithms on transition systems count steps. A step is about what it takes to visit a transition, or to sort it
 /// into a short list.
-constexpr MeterOptions LtsSteps{.unit = 12, .batchSize = 16384};
+constexpr MeterOptions LtsSteps{.workPerUnit = 12, .batchSize = 16384};
 
 /// `roundWork`: how often the rounds may visit each transition on average before Valmari's algorithm takes over.
 llvm::Expected<Partition> refineStrong(const Lts &lts, const Budget &budget, size_t roundWork = 24);

@@ -1,6 +1,8 @@
 //===- tenon/Core/Lts/RestRule.h - Valid end states and deadlocks ---------===//
 //
-// This is the only place that decides whether a state without steps is a deadlock or a valid end state, in which the system may *rest* (docs/semantics.md, Idle states). The decision needs only a profile of each leaf (a process or component of the composition) and the leaf's status in the state, so it works for both LTSs and programs.
+// This is the only place that decides whether a state without steps is a deadlock or a valid end state, in which the
+// system may *rest* (docs/semantics.md, Idle states). The decision needs only a profile of each leaf (a process or
+// component of the composition) and the leaf's status in the state, so it works for both LTSs and programs.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,67 +17,77 @@
 
 namespace tenon {
 
-/// The facts about one process or component (a leaf) that RestRule needs to tell valid end states from deadlocks. The labels are synchronization rules, so a channel is one label.
+/// The facts about one process or component (a leaf) that RestRule needs to tell valid end states from deadlocks. The
+/// labels are synchronization rules, so a channel is one label.
 struct RestProfile {
   bool hasEnd = false;
   bool hasIdle = false;
-  /// True if the leaf uses a buffer or an operation. It may then stop only in an idle state or END, and not just because its partners have ended.
+  /// True if the leaf uses a buffer or an operation. It may then stop only in an idle state or END, and not just
+  /// because its partners have ended.
   bool needsIdleState = false;
-  bool endCounts = true; ///< True if END counts as termination. As in LTSA, it may not count for a process like `P = END.`
-  std::vector<LabelId> labels; ///< The leaf's alphabet. Once it is at END, waiting forever for these labels is no deadlock.
-  std::vector<LabelId> awaited; ///< The labels that the leaf may wait for.
-  /// The subset of `awaitedLabels` that is hidden inside a server, sorted. A server is a nested composition whose processes have neither END nor idle states.
-  std::vector<LabelId> inner;
-  /// For a leaf in a server (see `serverInternalLabels`), whether each of its states offers an action to processes outside the server.
-  std::vector<bool> offersOutside;
+  bool endIsTermination =
+      true; ///< True if END counts as termination. As in LTSA, it may not count for a process like `P = END.`
+  std::vector<LabelId>
+      labels; ///< The leaf's alphabet. Once it is at END, waiting forever for these labels is no deadlock.
+  std::vector<LabelId> awaitedLabels; ///< The labels that the leaf may wait for.
+  /// The subset of `awaitedLabels` that is hidden inside a server, sorted. A server is a nested composition whose
+  /// processes have neither END nor idle states.
+  std::vector<LabelId> serverInternalLabels;
+  /// For a leaf in a server (see `serverInternalLabels`), whether each of its states offers an action to processes
+  /// outside the server.
+  std::vector<bool> offersExternalAction;
 };
 
 /// Returns the profile of a plain process, that is, one without RestProfile::serverInternalLabels.
 RestProfile restProfileOf(const Lts &lts);
 
-/// The condition under which a state without steps is a valid end state and not a deadlock. It is in conjunctive normal form: isSatisfiable() holds, each leaf has one of its allowedStatuses(), and in each clause some leaf has the listed status. Building it takes time linear in the profiles and the clauses.
+/// The condition under which a state without steps is a valid end state and not a deadlock. It is in conjunctive normal
+/// form: isSatisfiable() holds, each leaf has one of its allowedStatuses(), and in each clause some leaf has the listed
+/// status. Building it takes time linear in the profiles and the clauses.
 class RestRule {
 public:
-  enum Standing : uint8_t { Busy = 1, AtEnd = 2, Idle = 4, Serving = 8 };
-  using Cover = std::vector<std::pair<uint32_t, Standing>>; ///< A disjunction of conditions "this leaf has this status", sorted by leaf.
+  enum LeafStatus : uint8_t { Busy = 1, AtEnd = 2, Idle = 4, OffersExternalAction = 8 };
+  using StatusClause = std::vector<std::pair<uint32_t, LeafStatus>>; ///< A disjunction of conditions "this leaf has
+                                                                     ///< this status", sorted by leaf.
 
   explicit RestRule(llvm::ArrayRef<RestProfile> leaves);
 
-  Standing standing(size_t leaf, StateId state, bool isEnd, bool isIdle) const {
-    return isEnd                                                              ? AtEnd
-           : isIdle                                                           ? Idle
-           : state < offersOutside[leaf].size() && offersOutside[leaf][state] ? Serving
-                                                                              : Busy;
+  LeafStatus statusOf(size_t leaf, StateId state, bool isEnd, bool isIdle) const {
+    return isEnd                                                                            ? AtEnd
+           : isIdle                                                                         ? Idle
+           : state < offersExternalAction[leaf].size() && offersExternalAction[leaf][state] ? OffersExternalAction
+                                                                                            : Busy;
   }
-  Standing standing(size_t leaf, const Lts &lts, StateId state) const {
-    return standing(leaf, state, lts.end() == state, lts.isIdle(state));
+  LeafStatus statusOf(size_t leaf, const Lts &lts, StateId state) const {
+    return statusOf(leaf, state, lts.end() == state, lts.isIdle(state));
   }
 
   /// Returns true if a state without steps is not a deadlock.
-  bool mayRest(llvm::function_ref<Standing(size_t leaf)> standingOf) const;
+  bool mayRest(llvm::function_ref<LeafStatus(size_t leaf)> standingOf) const;
   /// Returns true if a state without steps is the END of the whole system, and not merely idle.
-  bool isEnd(llvm::function_ref<Standing(size_t leaf)> standingOf) const;
+  bool isEnd(llvm::function_ref<LeafStatus(size_t leaf)> standingOf) const;
 
-  bool isPossible() const { return canRestAtAll; }
-  bool canEnd() const { return canRestAtAll && !endingLeaves.empty() && idleLeavesCanEnd; }
+  bool isSatisfiable() const { return mayHaveValidEndState; }
+  bool canEnd() const { return mayHaveValidEndState && !endingLeaves.empty() && idleLeavesCanEnd; }
   /// Returns true if some leaf has an idle state.
   bool hasIdle() const { return hasIdleLeaf; }
   /// Returns the statuses that a leaf may have in a valid end state, as a bit set.
-  unsigned allowed(size_t leaf) const { return allowedStandings[leaf]; }
-  bool constrains(size_t leaf) const { return (allowed(leaf) & Busy) == 0; }
-  /// Returns the clauses that span several leaves. There are none unless several leaves have both END and idle states, or form a server (see RestProfile::serverInternalLabels).
-  const std::set<Cover> &covers() const { return remainingCovers; }
+  unsigned allowedStatuses(size_t leaf) const { return allowedStatusesOfLeaf[leaf]; }
+  bool restrictsStatusOf(size_t leaf) const { return (allowedStatuses(leaf) & Busy) == 0; }
+  /// Returns the clauses that span several leaves. There are none unless several leaves have both END and idle states,
+  /// or form a server (see RestProfile::serverInternalLabels).
+  const std::set<StatusClause> &clauses() const { return multiLeafClauses; }
 
 private:
-  void require(const Cover &cover);
+  void addClause(const StatusClause &cover);
 
-  bool canRestAtAll;
+  bool mayHaveValidEndState;
   bool hasIdleLeaf = false;
   bool idleLeavesCanEnd = true;
-  Cover endingLeaves;
-  std::vector<uint8_t> allowedStandings;
-  std::vector<std::vector<bool>> offersOutside;
-  std::set<Cover> remainingCovers;
+  StatusClause endingLeaves;
+  std::vector<uint8_t> allowedStatusesOfLeaf;
+  std::vector<std::vector<bool>> offersExternalAction;
+  std::set<StatusClause> multiLeafClauses;
 };
 
 } // namespace tenon

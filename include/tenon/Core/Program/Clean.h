@@ -9,7 +9,10 @@
 
 namespace tenon {
 
-/// Shrinks a program without changing its executions. It removes false constraints, unreachable locations and duplicate transitions, and folds conditions that the ranges of the variables decide. It keeps the alphabet, the variables, the names of locations and the order of the remaining items. `variables` is the table that the actions refer to. The time is linear, except that the transitions of one location are compared pairwise.
+/// Shrinks a program without changing its executions. It removes false constraints, unreachable locations and duplicate
+/// transitions, and folds conditions that the ranges of the variables decide. It keeps the alphabet, the variables, the
+/// names of locations and the order of the remaining items. `variables` is the table that the actions refer to. The
+/// time is linear, except that the transitions of one location are compared pairwise.
 Program cleaned(Program program, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
 /// The lower and upper bound of a term, each if known.
@@ -33,14 +36,15 @@ public:
   Term simplified(Term term);
   /// Like boundsOf(), but uses the cache.
   TermBounds bounds(Term term);
-  /// Makes later simplifications assume that `number` lies within `limits`, or that the comparisons in the conjunction `condition` hold. Both overloads return false if the assumption is unsatisfiable.
+  /// Makes later simplifications assume that `number` lies within `limits`, or that the comparisons in the conjunction
+  /// `condition` hold. Both overloads return false if the assumption is unsatisfiable.
   bool assume(Term number, const TermBounds &limits);
   bool assume(Term condition);
 
 private:
   TermContext &terms;
   std::unique_ptr<TermIntervals> analysis;
-  llvm::DenseMap<Term, Term> results;
+  llvm::DenseMap<Term, Term> simplifiedTermCache;
 };
 
 } // namespace tenon

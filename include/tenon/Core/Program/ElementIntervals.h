@@ -19,7 +19,7 @@ struct ValueInterval {
 
   static ValueInterval none() { return {INT64_MAX, INT64_MIN}; }
   /// Converts the bounds of a term to an interval. A bound that is not a 64-bit integer becomes unbounded.
-  static ValueInterval within(const TermBounds &bounds);
+  static ValueInterval fromBounds(const TermBounds &bounds);
   TermBounds bounds() const;
 
   bool isEmpty() const { return low > high; }
@@ -32,7 +32,8 @@ class ElementIntervals {
 public:
   struct Element {
     ValueInterval values;
-    unsigned growths = 0; ///< The number of iterations in which `values` has grown, which determines how it is widened.
+    unsigned growthCount =
+        0; ///< The number of iterations in which `values` has grown, which determines how it is widened.
     friend bool operator==(const Element &, const Element &) = default;
   };
 
@@ -45,18 +46,20 @@ public:
   /// Returns the least interval that covers the elements at these positions. It is empty if there is no such element.
   ValueInterval hull(ValueInterval positions = {}) const;
   /// Returns true if each element has only one value.
-  bool isExact() const;
-  /// Returns a copy if `newLength` is the current length. Otherwise returns an array of `newLength` elements that all have the interval hull().
+  bool hasOnlySingletons() const;
+  /// Returns a copy if `newLength` is the current length. Otherwise returns an array of `newLength` elements that all
+  /// have the interval hull().
   ElementIntervals resized(int64_t newLength) const;
 
   /// Replaces the interval at one position, if the array has that position (a strong update).
   void replace(int64_t position, ValueInterval values);
   /// Joins `values` into the interval of each element whose index lies in `positions` (a weak update).
-  void add(ValueInterval positions, ValueInterval values);
+  void joinAt(ValueInterval positions, ValueInterval values);
   /// Adds the values of each element of `other`. Returns true if an interval has grown.
   bool join(const ElementIntervals &other);
-  /// Calls `update` on each element, together with the interval at the same position of `other`, which must have the same length. Returns true if an interval has changed.
-  bool combine(const ElementIntervals &other, llvm::function_ref<void(Element &, ValueInterval)> update);
+  /// Calls `update` on each element, together with the interval at the same position of `other`, which must have the
+  /// same length. Returns true if an interval has changed.
+  bool updateElementwise(const ElementIntervals &other, llvm::function_ref<void(Element &, ValueInterval)> update);
 
 private:
   struct Segment {

@@ -12,11 +12,12 @@
 
 namespace tenon {
 
-/// A copy-on-write vector of numbers. A trace has a state for each step, and would otherwise copy the full capacity of a long list each time. Copying a long vector takes constant time, and so does comparing it with its copy.
+/// A copy-on-write vector of numbers. A trace has a state for each step, and would otherwise copy the full capacity of
+/// a long list each time. Copying a long vector takes constant time, and so does comparing it with its copy.
 class Elements {
 public:
   Elements() = default;
-  Elements(std::initializer_list<Rational> numbers) : own(numbers) {}
+  Elements(std::initializer_list<Rational> numbers) : unsharedNumbers(numbers) {}
   Elements(std::vector<Rational> numbers);
   Elements(const Elements &other);
   Elements(Elements &&) = default;
@@ -24,10 +25,11 @@ public:
   Elements &operator=(Elements &&) = default;
   ~Elements();
 
-  /// Returns the numbers for modification, after copying them if their storage is shared. Copying this object invalidates the reference, unless the object began empty and was filled only through this function.
+  /// Returns the numbers for modification, after copying them if their storage is shared. Copying this object
+  /// invalidates the reference, unless the object began empty and was filled only through this function.
   std::vector<Rational> &edit();
 
-  const std::vector<Rational> &all() const { return shared ? *shared : own; }
+  const std::vector<Rational> &all() const { return sharedNumbers ? *sharedNumbers : unsharedNumbers; }
   operator llvm::ArrayRef<Rational>() const { return all(); }
   auto begin() const { return all().begin(); }
   auto end() const { return all().end(); }
@@ -40,8 +42,8 @@ public:
   bool operator==(const Elements &other) const;
 
 private:
-  std::vector<Rational> own; ///< The numbers, unless `sharedNumbers` is set.
-  std::shared_ptr<std::vector<Rational>> shared;
+  std::vector<Rational> unsharedNumbers; ///< The numbers, unless `sharedNumbers` is set.
+  std::shared_ptr<std::vector<Rational>> sharedNumbers;
 };
 
 } // namespace tenon

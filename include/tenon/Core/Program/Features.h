@@ -1,6 +1,8 @@
 //===- tenon/Core/Program/Features.h - What an engine must support --------===//
 //
-// An algorithm that ignores a language feature, such as `bound`, still gives an answer, which may be wrong. So each engine, proof rule, reduction and export lists the features that it handles, and declines a system that uses any other. A new feature is then declined everywhere, until somebody adds it to a list.
+// An algorithm that ignores a language feature, such as `bound`, still gives an answer, which may be wrong. So each
+// engine, proof rule, reduction and export lists the features that it handles, and declines a system that uses any
+// other. A new feature is then declined everywhere, until somebody adds it to a list.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,11 +21,11 @@ enum class Feature : uint8_t {
   Bound,
   Initially,
   Invariant,
-  Old, ///< An invariant uses `old` to compare the states before and after a step.
-  Acceptance, ///< A component has a non-accepting location.
+  Old,           ///< An invariant uses `old` to compare the states before and after a step.
+  Acceptance,    ///< A component has a non-accepting location.
   Fairness,      ///< A step is `weak`, `strong` or `unfair`.
   StepArguments, ///< A named step has arguments that are not part of its label.
-  StepValues, ///< A named step has arguments whose values are part of its label.
+  StepValues,    ///< A named step has arguments whose values are part of its label.
 };
 
 class FeatureSet {
@@ -55,7 +57,8 @@ private:
   uint32_t bits = 0;
 };
 
-/// The features that are already encoded in the steps that stepsFrom() returns. So any algorithm that decides safety or deadlock from those steps supports them.
+/// The features that are already encoded in the steps that stepsFrom() returns. So any algorithm that decides safety or
+/// deadlock from those steps supports them.
 constexpr FeatureSet FeaturesOfSteps{Feature::Bound,    Feature::Invariant,     Feature::Old,
                                      Feature::Fairness, Feature::StepArguments, Feature::StepValues};
 

@@ -55,7 +55,7 @@ std::optional<std::vector<DataValue>> chooseValues(llvm::ArrayRef<StepInput> inp
 
 /// `ch.v`, with the single values of the message one after the other; `ch.undefined`; `op.v.failed`.
 LabelId valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
-                   Delivery delivery = Delivery::Whole);
+                   Delivery delivery = Delivery::Complete);
 
 /// Which variables are read before they are written, at each location.
 std::vector<llvm::BitVector> liveVariables(const Program &program, size_t variableCount);

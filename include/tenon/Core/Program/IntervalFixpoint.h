@@ -32,10 +32,11 @@ struct IntervalEdge {
   llvm::SmallVector<SystemStep::Update, 2> updates = {}; ///< The updates. Those of untracked variables are ignored.
 
   /// Returns the edge with the inputs, the guard and the updates of a step.
-  static IntervalEdge of(const SystemStep &step, size_t target);
+  static IntervalEdge fromStep(const SystemStep &step, size_t target);
 };
 
-/// Options that let the interval analysis unroll quantifiers, loops and array copies. That is more precise, but its cost grows with the number of index values.
+/// Options that let the interval analysis unroll quantifiers, loops and array copies. That is more precise, but its
+/// cost grows with the number of index values.
 struct IntervalUnrolling {
   const Budget &budget;
   uint64_t maxInstances; ///< A term that would unroll to more instances than this is evaluated without unrolling.
@@ -45,7 +46,8 @@ class IntervalFixpoint {
 public:
   struct TrackedVariable {
     VariableId id;
-    /// The variable's initial intervals. If an array has only one here, the analysis keeps one interval for all its elements.
+    /// The variable's initial intervals. If an array has only one here, the analysis keeps one interval for all its
+    /// elements.
     ElementIntervals initial;
     ValueInterval limits = {};            ///< Stored values are clamped to these limits, and widening ends there.
     std::vector<int64_t> thresholds = {}; ///< The bounds that widening tries first, in ascending order.
@@ -54,9 +56,11 @@ public:
     VariableId variable;
     ElementIntervals values;
   };
-  /// A callback that returns the outgoing edges of a node. It must return the same edges on each call, except that it may return none to abandon the analysis.
+  /// A callback that returns the outgoing edges of a node. It must return the same edges on each call, except that it
+  /// may return none to abandon the analysis.
   using EdgesFrom = llvm::function_ref<llvm::ArrayRef<IntervalEdge>(size_t node)>;
-  /// A callback for each evaluation of an edge that may be enabled. It gets the intervals that the edge stores, before they are joined into the target node.
+  /// A callback for each evaluation of an edge that may be enabled. It gets the intervals that the edge stores, before
+  /// they are joined into the target node.
   using EdgeObserver = llvm::function_ref<void(size_t node, size_t edge, llvm::ArrayRef<Store> stores)>;
 
   /// A variable that is not tracked can have any value within its range in `variables`, at each edge.
@@ -72,33 +76,37 @@ public:
   void run(llvm::ArrayRef<IntervalEdge> edges);
 
   /// Returns the values of a tracked variable at a node that has been reached.
-  const ElementIntervals &valuesAt(size_t node, VariableId id) const { return nodes.at(node).values[slots.at(id)]; }
-  /// Returns the join of a tracked variable's initial value and of all values that edges store to it. This includes its values at all nodes, and is often narrower than valuesAt(), because it is not widened.
-  const ElementIntervals &allValuesOf(VariableId id) const { return allValues[slots.at(id)]; }
+  const ElementIntervals &valuesAt(size_t node, VariableId id) const {
+    return nodes.at(node).values[slotOfVariable.at(id)];
+  }
+  /// Returns the join of a tracked variable's initial value and of all values that edges store to it. This includes its
+  /// values at all nodes, and is often narrower than valuesAt(), because it is not widened.
+  const ElementIntervals &allValuesOf(VariableId id) const { return allValues[slotOfVariable.at(id)]; }
 
 private:
   /// The intervals of all tracked variables. A variable's index here and in `tracked` is called its *slot*.
-  using Row = std::vector<ElementIntervals>;
+  using VariableIntervals = std::vector<ElementIntervals>;
   struct Node {
-    Row values = {};
-    llvm::BitVector grown = {}; ///< For each tracked variable, whether its intervals have grown since the node's last visit began.
+    VariableIntervals values = {};
+    llvm::BitVector grownSlots =
+        {}; ///< For each tracked variable, whether its intervals have grown since the node's last visit began.
     /// For each outgoing edge, the tracked variables (by slot) that its last evaluation has read or written.
-    std::vector<llvm::SmallVector<unsigned, 4>> usedSlots = {};
+    std::vector<llvm::SmallVector<unsigned, 4>> usedSlotsOfEdge = {};
   };
 
   void visit(size_t node, llvm::ArrayRef<IntervalEdge> edges, EdgeObserver observe);
-  void follow(size_t node, size_t position, const IntervalEdge &edge, EdgeObserver observe);
-  void reach(size_t node, const Row &values, bool widens);
-  void merge(size_t node, unsigned slot, const ElementIntervals &values, bool widens);
+  void propagateAlongEdge(size_t node, size_t position, const IntervalEdge &edge, EdgeObserver observe);
+  void joinIntoNode(size_t node, const VariableIntervals &values, bool widens);
+  void joinIntoVariable(size_t node, unsigned slot, const ElementIntervals &values, bool widens);
 
   std::vector<ProgramVariable> variables;
   TermContext &terms;
   std::optional<IntervalUnrolling> unrolling;
   std::vector<TrackedVariable> tracked;
-  llvm::DenseMap<VariableId, unsigned> slots;
-  Row allValues;
+  llvm::DenseMap<VariableId, unsigned> slotOfVariable;
+  VariableIntervals allValues;
   std::map<size_t, Node> nodes;
-  std::set<size_t> pending;
+  std::set<size_t> worklist;
 };
 
 } // namespace tenon

@@ -13,7 +13,8 @@ struct MessageText {
   std::string result; ///< The result of an operation, or empty if there is none.
 };
 
-/// Formats the message of a SystemStep, given as scalars. `action` is the step's first action. The message must have been computed, so SystemStep::delivery must not be Undefined.
+/// Formats the message of a SystemStep, given as scalars. `action` is the step's first action. The message must have
+/// been computed, so SystemStep::delivery must not be Undefined.
 MessageText messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message, ValueWriter write = textOf);
 
 } // namespace tenon

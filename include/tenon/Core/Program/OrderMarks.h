@@ -14,8 +14,9 @@
 namespace tenon {
 
 enum class OrderMark : uint32_t {
-  Sorts = 1 << 29, ///< Guards the sorting of a set's members. With false in its place, the operators give the same members unsorted.
-  NeedsOrder, ///< Marks a term that is correct only if the members of a set are sorted.
+  SortsMembers = 1 << 29, ///< Guards the sorting of a set's members. With false in its place, the operators give the
+                          ///< same members unsorted.
+  NeedsSortedMembers,     ///< Marks a term that is correct only if the members of a set are sorted.
 };
 
 Term termOfMark(OrderMark mark, TermContext &terms);

@@ -9,7 +9,11 @@
 
 namespace tenon {
 
-/// Composes `count` copies of a program over the same variables, called "with themselves" in table 1 of Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022. All copies take a communication action together, and interleave their other actions. The product accepts, or is at END, where all copies do, and is in ERROR as soon as one copy is. It has all tuples of locations in lexical order, even unreachable ones. Fails if these exceed `maxLocations`. The time is O(locations^count × transitions^count) for transitions with the same action.
+/// Composes `count` copies of a program over the same variables, called "with themselves" in table 1 of Frenkel,
+/// Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022. All copies take a communication action
+/// together, and interleave their other actions. The product accepts, or is at END, where all copies do, and is in
+/// ERROR as soon as one copy is. It has all tuples of locations in lexical order, even unreachable ones. Fails if these
+/// exceed `maxLocations`. The time is O(locations^count × transitions^count) for transitions with the same action.
 llvm::Expected<Program> power(const Program &program, unsigned count, size_t maxLocations = 1'000'000);
 
 } // namespace tenon

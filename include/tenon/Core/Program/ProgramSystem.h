@@ -84,7 +84,7 @@ struct SystemStep {
   Term guard = nullptr;
   std::vector<StepInput> inputs;      ///< What the environment sends, and then the choices of each mover.
   llvm::SmallVector<Term, 1> message; ///< What is communicated: the value, or the arguments and the result.
-  Delivery delivery = Delivery::Whole;
+  Delivery delivery = Delivery::Complete;
   struct Update {
     VariableId variable = 0;
     Term value = nullptr;

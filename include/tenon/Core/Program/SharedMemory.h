@@ -22,7 +22,7 @@ std::vector<VariableId> sharedVariablesOf(const ProgramAction &action, llvm::Arr
 
 /// A condition split into the conjuncts without shared variables and those with them. Neither part is null.
 struct SplitCondition {
-  Term own, shared;
+  Term localPart, sharedPart;
 };
 SplitCondition splitBySharing(Term condition, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
@@ -30,14 +30,18 @@ SplitCondition splitBySharing(Term condition, llvm::ArrayRef<ProgramVariable> va
 llvm::SmallVector<uint32_t, 2> memoriesOf(const ProgramSystem &system,
                                           llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers);
 
-/// Returns all transitions that use a shared variable owned by the component `memory`. Scans all transitions of the system.
+/// Returns all transitions that use a shared variable owned by the component `memory`. Scans all transitions of the
+/// system.
 std::vector<const ProgramTransition *> usesOfMemory(const ProgramSystem &system, uint32_t memory);
 
-/// Returns for each location of a component its variables that may be read before they are written. If the component owns shared variables, each is live if any step of the system reads it. The bits of other components' variables are meaningless.
+/// Returns for each location of a component its variables that may be read before they are written. If the component
+/// owns shared variables, each is live if any step of the system reads it. The bits of other components' variables are
+/// meaningless.
 std::vector<llvm::BitVector> liveVariables(const ProgramSystem &system, uint32_t component);
 
-/// Returns the action of `step.movers[position]`, rewritten to see the values that the other components store earlier in the same step. Its terms refer to its inputs and the variables before the step.
-ProgramAction actionWithin(const ProgramSystem &system, const SystemStep &step, size_t position);
+/// Returns the action of `step.movers[position]`, rewritten to see the values that the other components store earlier
+/// in the same step. Its terms refer to its inputs and the variables before the step.
+ProgramAction actionAfterPartnerStores(const ProgramSystem &system, const SystemStep &step, size_t position);
 
 } // namespace tenon
 

@@ -14,18 +14,25 @@ namespace tenon {
 
 /// Returns true if the monitor checks an invariant with `old`, that is, has a ProgramTransition::stepViolation.
 bool hasStepInvariant(const ProgramSystem &system);
-/// Returns true if the system has a `bound`, and its monitor also tests the results of the steps that the bound prunes (ProgramTransition::testsCutSteps).
+/// Returns true if the system has a `bound`, and its monitor also tests the results of the steps that the bound prunes
+/// (ProgramTransition::testsCutSteps).
 bool watchesCutSteps(const ProgramSystem &system);
-/// Returns the condition under which the monitor takes this transition on the result of a step that the `bound` prunes, or null if it never does. The condition refers to the variables after the step, and with `old` also to those before. It is meaningless if one of them has left its range.
+/// Returns the condition under which the monitor takes this transition on the result of a step that the `bound` prunes,
+/// or null if it never does. The condition refers to the variables after the step, and with `old` also to those before.
+/// It is meaningless if one of them has left its range.
 Term testAfterCut(const ProgramTransition &transition, TermContext &terms);
-/// Returns the variables that dead-variable reduction must never reset: those that the bound, `initially` or a ProgramTransition::stepViolation reads, and ProgramSystem::observed. There may be duplicates.
+/// Returns the variables that dead-variable reduction must never reset: those that the bound, `initially` or a
+/// ProgramTransition::stepViolation reads, and ProgramSystem::observed. There may be duplicates.
 std::vector<VariableId> observedVariables(const ProgramSystem &system);
-/// Returns the variables twice, for the states after and before a step. ProgramTransition::stepViolation refers to this table.
+/// Returns the variables twice, for the states after and before a step. ProgramTransition::stepViolation refers to this
+/// table.
 std::vector<ProgramVariable> doubledVariables(llvm::ArrayRef<ProgramVariable> variables);
-/// Returns the variables without their ranges. A `bound` is evaluated over these, because it is tested before the range checks.
+/// Returns the variables without their ranges. A `bound` is evaluated over these, because it is tested before the range
+/// checks.
 std::vector<ProgramVariable> withoutRanges(std::vector<ProgramVariable> variables);
 
-/// Substitutes the step's updates into a condition on the state after the step, which may also refer to the state before it (see doubledVariables()). The result refers only to the inputs and the variables before the step.
+/// Substitutes the step's updates into a condition on the state after the step, which may also refer to the state
+/// before it (see doubledVariables()). The result refers only to the inputs and the variables before the step.
 Term conditionAfter(Term condition, const SystemStep &step, const ProgramSystem &system);
 /// Returns the conjuncts of `condition` that are not conjuncts of `known`.
 Term withoutKnownConjuncts(Term condition, Term known, TermContext &terms);

@@ -12,12 +12,13 @@
 
 namespace tenon {
 
-/// Evaluates terms lazily in one state. Inside nested binders, a subterm's value is cached in the innermost binder whose index it mentions, so loop-invariant subterms are computed only once. The recursion is as deep as the term.
+/// Evaluates terms lazily in one state. Inside nested binders, a subterm's value is cached in the innermost binder
+/// whose index it mentions, so loop-invariant subterms are computed only once. The recursion is as deep as the term.
 class TermInterpreter {
 public:
   /// `maxIterations` limits the iterations of all binders and loops together. `valueOf` must outlive the interpreter.
-  explicit TermInterpreter(llvm::function_ref<DataValue(VariableId)> valueOf, uint64_t maxRounds = UINT64_MAX)
-      : valueOfVariable(valueOf), iterationsLeft(maxRounds) {}
+  explicit TermInterpreter(llvm::function_ref<DataValue(VariableId)> valueOf, uint64_t maxIterations = UINT64_MAX)
+      : valueOfVariable(valueOf), iterationsLeft(maxIterations) {}
 
   DataValue valueOf(Term term);
   /// Returns the value of a term that is not an array.
@@ -33,9 +34,10 @@ public:
 private:
   struct Scope {
     Term index = nullptr;
-    llvm::DenseMap<Term, Rational> known{};
-    DataValue array = {}; ///< The current value of `index`, if it is a loop-carried array.
-    llvm::DenseMap<Term, std::vector<DataValue>> results = decltype(results)(); ///< The results of each loop.
+    llvm::DenseMap<Term, Rational> cachedValues{};
+    DataValue indexArrayValue = {}; ///< The current value of `index`, if it is a loop-carried array.
+    llvm::DenseMap<Term, std::vector<DataValue>> cachedLoopResults =
+        decltype(cachedLoopResults)(); ///< The results of each loop.
   };
 
   Scope &scopeOf(Term term);
@@ -47,7 +49,8 @@ private:
 
   llvm::function_ref<DataValue(VariableId)> valueOfVariable;
   std::vector<Scope> scopes{Scope()};
-  std::unordered_map<Term, DataValue> arrays; ///< Caches the array terms that evaluate() can compute directly (see needsInterpreter()).
+  std::unordered_map<Term, DataValue>
+      arrayValueCache; ///< Caches the array terms that evaluate() can compute directly (see needsInterpreter()).
   uint64_t iterationsLeft;
   bool gaveUp = false;
 };

@@ -7,10 +7,12 @@
 
 namespace tenon {
 
-/// Calls evaluate() on each term. If the terms are `a[0]`, `a[1]` and so on, the array `a` is evaluated only once, so a message with a list takes linear time.
+/// Calls evaluate() on each term. If the terms are `a[0]`, `a[1]` and so on, the array `a` is evaluated only once, so a
+/// message with a list takes linear time.
 std::vector<DataValue> evaluateAll(llvm::ArrayRef<Term> row, llvm::function_ref<DataValue(VariableId)> valueOf);
 
-/// Applies a substitution to each term. If the terms are `a[0]`, `a[1]` and so on, the array `a` is rewritten only once.
+/// Applies a substitution to each term. If the terms are `a[0]`, `a[1]` and so on, the array `a` is rewritten only
+/// once.
 std::vector<Term> substituteAll(llvm::ArrayRef<Term> row, llvm::function_ref<Term(Term)> substitution,
                                 TermContext &terms);
 

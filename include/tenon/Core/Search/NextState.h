@@ -24,11 +24,11 @@ public:
   /// A bit that is set in the action of a transition to ERROR. The state vector of such a successor is meaningless.
   static constexpr uint32_t ErrorFlag = uint32_t(1) << 31;
 
-  explicit SuccessorBuffer(unsigned words) : words(words) {}
+  explicit SuccessorBuffer(unsigned words) : wordsPerState(words) {}
 
   size_t size() const { return count; }
   void clear() { count = 0; }
-  uint64_t *vector(size_t i) { return vectors.data() + i * words; }
+  uint64_t *vector(size_t i) { return vectors.data() + i * wordsPerState; }
   Action action(size_t i) const { return actions[i] & ~ErrorFlag; }
   bool isError(size_t i) const { return actions[i] & ErrorFlag; }
 
@@ -36,13 +36,13 @@ public:
   void reserve(size_t more) {
     if (count + more > actions.size()) {
       actions.resize((count + more) * 2);
-      vectors.resize(actions.size() * words);
+      vectors.resize(actions.size() * wordsPerState);
     }
   }
   /// Adds a successor, and returns its vector for the caller to fill in.
   uint64_t *append(uint32_t flaggedAction) {
     actions[count] = flaggedAction;
-    return vectors.data() + count++ * words;
+    return vectors.data() + count++ * wordsPerState;
   }
   void dropLast() { --count; }
   /// Keeps only the first `n` successors.
@@ -50,21 +50,23 @@ public:
   /// Overwrites the successor at index `to` with the one at the higher index `from`.
   void move(size_t to, size_t from) {
     actions[to] = actions[from];
-    std::copy_n(vectors.data() + from * words, words, vectors.data() + to * words);
+    std::copy_n(vectors.data() + from * wordsPerState, wordsPerState, vectors.data() + to * wordsPerState);
   }
   void setAction(size_t i, Action action) { actions[i] = action; }
   void markError(size_t i) { actions[i] |= ErrorFlag; }
 
-  Work reductionWork = 0; ///< The work units that reductions have spent on these successors. The search collects and resets this.
+  Work reductionWork =
+      0; ///< The work units that reductions have spent on these successors. The search collects and resets this.
 
 private:
-  unsigned words;
+  unsigned wordsPerState;
   size_t count = 0;
   std::vector<uint64_t> vectors;
   std::vector<uint32_t> actions;
 };
 
-/// An implicit transition system whose states are vectors of 64-bit words. The initial state is the zero vector. Several threads may share one object.
+/// An implicit transition system whose states are vectors of 64-bit words. The initial state is the zero vector.
+/// Several threads may share one object.
 class NextState {
 public:
   /// Computes successors. Each thread has its own, aligned so that no two share a cache line.
@@ -76,8 +78,9 @@ public:
   };
 
   virtual ~NextState() = default;
-  /// Returns a bit mask over the state vector, in which the highest bit of each packed field is set. State stores split vectors only between fields.
-  virtual llvm::ArrayRef<uint64_t> endsOfFields() const = 0;
+  /// Returns a bit mask over the state vector, in which the highest bit of each packed field is set. State stores split
+  /// vectors only between fields.
+  virtual llvm::ArrayRef<uint64_t> fieldEndMask() const = 0;
   virtual std::unique_ptr<Generator> generator() const = 0;
   /// Returns true if this state is not a deadlock even if it has no successors.
   virtual bool mayRest(const uint64_t *state) const = 0;
@@ -112,13 +115,15 @@ private:
   size_t width = 0, count = 0;
 };
 
-/// A run from the initial state, in which `actions[i]` is taken in `states[i]`. If no state follows the last action, the run ends in ERROR.
+/// A run from the initial state, in which `actions[i]` is taken in `states[i]`. If no state follows the last action,
+/// the run ends in ERROR.
 struct StatePath {
   StateSequence states;
   std::vector<Action> actions;
 };
 
-/// A resumable searchSafety() for a NextState. It stops at the first ERROR or deadlock that the options ask for, and ignores SafetyOptions::maxStates. The system and the budget must outlive it.
+/// A resumable searchSafety() for a NextState. It stops at the first ERROR or deadlock that the options ask for, and
+/// ignores SafetyOptions::maxStates. The system and the budget must outlive it.
 class StateSearch {
 public:
   enum class Status { Paused, Found, Exhausted, OutOfBudget };
@@ -126,7 +131,9 @@ public:
   StateSearch(const NextState &system, const SafetyOptions &options, const Budget &budget);
   ~StateSearch();
 
-  /// Continues the search for about this many transitions. Do not call it again after a result other than Paused. A single-threaded search with a finite `transitions` charges its work to the budget when it pauses. Any other search charges it before each breadth-first level.
+  /// Continues the search for about this many transitions. Do not call it again after a result other than Paused. A
+  /// single-threaded search with a finite `transitions` charges its work to the budget when it pauses. Any other search
+  /// charges it before each breadth-first level.
   Status advance(uint64_t transitions);
   /// Returns the counts so far. During a pause, they depend on thread timing.
   SearchStatistics statistics() const;

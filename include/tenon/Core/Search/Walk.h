@@ -19,7 +19,9 @@ constexpr Work ShorteningWork = 60 * WorkPerMillisecond;
 struct WalkOptions {
   uint64_t seed = DefaultSeed; ///< The same seed gives the same walks on every machine.
   Work maxWork = UINT64_MAX;   ///< After this much work, the walks end with Budget::Limit::States.
-  /// If set, the walks also end with Budget::Limit::States if the system seems small and they have found no new state for a long time. If not set, once they have found one kind of fault, they look for the other only about as long again.
+  /// If set, the walks also end with Budget::Limit::States if the system seems small and they have found no new state
+  /// for a long time. If not set, once they have found one kind of fault, they look for the other only about as long
+  /// again.
   bool stopsWhenStale = false;
 };
 
@@ -37,13 +39,19 @@ struct WalkSearch : SafetySearch {
   WalkCounts counts;
 };
 
-/// Takes random walks through a network until it has found ERROR or a deadlock, or both, as `wanted` asks. The other members of `wanted` are ignored. It does not look for ERROR if no component has it. If the network has an observer, which must be deterministic, only the observer's ERROR counts. The traces are not shortened.
+/// Takes random walks through a network until it has found ERROR or a deadlock, or both, as `wanted` asks. The other
+/// members of `wanted` are ignored. It does not look for ERROR if no component has it. If the network has an observer,
+/// which must be deterministic, only the observer's ERROR counts. The traces are not shortened.
 ///
-/// Setting up takes O(size of the components). A step takes time in proportion to the transitions of the local states that it leaves and enters, however many components there are.
+/// Setting up takes O(size of the components). A step takes time in proportion to the transitions of the local states
+/// that it leaves and enters, however many components there are.
 WalkSearch searchByWalks(const Network &network, const SafetyOptions &wanted, const WalkOptions &options,
                          const Budget &budget);
 
-/// Shortens the trace of `finding`. A deadlock stays a deadlock, and an ERROR stays an ERROR of the same component or of the first component. It spends about `work`, besides setting up and replaying the trace a few times. The result is deterministic, and is valid even if the budget ends early. A trace that cannot be shortened, or whose steps lack targets, is returned as it is.
+/// Shortens the trace of `finding`. A deadlock stays a deadlock, and an ERROR stays an ERROR of the same component or
+/// of the first component. It spends about `work`, besides setting up and replaying the trace a few times. The result
+/// is deterministic, and is valid even if the budget ends early. A trace that cannot be shortened, or whose steps lack
+/// targets, is returned as it is.
 SafetySearch::Finding shortenTrace(const Network &network, const SafetySearch::Finding &finding, const Budget &budget,
                                    Work work = ShorteningWork);
 

@@ -20,9 +20,10 @@ namespace tenon {
 /// describes the definition that its name refers to; a single one describes `options.assume`, if that is set. If a part
 /// violates its assumption, `unmatched` receives the source range of the step that has no match. Returns nullopt after
 /// reporting a diagnostic.
-std::optional<RuleEvidence> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
-                                           llvm::ArrayRef<const ComponentModel *> given = {},
-                                           llvm::SMRange *unmatched = nullptr);
+std::optional<AssumeGuaranteeEvidence> verifyWithData(const Question &question, Lowering &lowering,
+                                                      const VerifyOptions &options,
+                                                      llvm::ArrayRef<const ComponentModel *> given = {},
+                                                      llvm::SMRange *unmatched = nullptr);
 
 } // namespace tenon
 

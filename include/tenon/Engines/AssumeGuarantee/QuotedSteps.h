@@ -23,15 +23,15 @@ public:
   std::string quoteUnprintableSteps(Program &assumption, const ProgramSystem &system) const;
   /// Returns the step that a placeholder action stands for, or null. The mapping depends only on the part, so a saved
   /// assumption keeps its meaning when the rest of the system changes.
-  const ProgramTransition *stepOf(LabelId action) const { return steps.lookup(action); }
+  const ProgramTransition *stepOf(LabelId action) const { return stepOfPlaceholder.lookup(action); }
 
 private:
-  void addName(const ProgramTransition &step);
+  void addPlaceholderAction(const ProgramTransition &step);
   bool isPrintable(const ProgramAction &action, bool partnersUseMemory) const;
 
   const Program &part;
   LabelTable &labels;
-  llvm::MapVector<LabelId, const ProgramTransition *> steps;
+  llvm::MapVector<LabelId, const ProgramTransition *> stepOfPlaceholder;
 };
 
 } // namespace tenon

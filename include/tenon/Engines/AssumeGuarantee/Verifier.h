@@ -72,8 +72,9 @@ struct VerifyOptions {
 /// small enough to be searched for a shortest one. Fails if the rule does not apply to the system; a budget that ends
 /// gives the verdict Unknown. Rule::Simulation asks whether the property simulates the system: the evidence says so,
 /// and has a tree instead of a trace.
-llvm::Expected<RuleEvidence> verify(const Network &network, llvm::ArrayRef<Operand> operands, llvm::StringRef property,
-                                    const LtsRef &monitor, const VerifyOptions &options, const Budget &budget);
+llvm::Expected<AssumeGuaranteeEvidence> verify(const Network &network, llvm::ArrayRef<Operand> operands,
+                                               llvm::StringRef property, const LtsRef &monitor,
+                                               const VerifyOptions &options, const Budget &budget);
 
 } // namespace tenon
 

@@ -21,26 +21,27 @@ struct RankStatistics {
   Budget::Limit limit = Budget::Limit::None; ///< The limit that stopped this rank, and so all others.
 };
 
-template <typename Search> struct ClusterSearch {
+template <typename Search> struct ClusterSearchResult {
   Search search;
   std::vector<RankStatistics> rankStatistics; ///< The statistics of each rank.
 };
 
 /// Searches a network on all MPI ranks; call it on rank 0. The findings and counts equal those of searchSafety(). Each
-/// rank uses one thread, and the memory of an uncompressed searchSafety() for its share of the states. One state vector is
-/// sent per transition. Building a trace repeats these messages for all levels before the fault.
-ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
-                                            const Budget &budget);
+/// rank uses one thread, and the memory of an uncompressed searchSafety() for its share of the states. One state vector
+/// is sent per transition. Building a trace repeats these messages for all levels before the fault.
+ClusterSearchResult<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
+                                                  const Budget &budget);
 /// Searches programs on all ranks; call it on rank 0. This implements DistributedSearch. Each rank compiles the steps
 /// that it needs.
-ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
-                                           const SafetyOptions &options, const Budget &budget);
+ClusterSearchResult<StepSearchResult> searchOnCluster(Ranks &ranks, const ProgramSystem &system,
+                                                      const StepPasses &passes, const SafetyOptions &options,
+                                                      const Budget &budget);
 
-/// Waits for the next search and takes part in it; call it on every rank but 0. Returns false after dismissRanks().
-bool serveSearch(Ranks &ranks, const Budget &budget);
+/// Waits for the next search and takes part in it; call it on every rank but 0. Returns false after stopWorkerRanks().
+bool runNextSearchAsWorker(Ranks &ranks, const Budget &budget);
 
 /// Tells the other ranks that there will be no more searches; call it on rank 0.
-void dismissRanks(Ranks &ranks);
+void stopWorkerRanks(Ranks &ranks);
 
 } // namespace tenon
 

@@ -21,7 +21,7 @@ public:
   Ranks(const Ranks &) = delete;
   Ranks &operator=(const Ranks &) = delete;
 
-  unsigned own() const { return ownRank; }
+  unsigned currentRank() const { return ownRank; }
   unsigned count() const { return rankCount; }
 
   /// Copies the `words` of rank 0 to every rank.

@@ -20,7 +20,8 @@ Lowered<Component> clauseAutomaton(const ContractModel &contract, const Contract
 /// The clauses of a contract as deterministic properties, which go to ERROR on whatever they forbid.
 struct Clauses {
   std::vector<Component> assumptions, guarantees;
-  size_t followed = 0; ///< The number of leading entries in both lists that come from the protocols after `follows`.
+  size_t protocolCount =
+      0; ///< The number of leading entries in both lists that come from the protocols after `follows`.
 };
 
 /// Returns all clauses about the actions of one component, over its own labels. Reports a diagnostic for a clause that

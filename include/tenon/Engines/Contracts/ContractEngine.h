@@ -26,8 +26,8 @@ std::unique_ptr<Engine> contractEngine();
 /// contract would otherwise hold. Repair needs this, because the missing action may be the bug to fix.
 void tolerateMissingActions(Lowering &lowering);
 
-/// Returns the goal for the contract with this definition and title, or null. A Question of kind Goal::Kind::Contract has
-/// the definition in `system` and the title in `property`.
+/// Returns the goal for the contract with this definition and title, or null. A Question of kind Goal::Kind::Contract
+/// has the definition in `system` and the title in `property`.
 const Goal *findContract(const Model &model, llvm::StringRef definition, llvm::StringRef title);
 
 /// Returns the arguments with which a contract is checked in isolation. If there are none, the definition's defaults
@@ -38,15 +38,15 @@ std::vector<Value> isolatedArgumentsOf(const ContractModel &contract);
 /// no system. It is followed by one of `uses` for each other argument list.
 std::vector<DefinitionUse> instancesToCheck(const ContractModel &contract, llvm::ArrayRef<DefinitionUse> uses,
                                             const Model &model);
-/// Returns a note such as "this is about P(2) in Main" for an instance from instancesToCheck(). The note is empty for the
-/// instance that belongs to no system.
+/// Returns a note such as "this is about P(2) in Main" for an instance from instancesToCheck(). The note is empty for
+/// the instance that belongs to no system.
 std::string noteOnInstance(const DefinitionUse &instance, llvm::StringRef definition, const Model &model);
 
-/// Checks a contract in several cases, by calling `check(i)` for each index of `notes` (not empty) until one is violated.
-/// Returns the worst finding, with `notes[i]` attached unless it holds. The result is vacuous only if all cases are. An
-/// error, or a finding without RuleEvidence, is returned at once.
-llvm::Expected<Finding> worstOfCases(llvm::ArrayRef<std::string> notes,
-                                     llvm::function_ref<llvm::Expected<Finding>(size_t)> check);
+/// Checks a contract in several cases, by calling `check(i)` for each index of `notes` (not empty) until one is
+/// violated. Returns the worst finding, with `notes[i]` attached unless it holds. The result is vacuous only if all
+/// cases are. An error, or a finding without AssumeGuaranteeEvidence, is returned at once.
+llvm::Expected<Finding> worstFindingOfCases(llvm::ArrayRef<std::string> notes,
+                                            llvm::function_ref<llvm::Expected<Finding>(size_t)> check);
 
 } // namespace tenon
 

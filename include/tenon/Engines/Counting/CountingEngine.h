@@ -7,7 +7,9 @@
 
 namespace tenon {
 
-/// Creates the engine that proves deadlock freedom, safety and LTL safety formulas by proveByCounting(). The engine never finds a violation. If it finds no proof, it returns an error with the reason, so that the other engines get the task.
+/// Creates the engine that proves deadlock freedom, safety and LTL safety formulas by proveByCounting(). The engine
+/// never finds a violation. If it finds no proof, it returns an error with the reason, so that the other engines get
+/// the task.
 std::unique_ptr<Engine> countingEngine();
 
 } // namespace tenon

@@ -17,9 +17,10 @@ struct SpawnedThreads {
   const SystemModel *system = nullptr;
   /// The threads, as indices into the system's leaves. All have the same definition.
   std::vector<uint32_t> leaves = {};
-  bool isNamedByUser = false; ///< True if the user has asked about a single thread, such as `Worker[0]`, or has named the system.
+  bool isNamedByUser =
+      false; ///< True if the user has asked about a single thread, such as `Worker[0]`, or has named the system.
 
-  const SystemLeaf &first() const { return system->leaves[leaves.front()]; }
+  const SystemLeaf &firstThread() const { return system->leaves[leaves.front()]; }
 };
 
 /// Returns the threads that a name such as `Worker` or `Worker[0]` stands for, if any. If `system` is empty, uses the
@@ -33,7 +34,7 @@ struct ThreadInterface {
 };
 
 /// A callback that loads the user's interface with this name, or returns null after reporting a problem.
-using GivenInterfaces = std::function<LtsRef(llvm::StringRef name)>;
+using InterfaceLoader = std::function<LtsRef(llvm::StringRef name)>;
 
 /// Finds an interface for each of the threads, or checks the user's if `given` is set. Equal threads share one. The
 /// question's component must be their definition. The definition is analyzed in isolation instead (InterfaceGoals.h) if
@@ -49,7 +50,7 @@ using GivenInterfaces = std::function<LtsRef(llvm::StringRef name)>;
 /// after an error.
 std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, Lowering &lowering,
                                                  const InterfaceQuestion &question, const InterfaceOptions &options,
-                                                 const GivenInterfaces &given = {});
+                                                 const InterfaceLoader &given = {});
 
 /// Merges the interfaces of the threads into the single answer that a goal or a JSON report needs. The result is the
 /// evidence of the first thread with the worst verdict, plus a note and the interface's source for each thread. `all`

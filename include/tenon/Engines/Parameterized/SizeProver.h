@@ -18,30 +18,34 @@ struct ClassifiedSystem;
 struct ViewProof;
 
 /// The result of one attempt to prove a property for every N, with a fixed number of threads per view.
-struct SizeAttempt {
+struct ViewProofAttempt {
   enum class Outcome {
     Proved,
-    Alarm, ///< The views cover a failing state, which may be unreachable.
-    Stopped, ///< The budget ran out.
+    PossibleFailure, ///< The views cover a failing state, which may be unreachable.
+    OutOfBudget,     ///< The budget ran out.
   };
-  Outcome outcome = Outcome::Stopped;
+  Outcome outcome = Outcome::OutOfBudget;
   int64_t leastSize = 0; ///< The proof holds from this N on. Smaller sizes must be searched separately.
-  uint64_t views = 0, steps = 0;
-  SizeObstacle alarmCause = {}; ///< If the outcome is PossibleFailure, what may fail, and which variable or line is the likely cause.
+  uint64_t viewCount = 0, stepCount = 0;
+  ParametricObstacle failureCause =
+      {}; ///< If the outcome is PossibleFailure, what may fail, and which variable or line is the likely cause.
   std::shared_ptr<const ViewProof> proof = {}; ///< Set only if the outcome is Proved.
 };
 
-/// Proves, for every number N of threads, that a system reaches neither ERROR nor a violation of one invariant or safety property.
+/// Proves, for every number N of threads, that a system reaches neither ERROR nor a violation of one invariant or
+/// safety property.
 class SizeProver {
 public:
   /// Creates a prover, or says why none applies. The arguments are those of lowerParametricSystem(). The model and the
   /// sources must outlive the prover.
-  static std::variant<SizeProver, SizeObstacle> make(const Model &model, const llvm::SourceMgr &sources,
-                                                     llvm::StringRef constant, llvm::StringRef system,
-                                                     llvm::StringRef property, const Budget &budget);
+  static std::variant<SizeProver, ParametricObstacle> make(const Model &model, const llvm::SourceMgr &sources,
+                                                           llvm::StringRef constant, llvm::StringRef system,
+                                                           llvm::StringRef property, const Budget &budget);
 
-  /// Tries a proof with `members` replicated threads per view. The proof is for all N from `leastSize` on, or from the first N that has that many threads. With L local states per thread, there are O(L^members) views for each shared state. The work is charged to the budget, and each view counts as a state.
-  SizeAttempt attempt(unsigned members, int64_t leastSize, const Budget &budget) const;
+  /// Tries a proof with `members` replicated threads per view. The proof is for all N from `leastSize` on, or from the
+  /// first N that has that many threads. With L local states per thread, there are O(L^members) views for each shared
+  /// state. The work is charged to the budget, and each view counts as a state.
+  ViewProofAttempt tryProof(unsigned members, int64_t leastSize, const Budget &budget) const;
 
   /// Returns the facts that a proof relies on, as sentences in the model's terms.
   std::vector<std::string> explain(const ViewProof &proof) const;
@@ -54,12 +58,13 @@ public:
 private:
   SizeProver(const Model &model, const llvm::SourceMgr &sources, std::shared_ptr<const ClassifiedSystem> system,
              unsigned initialListRoom)
-      : model(&model), sources(&sources), system(std::move(system)), initialListRoom(initialListRoom) {}
+      : model(&model), sources(&sources), system(std::move(system)), initialListCapacity(initialListRoom) {}
 
   const Model *model;
   const llvm::SourceMgr *sources;
   std::shared_ptr<const ClassifiedSystem> system;
-  unsigned initialListRoom; ///< The number of elements of each list that the states of `system` store (see ListRoom.h).
+  unsigned
+      initialListCapacity; ///< The number of elements of each list that the states of `system` store (see ListRoom.h).
 };
 
 } // namespace tenon

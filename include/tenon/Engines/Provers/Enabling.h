@@ -12,17 +12,18 @@ namespace tenon {
 
 /// Eliminates the inputs from guards by existential quantification, since a deadlock is a state in which no step is
 /// enabled for any input. Starts a solver only if an input has many values.
-class Enabling {
+class EnablingConditions {
 public:
-  explicit Enabling(TermContext &terms) : terms(terms) {}
+  explicit EnablingConditions(TermContext &terms) : terms(terms) {}
 
-  /// Returns the condition on the state variables under which some input enables the step, or null if the inputs could not be eliminated.
-  Term of(const SystemStep &step);
+  /// Returns the condition on the state variables under which some input enables the step, or null if the inputs could
+  /// not be eliminated.
+  Term conditionOf(const SystemStep &step);
 
 private:
   TermContext &terms;
   std::optional<SmtContext> smt;
-  llvm::DenseMap<Term, Term> known;
+  llvm::DenseMap<Term, Term> eliminatedGuardCache;
 };
 
 } // namespace tenon

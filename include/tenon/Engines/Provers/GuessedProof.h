@@ -13,7 +13,9 @@
 
 namespace tenon {
 
-/// Tries to prove by guessed invariants that no violation is reachable. The verdict is Holds or Unknown. The interval analysis runs first, and ProgramAnswer::engine is set only if that alone finds the proof. With `certifies`, the verdict is Holds only if certifyInvariant() agrees. Suits systems with few control states and variables.
+/// Tries to prove by guessed invariants that no violation is reachable. The verdict is Holds or Unknown. The interval
+/// analysis runs first, and ProgramAnswer::engine is set only if that alone finds the proof. With `certifies`, the
+/// verdict is Holds only if certifyInvariant() agrees. Suits systems with few control states and variables.
 ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const Budget &budget);
 
 } // namespace tenon

@@ -16,20 +16,21 @@
 
 namespace tenon {
 
-/// Identifies one instance of a definition with contracts. It stays valid across edited versions of a model that share a label table.
-struct ThreadCase {
+/// Identifies one instance of a definition with contracts. It stays valid across edited versions of a model that share
+/// a label table.
+struct ThreadInstance {
   std::string definition;
-  std::vector<std::string> contracts; ///< The titles of the contracts, as findContract() takes them.
+  std::vector<std::string> contractTitles; ///< The titles of the contracts, as findContract() takes them.
   std::vector<Value> arguments;
   /// The initial shared values and arguments of a spawned thread. Other variables start as declared.
-  std::map<std::string, DataValue> start = {};
+  std::map<std::string, DataValue> startValues = {};
 };
 
 /// A useful effect of a thread, which a repair should preserve.
 struct ThreadEffect {
   enum class Kind : uint8_t {
     Action,
-    Change, ///< A change of a shared variable other than a mutex, or of a variable that a clause reads.
+    VariableChange, ///< A change of a shared variable other than a mutex, or of a variable that a clause reads.
     Assertion,
     End
   };
@@ -42,31 +43,36 @@ struct ThreadEffect {
 /// A summary of a set of steps: the source text of their statements, and their effects.
 struct ThreadSteps {
   std::set<std::string> statements;
-  std::set<std::string> reads; ///< The shared variables that the steps read, except mutexes.
+  std::set<std::string> readVariables; ///< The shared variables that the steps read, except mutexes.
   std::set<ThreadEffect> effects;
-  std::set<ThreadEffect> repeated; ///< The effects that lie on a cycle of the steps.
+  std::set<ThreadEffect> effectsOnCycles; ///< The effects that lie on a cycle of the steps.
 };
 
 struct ThreadSurvey {
   Verdict verdict = Verdict::Unknown;
-  uint32_t depth = 0;               ///< The number of the thread's own steps up to the violation of its contract.
-  std::string fault;                ///< The statement that violates the contract.
-  std::vector<std::string> mutexes; ///< The mutexes, other than array elements, that the thread's clauses read.
+  uint32_t stepsToViolation = 0;  ///< The number of the thread's own steps up to the violation of its contract.
+  std::string violatingStatement; ///< The statement that violates the contract.
+  std::vector<std::string>
+      mutexesInClauses; ///< The mutexes, other than array elements, that the thread's clauses read.
 
   // The remaining members describe the runs that satisfy the contract.
-  ThreadSteps written;           ///< All steps in the code, reachable or not.
-  ThreadSteps taken;             ///< The steps that some run takes.
-  std::set<std::string> failing; ///< The statements that can violate the contract at the end of a run that has satisfied it so far.
+  ThreadSteps stepsInCode;                   ///< All steps in the code, reachable or not.
+  ThreadSteps reachableSteps;                ///< The steps that some run takes.
+  std::set<std::string> violatingStatements; ///< The statements that can violate the contract at the end of a run that
+                                             ///< has satisfied it so far.
   std::set<std::string>
-      blockingStatements;    ///< The statements at which the thread can block forever under its assumptions.
-  bool canIdle = false; ///< True if the thread can reach a state from which no run leads to a ThreadEffect or a violation.
-  bool canKeepMutex = false; ///< True if the thread can end while holding a mutex.
+      blockingStatements; ///< The statements at which the thread can block forever under its assumptions.
+  bool canLoseAllEffects =
+      false; ///< True if the thread can reach a state from which no run leads to a ThreadEffect or a violation.
+  bool canEndHoldingMutex = false; ///< True if the thread can end while holding a mutex.
   /// The number of distinct (before, after) pairs of shared values in steps that change them, as a decimal string.
-  std::string sharedSteps;
+  std::string sharedChangeCount;
 };
 
-/// Checks a thread in any environment that its assumptions allow, and summarizes its runs. If the thread violates its contract, the summary is computed only with `despiteFault`. Takes one forward and one backward BDD search of one premise. The verdict is unknown if the budget runs out, the model has an error, or the engine does not apply.
-ThreadSurvey surveyThread(const ThreadCase &thread, bool despiteFault, Lowering &lowering, const Budget &budget);
+/// Checks a thread in any environment that its assumptions allow, and summarizes its runs. If the thread violates its
+/// contract, the summary is computed only with `despiteFault`. Takes one forward and one backward BDD search of one
+/// premise. The verdict is unknown if the budget runs out, the model has an error, or the engine does not apply.
+ThreadSurvey surveyThread(const ThreadInstance &thread, bool despiteFault, Lowering &lowering, const Budget &budget);
 
 /// Returns the argument lists with which the systems of a model spawn a definition.
 std::vector<std::vector<Value>> spawnedArgumentsOf(llvm::StringRef definition, const Model &model);

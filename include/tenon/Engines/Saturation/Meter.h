@@ -12,9 +12,9 @@ namespace tenon::diagram {
 class Meter final : public WorkMeter {
 public:
   /// Creates a meter that stops with Limit::States after `most` work.
-  explicit Meter(const Budget &budget, Work most = Endless);
+  explicit Meter(const Budget &budget, Work most = Unlimited);
 
-  double reachable = 0; ///< A lower bound on the number of reachable states, which is reported as progress.
+  double reachableLowerBound = 0; ///< A lower bound on the number of reachable states, which is reported as progress.
   const char *progressText = nullptr; ///< If set, this text is reported instead of `reachableLowerBound`.
 
 private:

@@ -15,16 +15,20 @@
 
 namespace tenon {
 
-/// Returns true if a column (one field of the state) is part of a mirror, the hidden shared copy of a buffer's contents.
-bool isMirror(const VariableModel &column);
+/// Returns true if a column (one field of the state) is part of a mirror, the hidden shared copy of a buffer's
+/// contents.
+bool isBufferMirrorColumn(const VariableModel &column);
 
 bool peeksIntoBuffers(const SystemModel &system);
 
-/// Explains why the reads of `c.length` or `c.item[i]` (peeks) in a system are undefined, or returns an empty string. They are undefined if a channel has several buffers or one of another type, if a peek follows an action of the buffer in the same step, or if the system is checked against a contract.
+/// Explains why the reads of `c.length` or `c.item[i]` (peeks) in a system are undefined, or returns an empty string.
+/// They are undefined if a channel has several buffers or one of another type, if a peek follows an action of the
+/// buffer in the same step, or if the system is checked against a contract.
 std::string whyPeeksUndefined(const SystemModel &system, const Model &model);
 
-/// Returns a message if the system reads the contents of a buffer that it does not contain, although some component of the model uses that buffer. Otherwise returns an empty string.
-std::string whyPeeksOutside(const SystemModel &system, const Model &model);
+/// Returns a message if the system reads the contents of a buffer that it does not contain, although some component of
+/// the model uses that buffer. Otherwise returns an empty string.
+std::string whyPeekedBufferIsAbsent(const SystemModel &system, const Model &model);
 
 } // namespace tenon
 

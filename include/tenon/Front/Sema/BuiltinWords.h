@@ -15,23 +15,23 @@ namespace tenon {
 
 struct BuiltinWord {
   enum class Kind {
-    Effect,     ///< A function that only a component can call: `cas(x, 0, 1)`.
-    Function,   ///< A function that a condition can call too: `min(a, b)`.
-    Quantifier, ///< A quantifier or an aggregate, such as `count [i:R] (e)`.
-    Value,      ///< A constant or an operator: `none`, `is`.
+    FunctionWithEffect, ///< A function that only a component can call: `cas(x, 0, 1)`.
+    Function,           ///< A function that a condition can call too: `min(a, b)`.
+    Quantifier,         ///< A quantifier or an aggregate, such as `count [i:R] (e)`.
+    Value,              ///< A constant or an operator: `none`, `is`.
     Statement,
     Type,
     // The remaining kinds are members, which follow a dot.
-    OfMutex,
-    OfCond,
-    OfThread,
-    OfList,
-    OfBuffer,
+    MutexMember,
+    CondVariableMember,
+    ThreadMember,
+    ListMember,
+    BufferMember,
   };
   Kind kind;
   llvm::StringRef name;
-  llvm::StringRef usage;   ///< The syntax, such as `bool cas(T &x, T old, T new)`.
-  llvm::StringRef meaning; ///< The documentation, in whole sentences with code in backquotes.
+  llvm::StringRef usage;         ///< The syntax, such as `bool cas(T &x, T old, T new)`.
+  llvm::StringRef documentation; ///< The documentation, in whole sentences with code in backquotes.
 };
 
 llvm::ArrayRef<BuiltinWord> builtinWords();

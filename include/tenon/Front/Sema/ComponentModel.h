@@ -36,7 +36,7 @@ struct ThreadLinks;
 /// What the end of a label says about a communication.
 struct NamedMessage {
   std::vector<int64_t> values; ///< The single values, as far as they were computed.
-  Delivery delivery = Delivery::Whole;
+  Delivery delivery = Delivery::Complete;
 };
 
 /// `channel c[1..3] : int;` is three channels, `c.1`, `c.2` and `c.3`. An operation has one for each name that it is
@@ -144,9 +144,9 @@ struct ComponentModel {
   std::vector<Diagnostic> needsArguments;
 
   const VariableModel &variable(uint32_t number) const {
-    return number < FirstShared      ? variables[number]
-           : number < FirstTemporary ? shared[number - FirstShared]
-                                     : temporaries[number - FirstTemporary];
+    return number < FirstSharedId      ? variables[number]
+           : number < FirstTemporaryId ? shared[number - FirstSharedId]
+                                       : temporaries[number - FirstTemporaryId];
   }
 };
 

@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Returns true if the component's alphabet extension can match the label, assuming that indices may have any value.
 /// Reads Model::source, in time linear in the number of definitions and the size of the extension.
-bool mayBeInExtension(LabelId label, const ComponentModel &component, const Model &model);
+bool mayBeInAlphabetExtension(LabelId label, const ComponentModel &component, const Model &model);
 
 /// Returns the range of the call that passes the argument at this range to a parameter, or an invalid range. The time
 /// is linear in the size of all components.

@@ -15,10 +15,10 @@
 namespace tenon {
 
 /// The prefix of the names of the properties generated for targets. No user definition can have such a name.
-constexpr llvm::StringLiteral TargetPrefix = "reaches ";
+constexpr llvm::StringLiteral ReachTargetPrefix = "reaches ";
 
 inline bool isTarget(llvm::StringRef property) {
-  return property.starts_with(TargetPrefix);
+  return property.starts_with(ReachTargetPrefix);
 }
 
 inline bool isInvariant(llvm::StringRef property, const Model &model) {
@@ -26,7 +26,8 @@ inline bool isInvariant(llvm::StringRef property, const Model &model) {
   return observer && observer->isInvariant;
 }
 
-/// Implements bindObserver() for an invariant or a `reaches` target. The observer has one state, with a guarded transition to ERROR for each condition.
+/// Implements bindObserver() for an invariant or a `reaches` target. The observer has one state, with a guarded
+/// transition to ERROR for each condition.
 std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observer, const SystemModel &system,
                                                     DiagnosticEngine &diagnostics);
 
@@ -34,9 +35,10 @@ std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observe
 std::vector<const ObserverModel *> invariantsOf(llvm::StringRef system, const Model &model,
                                                 const llvm::SourceMgr &sources);
 
-/// Returns true if one of the systems has the invariant's variables. Otherwise reports what is missing in the system that matches best.
-bool checkFitsAny(const ObserverModel &invariant, llvm::ArrayRef<llvm::StringRef> systems, const Model &model,
-                  DiagnosticEngine &diagnostics);
+/// Returns true if one of the systems has the invariant's variables. Otherwise reports what is missing in the system
+/// that matches best.
+bool checkInvariantFitsAnySystem(const ObserverModel &invariant, llvm::ArrayRef<llvm::StringRef> systems,
+                                 const Model &model, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

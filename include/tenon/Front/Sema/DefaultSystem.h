@@ -18,8 +18,9 @@ inline llvm::StringRef unqualifiedName(llvm::StringRef system) {
   return system == "(DEFAULT)" ? "DEFAULT" : system;
 }
 
-/// Returns true if a system is the implicit composition of everything (DEFAULT) in a file that defines its own composites. A command may name that system, but it is not how the author meant the components to be composed.
-inline bool isFallbackDefault(const SystemModel &system, const Model &model) {
+/// Returns true if a system is the implicit composition of everything (DEFAULT) in a file that defines its own
+/// composites. A command may name that system, but it is not how the author meant the components to be composed.
+inline bool isDefaultBesideComposites(const SystemModel &system, const Model &model) {
   return system.name == defaultSystemName(model) && !model.composites.empty();
 }
 

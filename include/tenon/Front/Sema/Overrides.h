@@ -11,7 +11,7 @@ class Model;
 
 /// Returns true if overriding a constant with its current value (-D) would leave the model unchanged. That is not
 /// certain if a parameter has the same name, because -D also sets the parameter's default.
-bool isOverrideNeutral(const Model &model, llvm::StringRef constant);
+bool isSameValueOverrideHarmless(const Model &model, llvm::StringRef constant);
 
 } // namespace tenon
 

@@ -14,35 +14,38 @@
 
 namespace tenon {
 
-/// Identifies one of the two representatives that model a family of N processes. `range` is the range of the members' numbers, which depends on N.
+/// Identifies one of the two representatives that model a family of N processes. `range` is the range of the members'
+/// numbers, which depends on N.
 struct MemberIndex {
   DataType range;
-  unsigned side = 0;
+  unsigned representativeNumber = 0;
   friend bool operator==(const MemberIndex &, const MemberIndex &) = default;
 };
 
 /// An FSP value that may depend on the symbolic N, on a family member's number, or on the state of a process.
 struct ParametricValue {
-  Value fixed = {};
+  Value concreteValue = {};
   ir::ExprRef symbolic = {}; ///< If set, the value is this int expression, and `concreteValue` is unused.
-  std::optional<DataType> range = {}; ///< Set if the value is an index that takes all values of this range, which depends on N.
+  std::optional<DataType> range =
+      {}; ///< Set if the value is an index that takes all values of this range, which depends on N.
 
-  ir::ExprRef number() const { return symbolic ? symbolic : ir::number(fixed.number()); }
+  ir::ExprRef asIntExpression() const { return symbolic ? symbolic : ir::number(concreteValue.number()); }
 };
 
 /// The extra information about a SystemLeaf in a parametric system.
 struct ParametricLeaf {
-  std::optional<MemberIndex> member = {};
+  std::optional<MemberIndex> representative = {};
   std::vector<ParametricValue> arguments = {}; ///< For a process, one per parameter.
-  /// A component with one step, which stores the leaf's non-constant initial values into variables named like the leaf's own. The step fails if a value is undefined or out of range.
+  /// A component with one step, which stores the leaf's non-constant initial values into variables named like the
+  /// leaf's own. The step fails if a value is undefined or out of range.
   const ComponentModel *initializer = nullptr;
 };
 
 struct ParametricConstant {
   // The caller sets these fields, and the name of the symbolic constant in `passContext`.
-  const Model *original = nullptr;
+  const Model *concreteModel = nullptr;
   std::string systemName, propertyName;
-  ir::ParametricContext code;
+  ir::ParametricContext passContext;
 
   // The analysis sets the rest.
   /// The flattened system, with the property as a leaf. The last leaf provides shared variables, of which the first is
@@ -50,7 +53,8 @@ struct ParametricConstant {
   SystemModel system;
   std::vector<ParametricLeaf> leaves;
   const ComponentModel *sharedInitializer = nullptr;
-  /// The invariant, after the layout pass. A variable of leaf `leaves.size() + k` is an array that holds that variable of leaf k for all members of its family.
+  /// The invariant, after the layout pass. A variable of leaf `leaves.size() + k` is an array that holds that variable
+  /// of leaf k for all members of its family.
   ir::ExprRef invariant;
   llvm::StringMap<MemberIndex> memberIndices;
   std::map<LabelId, llvm::SMRange> expandedLabels; ///< All labels that a ParametricEvaluator has expanded.
@@ -58,12 +62,13 @@ struct ParametricConstant {
   llvm::DenseMap<LabelId, ir::ExprRef> symbolicValues;
 
   PathPart pathPartOf(MemberIndex index);
-  /// Returns the family representative that the first member index in a label denotes, or nothing if the label has no member index.
+  /// Returns the family representative that the first member index in a label denotes, or nothing if the label has no
+  /// member index.
   std::optional<MemberIndex> memberIndexIn(LabelPath path) const;
-  Value packed(const ParametricValue &value, LabelTable &labels);
-  ParametricValue unpacked(Value value) const;
+  Value encodeAsFspValue(const ParametricValue &value, LabelTable &labels);
+  ParametricValue decodeFspValue(Value value) const;
   /// Runs the passes on an expression. Returns null after an error.
-  ir::ExprRef compile(const ir::ExprRef &checked, DiagnosticEngine &diagnostics);
+  ir::ExprRef runPassesOnExpression(const ir::ExprRef &checked, DiagnosticEngine &diagnostics);
 };
 
 } // namespace tenon

@@ -7,7 +7,10 @@
 
 namespace tenon {
 
-/// An incremental analyze(), for files that share most syntax nodes with the `earlier` model. Only new or changed components are compiled, unless the edit may affect the rest. The result lacks the passes' warnings about reused components. Both models must have the same options, and the earlier one must outlive the result. Nothing is reused unless SemaOptions::labels is the earlier model's label table.
+/// An incremental analyze(), for files that share most syntax nodes with the `earlier` model. Only new or changed
+/// components are compiled, unless the edit may affect the rest. The result lacks the passes' warnings about reused
+/// components. Both models must have the same options, and the earlier one must outlive the result. Nothing is reused
+/// unless SemaOptions::labels is the earlier model's label table.
 std::unique_ptr<Model> analyzeAfterEdit(llvm::ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                         DiagnosticEngine &diagnostics, const Model &earlier);
 

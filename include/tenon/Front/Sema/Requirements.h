@@ -13,7 +13,8 @@
 
 namespace tenon {
 
-/// Returns the names of the processes, composites and formulas that a definition uses. For a goal, these include its system and its property.
+/// Returns the names of the processes, composites and formulas that a definition uses. For a goal, these include its
+/// system and its property.
 std::vector<llvm::StringRef> definitionsNamedBy(const ast::Definition &definition);
 
 /// Returns the user-visible kind of a requirement, such as `progress test`. Empty for other definitions.
@@ -24,7 +25,8 @@ llvm::StringRef requirementKind(const ast::Definition &definition);
 std::vector<const ast::Definition *> standaloneRequirements(llvm::ArrayRef<const ast::Definition *> definitions,
                                                             const Model &model);
 
-/// Returns true if a system has all variables that a requirement reads. Only observers and assertions are tested, so the result is true for other kinds. Reports no diagnostics.
+/// Returns true if a system has all variables that a requirement reads. Only observers and assertions are tested, so
+/// the result is true for other kinds. Reports no diagnostics.
 bool hasVariablesFor(llvm::StringRef requirement, llvm::StringRef system, const Model &model,
                      const llvm::SourceMgr &sources);
 

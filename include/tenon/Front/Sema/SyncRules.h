@@ -18,48 +18,54 @@ namespace tenon {
 /// An action of a leaf, with the label that the leaf itself uses, before any prefix or relabelling.
 struct LeafAction {
   enum class Role : uint8_t {
-    Joins, ///< The action takes part in every step of its rule.
-    Writes, ///< A step of the rule pairs one of its writers with one of its readers.
+    AlwaysParticipates, ///< The action takes part in every step of its rule.
+    Writes,             ///< A step of the rule pairs one of its writers with one of its readers.
     Reads,
-    ByName, ///< The action belongs to a buffer or an operation, of which the system has only one for each label. So the boundaries of composites do not split its rule.
+    BufferOrOperation, ///< The action belongs to a buffer or an operation, of which the system has only one for each
+                       ///< label. So the boundaries of composites do not split its rule.
   };
   uint32_t leaf = 0;
   LabelId label = 0;
-  Role role = Role::Joins;
+  Role role = Role::AlwaysParticipates;
 };
 
 struct SyncRule {
-  /// The label that identifies this rule. It is tagged with a scope number if the rule is hidden, or if several rules have the same `labelInSystem`.
+  /// The label that identifies this rule. It is tagged with a scope number if the rule is hidden, or if several rules
+  /// have the same `labelInSystem`.
   LabelId label = 0;
-  LabelId name = 0; ///< The label of the rule's actions after all renaming (labelsInSystem()). It is externally visible unless the rule is hidden.
-  uint32_t scope = 0; ///< The LabelOperation::hidingScope of the hiding that hides the rule, or 0 if the rule is visible.
-  struct Part {
+  LabelId labelInSystem = 0; ///< The label of the rule's actions after all renaming (labelsInSystem()). It is
+                             ///< externally visible unless the rule is hidden.
+  uint32_t hidingScope =
+      0; ///< The LabelOperation::hidingScope of the hiding that hides the rule, or 0 if the rule is visible.
+  struct Participant {
     LeafAction action;
     LabelId label = 0; ///< The rule's label, including a message value if the action names one.
   };
-  llvm::SmallVector<Part, 2> parts = {};
+  llvm::SmallVector<Participant, 2> participants = {};
 };
 
 /// Maps each action of one leaf to its labels in the rules.
-using RuleLabels = llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>>;
+using RuleLabelsByAction = llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>>;
 
 struct SyncRules {
-  /// The maximum number of rules for one label. If composites that each rename several labels to one are synchronized, the numbers of their rules multiply.
+  /// The maximum number of rules for one label. If composites that each rename several labels to one are synchronized,
+  /// the numbers of their rules multiply.
   static constexpr size_t MaxRulesPerName = 4096;
 
-  std::vector<SyncRule> all;
+  std::vector<SyncRule> rules;
   /// The composites in which two labels were renamed to the same name.
-  llvm::DenseSet<const CompositeModel *> merged;
+  llvm::DenseSet<const CompositeModel *> compositesMergingLabels;
   std::optional<LabelId>
       nameWithTooManyRules; ///< A name that exceeded MaxRulesPerName, so that its rules are incomplete.
 
-  std::vector<RuleLabels> byLeaf(size_t leaves) const;
+  std::vector<RuleLabelsByAction> ruleLabelsByLeaf(size_t leaves) const;
 };
 
 /// Computes the rules of a system. `channelOf` maps a label such as `c.3` to its channel, and other labels to
 /// themselves. The time is O(actions × depth) plus the size of the result. Returns nothing if the budget runs out.
-std::optional<SyncRules> resolveRules(const SystemModel &system, llvm::ArrayRef<LeafAction> actions, const Model &model,
-                                      llvm::function_ref<LabelId(LabelId)> channelOf, const Budget &budget);
+std::optional<SyncRules> computeSyncRules(const SystemModel &system, llvm::ArrayRef<LeafAction> actions,
+                                          const Model &model, llvm::function_ref<LabelId(LabelId)> channelOf,
+                                          const Budget &budget);
 
 } // namespace tenon
 

@@ -25,16 +25,16 @@ class ByteStream final : public antlr4::CharStream {
 public:
   static constexpr unsigned char NonAsciiByte = 0x7f;
   /// A byte that the lexer skips, even within a token. Source files never contain it.
-  static constexpr char Hidden = '\0';
+  static constexpr char HiddenByte = '\0';
 
-  explicit ByteStream(llvm::StringRef bytes) : bytes(bytes) { skipHidden(); }
+  explicit ByteStream(llvm::StringRef bytes) : bytes(bytes) { skipHiddenBytes(); }
 
   /// Returns where the last token ends, excluding the hidden bytes after it.
-  size_t tokenEnd() const { return bytes.take_front(position).rtrim(Hidden).size(); }
+  size_t tokenEnd() const { return bytes.take_front(position).rtrim(HiddenByte).size(); }
 
   void consume() override {
     ++position;
-    skipHidden();
+    skipHiddenBytes();
   }
   size_t LA(ssize_t k) override {
     size_t at = position + static_cast<size_t>(k) - (k > 0 ? 1 : 0);
@@ -50,8 +50,8 @@ public:
   std::string toString() const override { return {}; }
 
 private:
-  void skipHidden() {
-    while (position < bytes.size() && bytes[position] == Hidden)
+  void skipHiddenBytes() {
+    while (position < bytes.size() && bytes[position] == HiddenByte)
       ++position;
   }
 
@@ -69,9 +69,9 @@ public:
 /// An ANTLR token stream over tokens that have all been read before parsing starts.
 template <typename StoredToken> class TokenList : public antlr4::TokenStream {
 public:
-  const StoredToken &at(size_t i) const { return *tokens[std::min(i, last())]; }
+  const StoredToken &at(size_t i) const { return *tokens[std::min(i, eofIndex())]; }
   /// Returns the index of the EOF token.
-  size_t last() const { return tokens.size() - 1; }
+  size_t eofIndex() const { return tokens.size() - 1; }
 
   /// Returns token `i`, and sets the token's stored index to `i`, since insertions and deletions shift tokens.
   antlr4::Token *get(size_t i) const final {
@@ -81,7 +81,7 @@ public:
   antlr4::Token *LT(ssize_t k) final {
     if (k < 0)
       return position < static_cast<size_t>(-k) ? nullptr : get(position - static_cast<size_t>(-k));
-    return get(std::min(position + static_cast<size_t>(k) - 1, last()));
+    return get(std::min(position + static_cast<size_t>(k) - 1, eofIndex()));
   }
   size_t LA(ssize_t k) final {
     if (k == 1)
@@ -98,7 +98,7 @@ public:
   ssize_t mark() final { return 0; }
   void release(ssize_t) final {}
   size_t index() final { return position; }
-  void seek(size_t to) final { position = std::min(to, last()); }
+  void seek(size_t to) final { position = std::min(to, eofIndex()); }
   size_t size() final { return tokens.size(); }
   std::string getSourceName() const final { return {}; }
 
@@ -109,14 +109,15 @@ protected:
 };
 
 /// Returns the lexer's keywords in alphabetical order, without the temporal operators `X`, `U` and `W`.
-std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary);
+std::vector<std::string> keywordsOf(const antlr4::dfa::Vocabulary &vocabulary);
 
 /// The exception that aborts parsing at a syntax error, for the parser's caller to catch. It is not a
 /// RecognitionException, so the parser's rules do not catch it.
 struct SyntaxErrorFound {
-  size_t token; ///< The index of the unexpected token.
-  std::vector<size_t> rules;        ///< The rules that were being read, innermost first.
-  antlr4::misc::IntervalSet wanted; ///< The token types that the parser would have accepted. May be incomplete or empty.
+  size_t tokenIndex;             ///< The index of the unexpected token.
+  std::vector<size_t> ruleStack; ///< The rules that were being read, innermost first.
+  antlr4::misc::IntervalSet
+      expectedTypes; ///< The token types that the parser would have accepted. May be incomplete or empty.
 };
 
 /// Ends the parse at the first error: recovery edits the tokens and parses the definition again.

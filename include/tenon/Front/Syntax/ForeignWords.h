@@ -17,7 +17,7 @@ enum class WordUse { Definition, Statement, Qualifier, Type, Call, Value };
 
 /// Returns a note that gives Tenon's equivalent of the word, or an empty string for an unknown word. Types, calls and
 /// values are matched case-insensitively.
-llvm::StringRef foreignAdvice(WordUse use, llvm::StringRef word);
+llvm::StringRef adviceForForeignWord(WordUse use, llvm::StringRef word);
 
 } // namespace tenon
 

@@ -38,7 +38,8 @@ public:
   /// The pointer must not be null.
   template <typename Class> Node(const Class *node) : pointer(node) {}
 
-  /// Casts the node to `Class`, which may be a base such as `Expr` or a leaf such as `CallExpr`. Returns null on a mismatch.
+  /// Casts the node to `Class`, which may be a base such as `Expr` or a leaf such as `CallExpr`. Returns null on a
+  /// mismatch.
   template <typename Class> const Class *as() const {
     constexpr size_t Family = Pointer(static_cast<const Class *>(nullptr)).index();
     const auto *held = std::get_if<Family>(&pointer);

@@ -25,13 +25,13 @@ std::shared_ptr<Variable> newVariable(llvm::StringRef name, DataType type, Stora
 ExprRef literal(DataType type, std::vector<Rational> value, llvm::SMRange range = {});
 ExprRef number(const llvm::DynamicAPInt &value, llvm::SMRange range = {});
 ExprRef number(int64_t value);
-ExprRef truth(bool value, llvm::SMRange range = {});
-ExprRef leastOf(DataType type);
-ExprRef use(const VariableRef &variable, llvm::SMRange range = {});
+ExprRef boolLiteral(bool value, llvm::SMRange range = {});
+ExprRef literalNearestZero(DataType type);
+ExprRef variableExpr(const VariableRef &variable, llvm::SMRange range = {});
 /// Returns a reference to a new variable that lives for one atomic step.
-ExprRef temporary(llvm::StringRef name, DataType type, llvm::SMRange range);
+ExprRef newTemporaryExpr(llvm::StringRef name, DataType type, llvm::SMRange range);
 /// Returns a reference to a new state variable that holds a value between the steps of one statement.
-ExprRef scratch(DataType type, llvm::SMRange range);
+ExprRef newScratchExpr(DataType type, llvm::SMRange range);
 ExprRef elementOf(const ExprRef &array, const ExprRef &index);
 ExprRef memberOf(const ExprRef &record, uint32_t field);
 /// Returns the field or the element of `whole` that has the number `part`.
@@ -39,7 +39,7 @@ ExprRef partOf(const ExprRef &whole, uint32_t part);
 /// Returns a binary operation. Its type is bool for a comparison, and otherwise the type of `a`.
 ExprRef binary(Op op, const ExprRef &a, const ExprRef &b, llvm::SMRange range = {});
 ExprRef let(const VariableRef &variable, const ExprRef &value, const ExprRef &body);
-ExprRef failure(DataType type, llvm::StringRef why = {});
+ExprRef failingExpr(DataType type, llvm::StringRef why = {});
 /// Returns the expression with another source range.
 ExprRef withSourceRange(const ExprRef &e, llvm::SMRange range);
 ExprRef withOperands(const ExprRef &e, std::vector<ExprRef> operands);
@@ -54,35 +54,37 @@ ExprRef negation(const ExprRef &condition);
 
 // The following functions fold constants.
 
-ExprRef folded(const ExprRef &e);
+ExprRef foldIfConstant(const ExprRef &e);
 ExprRef bothOf(const ExprRef &a, const ExprRef &b);
 ExprRef eitherOf(const ExprRef &a, const ExprRef &b);
 ExprRef conditionalOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b);
 /// Returns an expression with the value of `value` that first evaluates `earlier`, and so fails if `earlier` does.
-ExprRef after(const ExprRef &earlier, const ExprRef &value);
+ExprRef afterEvaluating(const ExprRef &earlier, const ExprRef &value);
 /// Returns the condition that an int lies within a range.
 ExprRef isWithin(const ExprRef &value, DataType range);
 
 /// Combines one or more parts into a balanced tree.
-ExprRef joinAll(llvm::ArrayRef<ExprRef> parts, llvm::function_ref<ExprRef(const ExprRef &, const ExprRef &)> join);
+ExprRef joinAsBalancedTree(llvm::ArrayRef<ExprRef> parts,
+                           llvm::function_ref<ExprRef(const ExprRef &, const ExprRef &)> join);
 /// Returns the value of a quantifier or aggregate over an empty domain, such as true for Forall.
 ExprRef neutralValueOf(Op binder, DataType type = {});
 /// Returns true if `instance`, the body of a quantifier for one value, is a constant that decides the quantifier, as
 /// false does for Forall.
 bool shortCircuits(Op binder, const Expr &instance);
-/// Returns an unrolled quantifier or aggregate, given its body for each value: for Forall, the conjunction of `instances`.
-ExprRef joinInstances(Op binder, llvm::ArrayRef<ExprRef> instances, llvm::SMRange range, DataType type = {});
+/// Returns an unrolled quantifier or aggregate, given its body for each value: for Forall, the conjunction of
+/// `instances`.
+ExprRef joinUnrolledBinder(Op binder, llvm::ArrayRef<ExprRef> instances, llvm::SMRange range, DataType type = {});
 
-StmtRef compound(Stmt::Kind kind, llvm::SMRange range, std::vector<StmtRef> children = {});
+StmtRef compoundStmt(Stmt::Kind kind, llvm::SMRange range, std::vector<StmtRef> children = {});
 StmtRef block(llvm::SMRange range, std::vector<StmtRef> children = {});
 StmtRef atomic(llvm::SMRange range, std::vector<StmtRef> children, llvm::StringRef remark = {});
 /// Returns a statement with a target and an operand, either of which may be null.
-StmtRef simple(Stmt::Kind kind, llvm::SMRange range, const ExprRef &target, const ExprRef &value = nullptr);
+StmtRef simpleStmt(Stmt::Kind kind, llvm::SMRange range, const ExprRef &target, const ExprRef &value = nullptr);
 StmtRef assign(const ExprRef &target, const ExprRef &value, llvm::SMRange range);
 StmtRef assume(const ExprRef &condition);
 StmtRef ifElse(llvm::SMRange range, const ExprRef &condition, const StmtRef &whenTrue, const StmtRef &whenFalse);
-/// Returns code that runs `head` and then `body`, where `head` is part of the first atomic step of `body`. The code that
-/// follows cannot join the last step of `body`.
+/// Returns code that runs `head` and then `body`, where `head` is part of the first atomic step of `body`. The code
+/// that follows cannot join the last step of `body`.
 StmtRef withHeadInFirstStep(llvm::SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep);
 StmtRef withChildren(const StmtRef &s, std::vector<StmtRef> children);
 

@@ -13,18 +13,18 @@ namespace tenon::ir {
 constexpr int64_t MaxConstantExponent = 1 << 18;
 
 /// Computes Expr::constant from the operands' attributes. Also evaluates quantifiers, aggregates and calls of functions
-/// of Function::Form::Formula, for at most 2^18 iterations and statements. Returns null if the expression needs the value
-/// of a variable, or fails.
+/// of Function::Form::Formula, for at most 2^18 iterations and statements. Returns null if the expression needs the
+/// value of a variable, or fails.
 ConstantRef constantOf(const Expr &e);
 
 /// Evaluates an expression where a constant is required. Unlike constantOf(), also runs pure functions with statements.
 ConstantRef computeConstant(const Expr &e);
 
 /// Visits the possible values of a domain that has a capacityOf(), in order, until `visit` returns false.
-void forEachCandidate(const Expr &domain, llvm::function_ref<bool(const ExprRef &)> visit);
+void forEachPossibleValue(const Expr &domain, llvm::function_ref<bool(const ExprRef &)> visit);
 
-/// Returns the condition that `domain` contains `value`, which comes from forEachPossibleValue(). The condition contains
-/// `domain` itself, and so evaluates it again.
+/// Returns the condition that `domain` contains `value`, which comes from forEachPossibleValue(). The condition
+/// contains `domain` itself, and so evaluates it again.
 ExprRef isInDomain(const ExprRef &value, const ExprRef &domain);
 
 } // namespace tenon::ir

@@ -1,7 +1,7 @@
 //===- tenon/IR/Code/LongMessages.h - Messages that contain long lists ----===//
 //
-// The label of a message has one scalar for each slot of a list. But code that sends or receives a long list refers only
-// to whole arrays (its columns), so that the size of the code does not depend on the list's capacity.
+// The label of a message has one scalar for each slot of a list. But code that sends or receives a long list refers
+// only to whole arrays (its columns), so that the size of the code does not depend on the list's capacity.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,17 +13,19 @@
 namespace tenon::ir {
 
 /// Returns true if a type contains a list or a sorted set with a capacity of at least `places`.
-bool holdsSequence(DataType type, uint32_t places = 0);
+bool containsSequence(DataType type, uint32_t places = 0);
 /// Returns true if a type contains a list or a sorted set that is too long to expand element by element.
-bool holdsLongSequence(DataType type);
+bool containsLongSequence(DataType type);
 
-/// Returns the condition that a message encodes a valid value. Unlike isWellFormed(), it loops over the slots of long lists.
+/// Returns the condition that a message encodes a valid value. Unlike isWellFormed(), it loops over the slots of long
+/// lists.
 ExprRef isWellFormedMessage(const ExprRef &value);
 
 /// Returns an `assume` of `condition`, which says that a received message is well formed. Only the environment can send
-/// a malformed one, so the statement may be dropped if the sender is a component. isMessageCheck() recognizes it.
-StmtRef messageCheck(const ExprRef &condition);
-bool isMessageCheck(const Stmt &s);
+/// a malformed one, so the statement may be dropped if the sender is a component. isWellFormedAssumption() recognizes
+/// it.
+StmtRef assumeWellFormedMessage(const ExprRef &condition);
+bool isWellFormedAssumption(const Stmt &s);
 
 } // namespace tenon::ir
 

@@ -18,12 +18,12 @@ public:
   virtual ~Rewriter() = default;
 
   /// Rewrites an expression. By default, only the statements nested in it, such as inlined bodies, are rewritten.
-  virtual ExprRef expression(const ExprRef &e) { return e->effects.has(Effects::Calls) ? rewriteParts(e) : e; }
-  virtual StmtRef statement(const StmtRef &s) { return rewriteParts(s); }
+  virtual ExprRef rewriteExpr(const ExprRef &e) { return e->effects.has(Effects::HasCalls) ? rewriteParts(e) : e; }
+  virtual StmtRef rewriteStmt(const StmtRef &s) { return rewriteParts(s); }
   void run(Unit &unit);
 
 protected:
-  virtual NameRef name(const NameRef &written);
+  virtual NameRef rewriteName(const NameRef &written);
   /// Rewrites the parts of a node. Returns the node itself if no part changes.
   ExprRef rewriteParts(const ExprRef &e);
   StmtRef rewriteParts(const StmtRef &s);
@@ -33,8 +33,8 @@ protected:
 
 using Bindings = llvm::DenseMap<const Variable *, ExprRef>;
 
-/// Replaces variables by values. If an argument of an inlined call thereby becomes constant, that constant also replaces
-/// the parameter in the inlined body. Takes linear time for each level of calls.
+/// Replaces variables by values. If an argument of an inlined call thereby becomes constant, that constant also
+/// replaces the parameter in the inlined body. Takes linear time for each level of calls.
 ExprRef substitute(const ExprRef &e, const Bindings &values);
 StmtRef substitute(const StmtRef &s, const Bindings &values);
 void substitute(Unit &unit, const Bindings &values);

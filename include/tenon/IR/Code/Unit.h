@@ -47,20 +47,23 @@ struct Columns {
 
 /// The shared variables through which a thread and its parent communicate.
 struct ThreadLinks {
-  VariableRef runs = {}; ///< The flag that the `spawn` sets to start the thread. If `isJoined`, the thread clears it when it ends.
-  VariableRef ended = {}; ///< For `joinAll()`, the number of the parent's threads that have ended.
-  std::vector<VariableRef> arguments = {}; ///< For each parameter, the variable that passes its argument, or null if the argument is constant.
+  VariableRef runningFlag =
+      {}; ///< The flag that the `spawn` sets to start the thread. If `isJoined`, the thread clears it when it ends.
+  VariableRef endedCounter = {}; ///< For `joinAll()`, the number of the parent's threads that have ended.
+  std::vector<VariableRef> arguments =
+      {}; ///< For each parameter, the variable that passes its argument, or null if the argument is constant.
   bool isJoined = false;
 
   /// Returns the variables that are not null.
-  std::vector<VariableRef> all() const;
+  std::vector<VariableRef> allVariables() const;
 };
 
 /// A thread that a component may start with `spawn`. Each Thread is started at most once.
 struct Thread {
   std::string component;
-  llvm::SMRange site; ///< The source range of the component's name in the `spawn`.
-  std::vector<ExprRef> fixed; ///< For each parameter, its constant argument, or null if that depends on the run.
+  llvm::SMRange spawnSite; ///< The source range of the component's name in the `spawn`.
+  std::vector<ExprRef>
+      constantArguments; ///< For each parameter, its constant argument, or null if that depends on the run.
   ThreadLinks links = {};
 };
 
@@ -68,14 +71,19 @@ struct Thread {
 struct Unit {
   std::string name;
   Stage stage = Stage::Checked;
-  std::vector<VariableRef> shared = {}; ///< The shared variables that the unit's code names, even in unreachable parts.
-  StmtRef body = {}; ///< The component's code. If the component is written as an automaton (`states`), only its declarations.
-  std::vector<State> states = {}; ///< The states of a component that is written as an automaton. The first is the initial state.
+  std::vector<VariableRef> sharedVariables =
+      {}; ///< The shared variables that the unit's code names, even in unreachable parts.
+  StmtRef body =
+      {}; ///< The component's code. If the component is written as an automaton (`states`), only its declarations.
+  std::vector<State> states =
+      {}; ///< The states of a component that is written as an automaton. The first is the initial state.
   std::vector<StmtRef> operations = {}; ///< The atomic steps of operations, which can run between any two other steps.
-  StmtRef restart = {}; ///< The step that restarts the component, which can also run between any two steps.
-  /// For a spawned thread, `startStep` waits for the `spawn`. If other threads join the thread, `finishStep` signals its end.
-  StmtRef start = {}, finish = {};
-  std::vector<Thread> threads = {}; ///< The threads that the unit may start, set by the `threads` pass. A thread handle is a 1-based index into this vector.
+  StmtRef restartStep = {}; ///< The step that restarts the component, which can also run between any two steps.
+  /// For a spawned thread, `startStep` waits for the `spawn`. If other threads join the thread, `finishStep` signals
+  /// its end.
+  StmtRef startStep = {}, finishStep = {};
+  std::vector<Thread> threads = {}; ///< The threads that the unit may start, set by the `threads` pass. A thread handle
+                                    ///< is a 1-based index into this vector.
   ExprRef condition = {};
   Columns columns = {}; ///< The unit's variables as scalars and flat arrays, set by the `layout` pass.
 };

@@ -18,10 +18,10 @@ namespace tenon::ir {
 /// - After `layout`, all types are flat.
 ///
 /// Takes linear time.
-std::string findFault(const Unit &unit);
+std::string findViolatedInvariant(const Unit &unit);
 
-/// Returns true if findFault() finds nothing. Otherwise prints the fault and the unit to standard error. For
-/// assertions.
+/// Returns true if findViolatedInvariant() finds nothing. Otherwise prints the fault and the unit to standard error.
+/// For assertions.
 bool isValid(const Unit &unit);
 
 } // namespace tenon::ir

@@ -17,7 +17,7 @@ ExprList expressionsOf(const Expr &e);
 ExprList expressionsOf(const Stmt &s);
 
 /// Returns the expressions that a statement evaluates, in order. Of a target such as `a[i]`, only the index `i` counts.
-ExprList valuesOf(const Stmt &s);
+ExprList evaluatedExpressionsOf(const Stmt &s);
 
 /// Returns the indices of a place, outermost first.
 ExprList indicesOf(const Expr &place);
@@ -34,7 +34,7 @@ void walk(const Stmt &s, const Visitor &visitor);
 void walk(const Unit &unit, const Visitor &visitor);
 
 /// Returns true if an expression names a variable that satisfies `isSought`.
-bool mentions(const Expr &e, llvm::function_ref<bool(const Variable &)> isSought);
+bool mentionsVariable(const Expr &e, llvm::function_ref<bool(const Variable &)> isSought);
 
 /// Returns true if a statement, or one of its descendants, satisfies `isSought`.
 bool contains(const Stmt &s, llvm::function_ref<bool(const Stmt &)> isSought);

@@ -22,7 +22,7 @@ ConstantRef constantWith(std::vector<Rational> scalars);
 bool isAllZero(const ConstantRef &constant);
 
 /// Returns true if every scalar of a type can be 0.
-bool admitsZeros(DataType type);
+bool allowsAllZeroValue(DataType type);
 
 } // namespace tenon::ir
 

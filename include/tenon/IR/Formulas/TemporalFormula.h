@@ -16,8 +16,8 @@ namespace tenon {
 /// A proposition that some actions make true and others make false.
 struct ActionFluent {
   std::string name;
-  std::vector<LabelId> starting;
-  std::vector<LabelId> ending;
+  std::vector<LabelId> initiatingLabels;
+  std::vector<LabelId> terminatingLabels;
   bool initially = false;
 };
 
@@ -37,7 +37,7 @@ struct TemporalFormula {
   enum class Op { True, False, Action, Fluent, Not, Next, Eventually, Always, And, Or, Implies, Iff, Until, WeakUntil };
   Op op = Op::True;
   std::vector<LabelId> labels; ///< For Op::Action: the formula is true at a step that has one of these labels.
-  uint32_t fluent = 0; ///< For Op::Fluent: the fluent's number in the FluentTable.
+  uint32_t fluent = 0;         ///< For Op::Fluent: the fluent's number in the FluentTable.
   std::shared_ptr<const TemporalFormula> lhs;
   std::shared_ptr<const TemporalFormula> rhs;
 };

@@ -20,15 +20,16 @@ struct AccessSite {
     llvm::SMRange range;
   };
   VariableRef variable;
-  unsigned depth = 0; ///< The number of selectors in the accessed place, as 2 in `a[i].x`. Selectors inside a container do not count.
-  int64_t size = 1;   ///< The number of scalars in the place.
+  unsigned selectorCount = 0; ///< The number of selectors in the accessed place, as 2 in `a[i].x`. Selectors inside a
+                              ///< container do not count.
+  int64_t scalarCount = 1;    ///< The number of scalars in the place.
   bool isAtomic = false;
   bool isRead = true; ///< False if the place is only the target of a store.
   llvm::SMRange statement = {};
-  std::vector<Call> calls = {}; ///< The call stack, innermost last.
+  std::vector<Call> callStack = {}; ///< The call stack, innermost last.
 
   /// Returns the name of the place that contains this scalar of the variable, such as `slot[1].count`.
-  std::string placeAt(uint64_t scalar) const;
+  std::string placeNameAt(uint64_t scalar) const;
 };
 
 /// Like runPasses() for a unit from Sema, but adds a RecordAccess for each access that could be part of a data race.

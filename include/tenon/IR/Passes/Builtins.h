@@ -15,16 +15,17 @@ namespace tenon::ir {
 /// The maximum number of threads that a component can start, directly or indirectly.
 constexpr size_t MaxThreads = 255;
 /// The effects assumed for a function with a reference parameter, since it may change a variable of its caller.
-constexpr Effects ReferenceCallEffects{Effects::HasSideEffects | Effects::HasSteps | Effects::MayVary};
+constexpr Effects ReferenceCallEffects{Effects::HasSideEffects | Effects::HasSteps | Effects::MayDifferWhenRepeated};
 
 /// Returns the type of a thread handle. Its first value, `none`, means no thread.
 DataType threadType();
 /// Returns the type of a condition variable on which up to `sleepers` threads can wait at once.
 DataType condType(uint32_t sleepers);
-/// Creates a mutex if the variable's type is bool, and otherwise a condition variable. An array type gives an array of them.
+/// Creates a mutex if the variable's type is bool, and otherwise a condition variable. An array type gives an array of
+/// them.
 VariableRef newMutexOrCond(Variable variable, uint32_t sleepers);
 /// Returns the built-in condition variable of a mutex.
-ExprRef condOf(const ExprRef &mutex);
+ExprRef builtinCondOf(const ExprRef &mutex);
 
 /// Returns the expression by which a callee refers to a reference argument such as `a[i]`. Appends the indices to
 /// `arguments` and `parameters`, so that they are evaluated only once.
@@ -55,7 +56,8 @@ ExprRef spawnCall(llvm::StringRef component, const ExprRef &parameters, llvm::Ar
 ExprRef joinThreadCall(const ExprRef &handle, llvm::SMRange range);
 /// Adds to a spawned thread the step that waits for its `spawn`, and the step that signals its end. `parameters` has a
 /// variable for each argument that is passed at run time.
-void linkToParent(Unit &unit, const ThreadLinks &links, llvm::ArrayRef<VariableRef> parameters, llvm::SMRange range);
+void addStartAndFinishSteps(Unit &unit, const ThreadLinks &links, llvm::ArrayRef<VariableRef> parameters,
+                            llvm::SMRange range);
 
 } // namespace tenon::ir
 

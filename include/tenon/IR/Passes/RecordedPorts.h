@@ -18,12 +18,12 @@ public:
   /// Disconnects from the source. From then on, only recorded answers are replayed.
   void detach() { source = nullptr; }
 
-  bool action(LabelId label, const Name &name) override;
-  std::optional<Channel> channel(LabelId label, const Stmt &use) override;
+  bool registerAction(LabelId label, const Name &name) override;
+  std::optional<Channel> resolveChannel(LabelId label, const Stmt &use) override;
   bool clearsUndeclaredBuffer(LabelId label, const Name &name) override;
   std::optional<Interval> declaredIndices(const Name &name, size_t part) const override;
-  std::optional<uint32_t> operation(LabelId label, const Name &name) override;
-  bool changesState(llvm::StringRef operation) const override;
+  std::optional<uint32_t> resolveOperation(LabelId label, const Name &name) override;
+  bool operationChangesState(llvm::StringRef operation) const override;
 
 private:
   /// Identifies a Name in the recorded answers: its number of prefix parts, and the labels of each part.
@@ -31,10 +31,10 @@ private:
   static NameKey keyOf(const Name &name);
 
   Ports *source;
-  std::map<std::tuple<LabelId, Stmt::Kind, NameKey>, std::optional<Channel>> channels;
-  std::map<std::pair<LabelId, NameKey>, bool> undeclaredClears;
-  mutable std::map<std::pair<NameKey, size_t>, std::optional<Interval>> indices;
-  std::map<LabelId, std::optional<uint32_t>> operations;
+  std::map<std::tuple<LabelId, Stmt::Kind, NameKey>, std::optional<Channel>> recordedChannels;
+  std::map<std::pair<LabelId, NameKey>, bool> recordedUndeclaredClears;
+  mutable std::map<std::pair<NameKey, size_t>, std::optional<Interval>> recordedIndexRanges;
+  std::map<LabelId, std::optional<uint32_t>> recordedOperations;
   mutable llvm::StringMap<bool> changesStateByName;
 };
 

@@ -15,10 +15,10 @@
 
 namespace tenon::ir {
 
-/// Marks the values that may be *stretched*, that is, outside their declared range within a step. These are the reads of a
-/// variable after a store that may be out of range, and the values so stored in a component-level scalar. `mayStretch` says
-/// which component-level and shared variables may leave their range. Code without such a store is unchanged. Each function
-/// is copied once for each set of variables that are stretched at its calls.
+/// Marks the values that may be *stretched*, that is, outside their declared range within a step. These are the reads
+/// of a variable after a store that may be out of range, and the values so stored in a component-level scalar.
+/// `mayStretch` says which component-level and shared variables may leave their range. Code without such a store is
+/// unchanged. Each function is copied once for each set of variables that are stretched at its calls.
 void markStretchedValues(Unit &unit, llvm::function_ref<bool(const Variable &)> mayStretch);
 
 inline bool isStretchedValue(const Expr &e) {

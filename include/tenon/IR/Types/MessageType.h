@@ -11,10 +11,11 @@ namespace tenon {
 /// a sequence of scalars: those of the parameters, then those of the result.
 struct MessageType {
   bool isOperation = false;
-  std::vector<DataType> parameters; ///< The types of an operation's parameters. A channel has exactly one, the type of its messages.
+  std::vector<DataType>
+      parameters; ///< The types of an operation's parameters. A channel has exactly one, the type of its messages.
   std::optional<DataType> result;
-  std::vector<DataType> scalars;
-  size_t argumentScalars = 0; ///< The number of `scalarTypes` that belong to the parameters.
+  std::vector<DataType> scalarTypes;
+  size_t argumentScalarCount = 0; ///< The number of `scalarTypes` that belong to the parameters.
 
   MessageType(bool isOperation, std::vector<DataType> parameters, std::optional<DataType> result);
   friend bool operator==(const MessageType &, const MessageType &) = default;
@@ -22,14 +23,15 @@ struct MessageType {
 
 /// Whether all values of a message or a call were computed, or at which stage a runtime error prevented that.
 enum class Delivery : uint8_t {
-  Whole,
-  Undefined, ///< The sender or caller fails while it computes the message or the arguments.
-  Failed,    ///< The operation fails before it has its result.
+  Complete,
+  ArgumentsFailed, ///< The sender or caller fails while it computes the message or the arguments.
+  ResultFailed,    ///< The operation fails before it has its result.
 };
 
-/// Returns the word that a label shows in place of values that were not computed: `undefined` or `failed`. The word gets
-/// leading underscores if an enumeration at that position has a member of the same name. `message` is null for a channel of numbers.
-std::string failureName(const MessageType *message, Delivery delivery);
+/// Returns the word that a label shows in place of values that were not computed: `undefined` or `failed`. The word
+/// gets leading underscores if an enumeration at that position has a member of the same name. `message` is null for a
+/// channel of numbers.
+std::string failedValuePlaceholder(const MessageType *message, Delivery delivery);
 
 } // namespace tenon
 

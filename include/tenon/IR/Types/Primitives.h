@@ -14,16 +14,16 @@
 namespace tenon {
 
 /// Returns the type name of a record of the library, such as `sync.Once`. No user-defined type can have such a name.
-std::string primitiveName(llvm::StringRef file, llvm::StringRef record);
-bool isPrimitive(DataType type);
+std::string primitiveTypeName(llvm::StringRef file, llvm::StringRef record);
+bool isLibraryPrimitive(DataType type);
 /// Returns true if the type is or contains a synchronization primitive of the library.
-bool holdsPrimitive(DataType type);
+bool containsLibraryPrimitive(DataType type);
 
 /// The member of a library primitive, such as a wait group, that the output shows in place of the whole record.
-constexpr llvm::StringLiteral ShownMember = "value";
+constexpr llvm::StringLiteral DisplayedMemberName = "value";
 
 /// The member of a library primitive whose reads are not atomic, so that misusing the primitive can be a data race.
-constexpr llvm::StringLiteral NonAtomicMember = "order";
+constexpr llvm::StringLiteral NonAtomicMemberName = "order";
 
 /// Returns true if a column belongs to a mutex, a condition variable, a read-write lock, or a semaphore that starts
 /// with permits.
@@ -33,12 +33,13 @@ bool isLock(const VariableModel &column);
 bool isRendezvous(DataType message);
 bool isRendezvous(const MessageType *message);
 
-/// Returns the prefix of a column's path that leads to a library primitive, or nothing if the column is not part of one.
+/// Returns the prefix of a column's path that leads to a library primitive, or nothing if the column is not part of
+/// one.
 std::optional<llvm::ArrayRef<PartStep>> stepsToPrimitive(const ColumnPath &column);
 /// Returns true if a column stores an internal member of a library primitive, which the output does not show.
 bool isHiddenMember(const ColumnPath &column);
 /// Returns the name of the primitive that contains this element of a column, such as `inbox[1]`, or an empty string.
-std::string primitiveAt(const ColumnPath &column, size_t element);
+std::string primitiveNameAt(const ColumnPath &column, size_t element);
 
 } // namespace tenon
 

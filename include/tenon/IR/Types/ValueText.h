@@ -15,7 +15,8 @@ namespace tenon {
 /// is printed as `[1, 2]`, with a duplicated message listed twice.
 std::string textOf(DataType type, llvm::ArrayRef<Rational> value);
 
-/// Returns the source text of an array's index value at this position, such as an enumerator. `index` is the index type.
+/// Returns the source text of an array's index value at this position, such as an enumerator. `index` is the index
+/// type.
 std::string indexText(DataType index, uint64_t position);
 /// Returns the source text of each member of a set. `flags` has one bool for each value of the member type.
 std::vector<std::string> memberTexts(DataType set, llvm::ArrayRef<Rational> flags);

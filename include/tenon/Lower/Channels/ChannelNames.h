@@ -16,9 +16,10 @@
 namespace tenon {
 
 /// Maps channels `ch` to some of their messages `ch.v`.
-using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
+using MessagesByChannel = llvm::MapVector<LabelId, std::vector<LabelId>>;
 
-/// Maps the labels of one system's channels and operations to their declarations. The label of a hidden channel includes the number of the composition that hides it.
+/// Maps the labels of one system's channels and operations to their declarations. The label of a hidden channel
+/// includes the number of the composition that hides it.
 class ChannelNames {
 public:
   /// Creates the table of a system without channels.
@@ -33,23 +34,27 @@ public:
   const ChannelModel *find(LabelId name) const { return channels.lookup(name); }
 
   /// A label split into the name of a channel and the remaining parts, such as `c` and `3` for `c.3`.
-  struct Suffix {
-    LabelId name = 0;
+  struct SplitLabel {
+    LabelId channelName = 0;
     const ChannelModel *channel = nullptr;
-    LabelPath parts;
-    std::optional<NamedMessage> message; ///< Empty if the remaining parts are no value of the channel's type, as in `c.close`.
+    LabelPath remainingParts;
+    std::optional<NamedMessage>
+        message; ///< Empty if the remaining parts are no value of the channel's type, as in `c.close`.
 
-    bool isWhole() const { return message && message->delivery == Delivery::Whole; }
-    bool isFailedMessage() const { return message && message->delivery != Delivery::Whole; }
+    bool isDeliveredMessage() const { return message && message->delivery == Delivery::Complete; }
+    bool isFailedMessage() const { return message && message->delivery != Delivery::Complete; }
   };
-  /// Splits a label into a channel and a rest. Prefers the longest channel for which the rest is a valid message, and otherwise takes the longest channel that is a prefix. Returns nothing if the label is itself a channel.
-  std::optional<Suffix> suffixOf(LabelId label) const;
+  /// Splits a label into a channel and a rest. Prefers the longest channel for which the rest is a valid message, and
+  /// otherwise takes the longest channel that is a prefix. Returns nothing if the label is itself a channel.
+  std::optional<SplitLabel> splitAtChannel(LabelId label) const;
   /// Returns the channel of which the label is a message, or else the label itself.
   LabelId channelOf(LabelId label) const;
   /// Returns the labels that are messages, grouped by channel and in their given order.
-  ChannelValues messagesAmong(llvm::ArrayRef<LabelId> among) const;
+  MessagesByChannel messagesAmong(llvm::ArrayRef<LabelId> among) const;
 
-  /// Replaces each channel name in `named` by its messages in `occurring`, as `c` by `c.0` and `c.1`. A channel name is kept if `occurring` has that name itself or none of its messages. Other labels are kept. The time is about linear in the result.
+  /// Replaces each channel name in `named` by its messages in `occurring`, as `c` by `c.0` and `c.1`. A channel name is
+  /// kept if `occurring` has that name itself or none of its messages. Other labels are kept. The time is about linear
+  /// in the result.
   std::vector<LabelId> expandChannels(llvm::ArrayRef<LabelId> named, const Alphabet &occurring) const;
   /// Replaces each channel label of a process by its messages in `occurring`. A message that the process names
   /// explicitly keeps only its own transitions.
@@ -59,14 +64,15 @@ public:
   static const ChannelModel &datalessChannel();
 
 private:
-  void addRenamedValues(const SystemLeaf &leaf, const ChannelModel &channel);
+  void addChannelsOfRenamedMessages(const SystemLeaf &leaf, const ChannelModel &channel);
 
   LabelTable *labels;
   llvm::MapVector<LabelId, const ChannelModel *> channels;
 };
 
-/// Copies each transition labeled with a channel `c` for each message `c.v` in `values` that is not yet in the process's alphabet. The states keep their numbers.
-Lts withValues(const Lts &lts, const ChannelValues &values);
+/// Copies each transition labeled with a channel `c` for each message `c.v` in `values` that is not yet in the
+/// process's alphabet. The states keep their numbers.
+Lts withValues(const Lts &lts, const MessagesByChannel &values);
 
 } // namespace tenon
 

@@ -13,11 +13,13 @@
 
 namespace tenon {
 
-/// Lowers the parts of a system, passing long lists as arrays where possible, and caches them for the next search. Returns false if lowerParts() fails.
-bool prepareParts(const SystemModel &system, Lowering &lowering);
+/// Lowers the parts of a system, passing long lists as arrays where possible, and caches them for the next search.
+/// Returns false if lowerParts() fails.
+bool lowerAndCacheParts(const SystemModel &system, Lowering &lowering);
 
-/// Lowers a component only to report the errors that Lowering::program() would report. Long lists are passed as arrays, which is cheaper.
-void reportErrorsOf(const ComponentModel &component, Lowering &lowering);
+/// Lowers a component only to report the errors that Lowering::program() would report. Long lists are passed as arrays,
+/// which is cheaper.
+void reportLoweringErrors(const ComponentModel &component, Lowering &lowering);
 
 /// Applies matchMessageEvents() to the monitor of a system that may pass long lists as arrays.
 void matchMessagesInMonitor(ProgramSystem &programs, const SystemModel &system, const Model &model);

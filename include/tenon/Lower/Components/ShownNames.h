@@ -15,23 +15,27 @@ namespace tenon {
 /// Returns true if a variable is not model data, but implements threads, buffers, locks or statements.
 bool isAuxiliary(const ProgramVariable &variable, const ProgramSystem &system);
 
-/// Returns the name of the source variable that a lowered variable (column) belongs to, without its component. A temporary is named by the source text that it was created for.
+/// Returns the name of the source variable that a lowered variable (column) belongs to, without its component. A
+/// temporary is named by the source text that it was created for.
 std::string declaredName(const ProgramVariable &column);
 
-/// Returns a lowered variable (column) as a source expression without its component: `p.id`, `#jobs`, `jobs[..].id`, `(next != none)`.
-std::string shownColumn(const ProgramVariable &column);
-/// Returns a lowered variable (column) as a source expression, qualified by its component unless it is shared: `#Client.jobs`.
-std::string shownColumn(const ProgramSystem &system, VariableId id);
+/// Returns a lowered variable (column) as a source expression without its component: `p.id`, `#jobs`, `jobs[..].id`,
+/// `(next != none)`.
+std::string displayNameOfColumn(const ProgramVariable &column);
+/// Returns a lowered variable (column) as a source expression, qualified by its component unless it is shared:
+/// `#Client.jobs`.
+std::string displayNameOfColumn(const ProgramSystem &system, VariableId id);
 
 /// Describes a location by its local process, its next statement in backquotes, or a phrase such as `not started`.
-std::string shownLocation(const Program &program, Location location);
+std::string describeLocationForUser(const Program &program, Location location);
 
 /// Describes the locations of all programs, as in "(Main: `spawn Lamp`, Lamp: not started)". Omits programs that are
 /// always at one location. For a single program, returns only the location.
-std::string shownPlace(const ProgramSystem &system, const Place &place);
+std::string describeLocationsForUser(const ProgramSystem &system, const Place &place);
 
-/// Returns a weaker condition that mentions no isAuxiliary() variable. The time is linear in the printed size of the condition.
-Term withoutAuxiliaries(Term condition, const ProgramSystem &system);
+/// Returns a weaker condition that mentions no isAuxiliary() variable. The time is linear in the printed size of the
+/// condition.
+Term withoutAuxiliaryVariables(Term condition, const ProgramSystem &system);
 
 } // namespace tenon
 

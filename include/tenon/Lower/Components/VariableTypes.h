@@ -10,10 +10,10 @@
 namespace tenon {
 
 /// Returns a variable with this name, and with the sort and range of the type.
-ProgramVariable variableOf(std::string name, const DataType &type);
+ProgramVariable programVariableOfType(std::string name, const DataType &type);
 
 /// Reports an error and returns false if a condition from bindCondition() calls a function with an unbounded loop.
-bool checkLoopsOf(const ir::Expr &condition, DiagnosticEngine &diagnostics);
+bool checkLoopsAreBounded(const ir::Expr &condition, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

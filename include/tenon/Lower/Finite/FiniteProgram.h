@@ -22,12 +22,12 @@
 namespace tenon {
 
 /// A system with at most this many states is explored so quickly that methods for large systems are not worthwhile.
-constexpr uint64_t SmallSystemStates = uint64_t(1) << 17;
+constexpr uint64_t MaxStatesOfSmallSystem = uint64_t(1) << 17;
 /// The default limit on the number of states in the LTS of one component.
 constexpr uint64_t DefaultMaxStates = 1'000'000;
 /// The default limit on the states in the graph of a whole system. A graph stores transitions, so the limit is lower
 /// than for a search.
-constexpr uint64_t DefaultGraphStates = 20'000'000;
+constexpr uint64_t DefaultMaxGraphStates = 20'000'000;
 
 /// Returns a variable with too many values to enumerate, or null. Those are `int`, `real`, ranges and bits with more
 /// than 2^16 values, and arrays of these.
@@ -35,20 +35,22 @@ const ProgramVariable *findInfiniteVariable(llvm::ArrayRef<ProgramVariable> vari
 
 /// The program locations and variable values that one state of an LTS represents.
 struct StateMeaning {
-  Place locations; ///< The location of each program. Empty for a whole system's END. All `end` locations of a program are represented by one of them.
+  Place locations; ///< The location of each program. Empty for a whole system's END. All `end` locations of a program
+                   ///< are represented by one of them.
   std::vector<std::optional<DataValue>> values = {}; ///< The value of each variable, or nothing if it is dead here.
   bool choosesInitialValues = false; ///< True for the extra start state, which only chooses the initial values.
 };
 using StateMeanings = std::function<StateMeaning(StateId)>;
 
-/// Links a component of a network to the programs that it was built from: either one leaf (a process or component), or the whole system.
+/// Links a component of a network to the programs that it was built from: either one leaf (a process or component), or
+/// the whole system.
 struct ComponentOrigin {
   std::shared_ptr<const ProgramSystem> system;
   std::optional<uint32_t> leaf; ///< The leaf's index, or nothing if the component is the whole system.
   VariableId firstVariable = 0;
-  StateMeanings meaningOf;
+  StateMeanings meaningOfState;
   /// If the component is the whole system, the programs that take part in each rule. May be empty.
-  llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> moversOf{};
+  llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> participantsOfRule{};
 };
 
 /// Builds the LTS of a program whose own variables are finite. Its reads and writes are not paired yet. A step goes to

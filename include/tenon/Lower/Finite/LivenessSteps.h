@@ -10,57 +10,67 @@
 namespace tenon {
 
 /// Returns the label of a step's rule, extended by the values of its message.
-LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named);
+LabelId ruleLabelWithMessage(const ProgramSystem &system, const NamedStep &named);
 
 /// The externally visible label of a step, and its channel. The two are equal unless the step has a message.
 struct VisibleStepLabel {
   LabelId label, channel;
 };
-VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named);
-/// An overload for a caller that has already computed ruleWithValues().
-VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule);
+VisibleStepLabel visibleLabelOfStep(const ProgramSystem &system, const NamedStep &named);
+/// An overload for a caller that has already computed ruleLabelWithMessage().
+VisibleStepLabel visibleLabelOfStep(const ProgramSystem &system, const NamedStep &named, LabelId rule);
 
 /// Returns the set of components that are buffers, properties or providers of shared variables.
 llvm::BitVector passiveComponents(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const Model &model);
 
-/// Returns which threads take part in a step and which make progress in it, ignoring fairness. `isPassive` comes from passiveComponents().
-ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves,
-                              const llvm::BitVector &isPassive);
+/// Returns which threads take part in a step and which make progress in it, ignoring fairness. `isPassiveComponent`
+/// comes from passiveComponents().
+ThreadRoles::Role threadRolesIgnoringFairness(const NamedStep &named, const ProgramSystem &system,
+                                              llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &isPassive);
 
-/// Adds to ProgramSystem::observed the shared variables that are written but never read, if only their value shows whether a write is progress or busy waiting. Skips a variable that has too many initial values.
-void observeWrites(ProgramSystem &system);
+/// Adds to ProgramSystem::observed the shared variables that are written but never read, if only their value shows
+/// whether a write is progress or busy waiting. Skips a variable that has too many initial values.
+void observeWriteOnlyVariables(ProgramSystem &system);
 
-/// The compiled steps of a system after the reductions that a GraphOptions allows, with their effect on threads and conditions. Both lowerToGraph() and the on-the-fly search use them. Only `compiledSteps` is safe to share among threads.
+/// The compiled steps of a system after the reductions that a GraphOptions allows, with their effect on threads and
+/// conditions. Both lowerToGraph() and the on-the-fly search use them. Only `compiledSteps` is safe to share among
+/// threads.
 class LivenessSteps {
 public:
-  /// `programs` is lowerSystem() of `source`, and both must outlive this object. If `proofs` gives a budget for proving symmetries, a search for stuck threads uses symmetry reduction, and each NamedStep records its permutation of the components. `room` is the space that states reserve for list elements.
+  /// `programs` is lowerSystem() of `source`, and both must outlive this object. If `proofs` gives a budget for proving
+  /// symmetries, a search for stuck threads uses symmetry reduction, and each NamedStep records its permutation of the
+  /// components. `room` is the space that states reserve for list elements.
   LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphOptions &view,
-                StateRoom room, const Budget *proofs = nullptr);
+                ReservedCapacity room, const Budget *proofs = nullptr);
 
-  ThreadRoles::Role roleOf(const NamedStep &named) const;
-  /// Returns the index in `conditionValuations` of the set of conditions that hold in a state. Index 0 is the empty set.
+  ThreadRoles::Role threadRolesOf(const NamedStep &named) const;
+  /// Returns the index in `conditionValuations` of the set of conditions that hold in a state. Index 0 is the empty
+  /// set.
   uint32_t valuationOf(const uint64_t *state);
 
   const ProgramSystem &system;
-  std::shared_ptr<const CompiledSteps> compiled; ///< The compiled steps, with their names.
-  llvm::BitVector isPassive;                     ///< The result of passiveComponents().
-  bool isSymmetric = false;
-  std::vector<llvm::BitVector> valuations;
-  /// One bit per leaf, then one per `weak` or `strong` obligation that threadRolesOf() has met. A bit is set if the fairness is strong.
-  mutable llvm::BitVector strong;
+  std::shared_ptr<const CompiledSteps> compiledSteps; ///< The compiled steps, with their names.
+  llvm::BitVector isPassiveComponent;                 ///< The result of passiveComponents().
+  bool usesSymmetryReduction = false;
+  std::vector<llvm::BitVector> conditionValuations;
+  /// One bit per leaf, then one per `weak` or `hasStrongFairness` obligation that threadRolesOf() has met. A bit is set
+  /// if the fairness is strong.
+  mutable llvm::BitVector hasStrongFairness;
 
 private:
   bool canBlockOthers(uint32_t component) const;
-  StepPlan plan(const GraphOptions &view, const Budget *proofs);
-  void addDuties(const NamedStep &named, ThreadRoles::Role &role) const;
+  StepPlan planReductions(const GraphOptions &view, const Budget *proofs);
+  void addFairnessObligations(const NamedStep &named, ThreadRoles::Role &role) const;
 
   llvm::ArrayRef<SystemLeaf> leaves;
-  bool isFair;
-  std::optional<ProgramSystem> plannedSystem; ///< The copy of the system, with a monitor for the observations, on which reductions and symmetries were planned.
-  mutable std::map<std::tuple<uint32_t, const char *, std::string>, unsigned> dutyNumbers;
+  bool assumesThreadFairness;
+  std::optional<ProgramSystem> plannedSystem; ///< The copy of the system, with a monitor for the observations, on which
+                                              ///< reductions and symmetries were planned.
+  mutable std::map<std::tuple<uint32_t, const char *, std::string>, unsigned> bitOfFairnessObligation;
   std::vector<Term> conditions;
   std::vector<std::function<bool(const uint64_t *)>> conditionTests;
-  /// A binary decision tree with one level per condition, stored as two entries per node. An entry on the last level is an index into `conditionValuations`. Any other entry is the index of a node.
+  /// A binary decision tree with one level per condition, stored as two entries per node. An entry on the last level is
+  /// an index into `conditionValuations`. Any other entry is the index of a node.
   std::vector<std::optional<uint32_t>> valuationTree;
 };
 

@@ -13,25 +13,27 @@
 
 namespace tenon {
 
-struct RuleMeaning {
+struct RuleDescription {
   std::string name; ///< A dotted name. Several rules may have the same one.
   std::string text; ///< The source statement, or the variable values that an invariant's probe action reveals.
   llvm::SMRange range = {};
 };
 
-/// Maps the label of a synchronization rule, without message values, to its description. Ordered by component, then by position in the code.
-using RuleMeanings = llvm::MapVector<LabelId, RuleMeaning>;
+/// Maps the label of a synchronization rule, without message values, to its description. Ordered by component, then by
+/// position in the code.
+using DescriptionsByRule = llvm::MapVector<LabelId, RuleDescription>;
 
 /// Returns the descriptions of the generated actions in the networks that this lowering has built for a system.
-inline RuleMeanings &ruleMeaningsOf(llvm::StringRef system, Lowering &lowering) {
-  return lowering.memo<llvm::StringMap<RuleMeanings>>()[system];
+inline DescriptionsByRule &ruleDescriptionsOf(llvm::StringRef system, Lowering &lowering) {
+  return lowering.memo<llvm::StringMap<DescriptionsByRule>>()[system];
 }
 
 /// Returns the prefix of the action names of a process or component: `worker.1` for `Worker[1]`.
 std::string actionPrefixOf(const SystemLeaf &leaf);
 
-/// Returns a name for what a step does with shared variables, such as `m.lock`, `n.read` or `starts`. Must be called before gatherVariables(). The time is linear in the step.
-std::string accessNameOf(const ProgramTransition &step, const Program &user);
+/// Returns a name for what a step does with shared variables, such as `m.lock`, `n.read` or `starts`. Must be called
+/// before gatherVariables(). The time is linear in the step.
+std::string nameOfSharedAccess(const ProgramTransition &step, const Program &user);
 
 } // namespace tenon
 

@@ -23,23 +23,26 @@ class LivenessSteps;
 
 /// What a question observes in a graph, and how the graph is built. The reductions preserve all that is observed.
 struct GraphOptions {
-  enum class Threads {
+  enum class ThreadObservation {
     Ignored,
-    Fair,  ///< Observes where each thread is enabled. A state in which no thread has to move gets a silent loop.
-    Stuck, ///< Observes what each thread can still do without crashes.
+    ForFairness, ///< Observes where each thread is enabled. A state in which no thread has to move gets a silent loop.
+    ForStuckThreads, ///< Observes what each thread can still do without crashes.
   };
-  Threads threads = Threads::Ignored;
-  std::vector<LabelId> labels = {};         ///< The actions whose order is observed. They may name messages.
-  std::vector<ir::ExprRef> conditions = {}; ///< Conditions from bindCondition(). An undefined one counts as false.
-  StepPasses passes = {}; ///< The requested reductions. Those that would change an observation are skipped.
+  ThreadObservation threadObservation = ThreadObservation::Ignored;
+  std::vector<LabelId> observedLabels = {}; ///< The actions whose order is observed. They may name messages.
+  std::vector<ir::ExprRef> observedConditions =
+      {};                     ///< Conditions from bindCondition(). An undefined one counts as false.
+  StepPasses reductions = {}; ///< The requested reductions. Those that would change an observation are skipped.
   uint64_t maxStates = UINT64_MAX;
   unsigned jobs = 1;
-  /// Once the search has this many states, `acceptsSubgraph` is called on growing subgraphs. The first accepted subgraph is the result.
+  /// Once the search has this many states, `acceptsSubgraph` is called on growing subgraphs. The first accepted
+  /// subgraph is the result.
   uint64_t firstSubgraphSize = UINT64_MAX;
   std::function<bool(const SystemGraph &)> acceptsSubgraph = {};
   /// If set, replaces the default exploration, and returns the states that the graph is to have.
   std::function<StateGraph(LivenessSteps &)> exploreSubgraph = {};
-  /// True if a run need never take a crash or restart, like a spurious wakeup. A state with no other steps then gets a silent self-loop. ThreadObservation::ForFairness does not need this, because a crash is not a move of a thread.
+  /// True if a run need never take a crash or restart, like a spurious wakeup. A state with no other steps then gets a
+  /// silent self-loop. ThreadObservation::ForFairness does not need this, because a crash is not a move of a thread.
   bool crashesAreSpurious = false;
 };
 
@@ -52,24 +55,28 @@ struct SystemGraph {
   /// A network of one component, with its origin. Each transition is one step of the system. If conditions are
   /// observed, or several initial states matter, an extra silent step at the start leads to each initial state.
   Network network;
-  ThreadRoles threads; ///< Indexed like the system's leaves, including those that are not threads.
-  /// True if reductions have omitted states. Unless the graph reaches ERROR, it still has the same terminal strongly connected components (apart from their sizes) and the same runs (apart from unobserved steps).
+  ThreadRoles threadRoles; ///< Indexed like the system's leaves, including those that are not threads.
+  /// True if reductions have omitted states. Unless the graph reaches ERROR, it still has the same terminal strongly
+  /// connected components (apart from their sizes) and the same runs (apart from unobserved steps).
   bool isReduced = false;
-  /// True if the graph has only some states, and steps to the others lead to ERROR. Its cycles and terminal strongly connected components are those of the real system.
-  bool isPart = false;
+  /// True if the graph has only some states, and steps to the others lead to ERROR. Its cycles and terminal strongly
+  /// connected components are those of the real system.
+  bool isPartial = false;
 
   /// The label that replaces `originalLabel` on a step that makes some observed conditions true or false.
-  struct Change {
-    LabelId label, plain;
-    llvm::BitVector started, ended;
+  struct ConditionChange {
+    LabelId label, originalLabel;
+    llvm::BitVector becameTrue, becameFalse;
   };
-  std::vector<Change> changes;
-  std::optional<LabelId> rest;               ///< The rule of the added silent loops, which are not steps of the system.
-  Budget::Limit limit = Budget::Limit::None; ///< If a limit was reached, only `expandedStateCount` is valid.
-  uint64_t expandedStates = 0;               ///< The number of states whose successors were computed.
+  std::vector<ConditionChange> conditionChanges;
+  std::optional<LabelId> stutterRule; ///< The rule of the added silent loops, which are not steps of the system.
+  Budget::Limit reachedLimit = Budget::Limit::None; ///< If a limit was reached, only `expandedStateCount` is valid.
+  uint64_t expandedStateCount = 0;                  ///< The number of states whose successors were computed.
 };
 
-/// Builds the state graph from the compiled steps of `programs`, which is lowerSystem() of `system`. Takes about twice the time of a deadlock search with as many states, and the memory of exploreAll(). `system` and `lowering` must outlive the result, whose ThreadRoles::freedBeyond refers to them.
+/// Builds the state graph from the compiled steps of `programs`, which is lowerSystem() of `system`. Takes about twice
+/// the time of a deadlock search with as many states, and the memory of exploreAll(). `system` and `lowering` must
+/// outlive the result, whose ThreadRoles::unblockedBeyondBound refers to them.
 SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
                          const GraphOptions &view, Lowering &lowering);
 

@@ -25,8 +25,10 @@ bool hasInitialChoice(const Component &component);
 /// `network`, and fails with Budget::Limit::States if there are many millions of initial states.
 Lowered<Network> withInitialChoiceFirst(Lowered<Network> network, const Budget &budget);
 
-/// Returns `composed`, the LTS of the system `name`, unless building it failed because one part was too large in isolation. In that case, explores the whole system at once, up to the budget's state limit or DefaultMaxGraphStates. The alphabet then has only the messages that are actually sent.
-Lowered<LtsRef> orExploreWhole(Lowered<LtsRef> composed, llvm::StringRef name, Lowering &lowering);
+/// Returns `composed`, the LTS of the system `name`, unless building it failed because one part was too large in
+/// isolation. In that case, explores the whole system at once, up to the budget's state limit or DefaultMaxGraphStates.
+/// The alphabet then has only the messages that are actually sent.
+Lowered<LtsRef> fallBackToWholeSystemLts(Lowered<LtsRef> composed, llvm::StringRef name, Lowering &lowering);
 
 } // namespace tenon
 

@@ -23,27 +23,31 @@ namespace tenon {
 Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lowering);
 
 struct RaceSystem {
-  /// What a transition of the instrumented system is: an original step, a claim (a thread announces its next access and stops), or a probe (a test whether an access conflicts with the claimed one).
-  struct Origin {
+  /// What a transition of the instrumented system is: an original step, a claim (a thread announces its next access and
+  /// stops), or a probe (a test whether an access conflicts with the claimed one).
+  struct TransitionOrigin {
     enum class Kind { Step, Claim, Probe };
     Kind kind = Kind::Step;
-    uint32_t position = 0; ///< The index of a Step's transition in the original system.
-    /// The access of a Claim or a Probe. If a Probe's step is split at a synchronization (ProgramAction::halves), a second entry expresses the access in terms of the second half.
+    uint32_t originalTransitionIndex = 0; ///< The index of a Step's transition in the original system.
+    /// The access of a Claim or a Probe. If a Probe's step is split at a synchronization (ProgramAction::halves), a
+    /// second entry expresses the access in terms of the second half.
     std::vector<SharedAccess> accesses = {};
   };
 
   /// The original system plus one component that owns the shared variables which record the claimed access.
   ProgramSystem programs;
-  std::vector<std::vector<Origin>> origins = {}; ///< The origin of each transition, indexed by component and then by transition.
-  VariableId claimedOffset = 0;
-  bool hasClaims = false; ///< False if the code alone shows that there is no race.
+  std::vector<std::vector<TransitionOrigin>> origins =
+      {}; ///< The origin of each transition, indexed by component and then by transition.
+  VariableId claimedOffsetVariable = 0;
+  bool hasConflictingAccesses = false; ///< False if the code alone shows that there is no race.
 
   /// Restricts a Probe, which detects a race, to accesses that touch one of the `count` scalars starting at `first`.
-  void restrictProbe(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const;
+  void restrictProbeToScalars(ProgramAction &probe, const TransitionOrigin &origin, int64_t first, int64_t count) const;
 };
 
-/// Instruments a result of lowerWithAccesses() so that it reaches ERROR exactly at data races. The time is at most quadratic in the accesses of one variable.
-RaceSystem raceSystemOf(ProgramSystem system);
+/// Instruments a result of lowerWithAccesses() so that it reaches ERROR exactly at data races. The time is at most
+/// quadratic in the accesses of one variable.
+RaceSystem instrumentForRaces(ProgramSystem system);
 
 } // namespace tenon
 

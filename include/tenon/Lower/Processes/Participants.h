@@ -10,20 +10,20 @@ namespace tenon {
 /// A process, component or property within a system.
 struct Participant {
   /// One action of the participant. A channel counts as one action, whatever its values.
-  struct Part {
-    LabelId written = 0; ///< The action's name in the participant's definition.
+  struct ParticipantAction {
+    LabelId labelInDefinition = 0; ///< The action's name in the participant's definition.
     /// The action's name in the system. A hidden name ends in `#` and the number of the composite that hides it.
-    LabelId label = 0;
+    LabelId labelInSystem = 0;
     /// True if the participant has a transition with this action, not counting a property's transitions to ERROR.
     /// Otherwise the participant blocks or forbids the action.
     bool hasTransition = false;
     bool isChannel = false;
     /// A ProvidedOperation (an operation, or a buffer's `c.clear`) happens only when another participant calls it.
-    enum class Role { Plain, Call, Offer } role = Role::Plain;
+    enum class Role { Plain, Call, ProvidedOperation } role = Role::Plain;
   };
   SystemLeaf leaf;
   bool isProperty = false;
-  std::vector<Part> parts;
+  std::vector<ParticipantAction> actions;
 };
 
 /// Returns the participants of a definition, or of DEFAULT, through all levels of composition and hiding. Nothing is
@@ -34,11 +34,11 @@ std::vector<Participant> participantsOf(llvm::StringRef system, Lowering &loweri
 /// Returns the labels on the transitions of an LTS. For a property, returns only those that it allows somewhere.
 llvm::DenseSet<LabelId> transitionLabelsOf(const Lts &lts, bool isProperty);
 
-/// Returns the channel in `channels` of which `label` is a message (`c` for `c.3`), or else the label itself.
-LabelId withoutValue(LabelId label, const llvm::DenseSet<LabelId> &channels, const LabelTable &table);
+/// Returns the channel in `channels` of which `labelInSystem` is a message (`c` for `c.3`), or else the label itself.
+LabelId channelOfMessageLabel(LabelId label, const llvm::DenseSet<LabelId> &channels, const LabelTable &table);
 
 /// Returns where the participant's definition mentions this action, or else where the participant is named.
-llvm::SMRange placeOfAction(const Participant &participant, LabelId written, const Model &model);
+llvm::SMRange sourceRangeOfAction(const Participant &participant, LabelId written, const Model &model);
 
 } // namespace tenon
 

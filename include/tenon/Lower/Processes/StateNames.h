@@ -16,17 +16,19 @@ namespace tenon {
 
 /// The place in the source that defines a state of a process.
 struct SourceState {
-  std::string name;    ///< The name from namesOfStates().
-  std::string local; ///< The local process whose definition contains the state.
-  llvm::SMRange range; ///< The range of the state's first action, or else of its local process.
-  struct Offer {
+  std::string name;             ///< The name from namesOfStates().
+  std::string localProcessName; ///< The local process whose definition contains the state.
+  llvm::SMRange range;          ///< The range of the state's first action, or else of its local process.
+  struct OutgoingAction {
     LabelId label = LabelTable::Tau; ///< The label after the process's own relabeling and hiding.
     llvm::SMRange range;
   };
-  std::vector<Offer> offers = {}; ///< The state's actions, except those of a process that runs in sequence.
+  std::vector<OutgoingAction> outgoingActions =
+      {}; ///< The state's actions, except those of a process that runs in sequence.
 };
 
-/// Describes the states of the process instance whose LTS has this name and `count` states. The result is empty for an LTS that was composed, minimized or imported.
+/// Describes the states of the process instance whose LTS has this name and `count` states. The result is empty for an
+/// LTS that was composed, minimized or imported.
 std::vector<SourceState> sourceStatesOf(llvm::StringRef instance, size_t count, Lowering &lowering);
 
 /// Returns the statement at a source range on one line, with the middle elided if it is long.
@@ -41,7 +43,8 @@ std::string transitionText(const ProgramTransition &transition, const std::strin
 /// LTS that was composed, minimized or imported.
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering);
 
-/// Returns names for the locations of the system's program `number`, as namesOfStates() does for states. The result is empty for a component, whose locations already have names.
+/// Returns names for the locations of the system's program `number`, as namesOfStates() does for states. The result is
+/// empty for a component, whose locations already have names.
 std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t number, const SystemModel &model,
                                           Lowering &lowering);
 

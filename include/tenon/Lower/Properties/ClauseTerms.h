@@ -7,13 +7,15 @@
 
 namespace tenon {
 
-/// Returns a term that holds where a contract's condition is defined and true. The term ranges over four copies of the variables of `programs`, as Sema/ContractScope.h describes. `programs` comes from lowerSystem().
-Lowered<Term> clauseTerm(const ir::Expr &condition, const SystemModel &system, const ProgramSystem &programs,
-                         Lowering &lowering);
+/// Returns a term that holds where a contract's condition is defined and true. The term ranges over four copies of the
+/// variables of `programs`, as Sema/ContractScope.h describes. `programs` comes from lowerSystem().
+Lowered<Term> lowerContractCondition(const ir::Expr &condition, const SystemModel &system,
+                                     const ProgramSystem &programs, Lowering &lowering);
 
-/// Expands the binders and the wide arithmetic in a result of lowerContractCondition(). `variables` is one copy of the system's variables, and supplies the ranges. Fails if the expansion reaches a limit.
-Lowered<Term> expandClauseTerm(Term clause, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms,
-                               const Budget &budget);
+/// Expands the binders and the wide arithmetic in a result of lowerContractCondition(). `variables` is one copy of the
+/// system's variables, and supplies the ranges. Fails if the expansion reaches a limit.
+Lowered<Term> expandContractCondition(Term clause, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms,
+                                      const Budget &budget);
 
 } // namespace tenon
 

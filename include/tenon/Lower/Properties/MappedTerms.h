@@ -7,9 +7,11 @@
 
 namespace tenon {
 
-/// Lowers one side of a refinement mapping (Goal::Mapped). Returns the condition that it is defined, followed by a term for each of its scalars. Marks the variables that these read as observed in `programs`, which comes from lowerSystem(). Returns nothing after an error.
-std::optional<std::vector<Term>> mappedTerms(const ir::Expr &tuple, const SystemModel &system, ProgramSystem &programs,
-                                             DiagnosticEngine &diagnostics);
+/// Lowers one side of a refinement mapping (Goal::Mapped). Returns the condition that it is defined, followed by a term
+/// for each of its scalars. Marks the variables that these read as observed in `programs`, which comes from
+/// lowerSystem(). Returns nothing after an error.
+std::optional<std::vector<Term>> lowerRefinementMappingSide(const ir::Expr &tuple, const SystemModel &system,
+                                                            ProgramSystem &programs, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

@@ -15,7 +15,10 @@
 
 namespace tenon {
 
-/// Adds *probes*, actions that reveal a component's variable values, to the parts of a system, for Lowering::extendedNetwork(). Returns a property over the probes that goes to ERROR where the observer's invariant is violated or its target is reached. Fails if the probed variables of one component have more than 4096 combinations of values.
+/// Adds *probes*, actions that reveal a component's variable values, to the parts of a system, for
+/// Lowering::extendedNetwork(). Returns a property over the probes that goes to ERROR where the observer's invariant is
+/// violated or its target is reached. Fails if the probed variables of one component have more than 4096 combinations
+/// of values.
 llvm::Expected<LtsRef> addProbes(ProgramSystem &parts, const BoundObserver &observer, const SystemModel &system,
                                  const GuessedRanges &imposed, Lowering &lowering);
 

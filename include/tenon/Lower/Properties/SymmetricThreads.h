@@ -21,7 +21,9 @@ struct NoStuckThreadProof {
   bool hitsBound = false, reachesError = false;
 };
 
-/// Proves that from every state of a system with finite data, each thread can still make progress or reach an end or idle location, as searchStuck() would. Returns nothing if the system has no symmetry, a thread may be stuck, or the budget runs out. Stores the transitions of the symmetry quotient, and one bit per state and thread.
+/// Proves that from every state of a system with finite data, each thread can still make progress or reach an end or
+/// idle location, as searchStuck() would. Returns nothing if the system has no symmetry, a thread may be stuck, or the
+/// budget runs out. Stores the transitions of the symmetry quotient, and one bit per state and thread.
 std::optional<NoStuckThreadProof> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes);
 
 } // namespace tenon

@@ -14,11 +14,12 @@
 
 namespace tenon {
 
-/// Gives each spawned thread with a non-accepting initial location an extra step, after which it accepts and can never start. Takes linear time per thread.
-void letThreadsStayUnstarted(ProgramSystem &system);
+/// Gives each spawned thread with a non-accepting initial location an extra step, after which it accepts and can never
+/// start. Takes linear time per thread.
+void addStayUnstartedSteps(ProgramSystem &system);
 
 /// Returns true if a transition was added by addStayUnstartedSteps(), and so has no counterpart in the source.
-bool staysUnstarted(const Program &program, const ProgramTransition &transition);
+bool isStayUnstartedStep(const Program &program, const ProgramTransition &transition);
 
 } // namespace tenon
 

@@ -17,13 +17,15 @@ namespace tenon {
 
 struct GuessedRange {
   SmallDomain range;
-  /// If not empty, the few values within `range` that a shared variable or buffer takes, such as 0, 50 and 100 for an account balance.
+  /// If not empty, the few values within `range` that a shared variable or buffer takes, such as 0, 50 and 100 for an
+  /// account balance.
   std::vector<int64_t> sparseValues = {};
 };
 /// Maps the qualified names of variables to their guessed ranges.
 using GuessedRanges = llvm::StringMap<GuessedRange>;
 
-/// Returns true if the system could be decomposed, except that it has integers whose ranges cannot be inferred (InferredRanges.h).
+/// Returns true if the system could be decomposed, except that it has integers whose ranges cannot be inferred
+/// (InferredRanges.h).
 bool needsGuessedRanges(const SystemModel &system, Lowering &lowering);
 
 /// Guesses the ranges from a search of at most about a million states. Fails, naming the variable, if one takes too
@@ -31,7 +33,9 @@ bool needsGuessedRanges(const SystemModel &system, Lowering &lowering);
 /// proof could confirm a guess about that.
 llvm::Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserver *goal, Lowering &lowering);
 
-/// Applies the ranges to a system's parts before gatherVariables(), for Lowering::extendedNetwork(). The inputs of each part are narrowed to the messages that its partners can compute from values in these ranges. The time is linear in the parts.
+/// Applies the ranges to a system's parts before gatherVariables(), for Lowering::extendedNetwork(). The inputs of each
+/// part are narrowed to the messages that its partners can compute from values in these ranges. The time is linear in
+/// the parts.
 void imposeRanges(ProgramSystem &parts, const GuessedRanges &ranges);
 
 } // namespace tenon

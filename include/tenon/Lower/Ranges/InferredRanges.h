@@ -12,10 +12,12 @@
 
 namespace tenon {
 
-/// Returns why the system's parts cannot be enumerated, or an empty string. Unlike whyNotExplicit(), it accepts an `int` whose range can be inferred. The first call for a system with such an `int` lowers the system.
-std::string whyNotFiniteParts(const SystemModel &system, Lowering &lowering);
+/// Returns why the system's parts cannot be enumerated, or an empty string. Unlike whyNotExplicit(), it accepts an
+/// `int` whose range can be inferred. The first call for a system with such an `int` lowers the system.
+std::string whyPartsAreNotFinite(const SystemModel &system, Lowering &lowering);
 
-/// Applies the ranges inferred for the whole system to its parts, before gatherVariables(). Nothing outside the system may write its variables.
+/// Applies the ranges inferred for the whole system to its parts, before gatherVariables(). Nothing outside the system
+/// may write its variables.
 void addInferredRanges(ProgramSystem &parts, const SystemModel &system, Lowering &lowering);
 
 } // namespace tenon

@@ -13,7 +13,7 @@
 namespace tenon {
 
 /// Returns the visible names of the steps that have arguments, but whose labels omit them.
-llvm::DenseSet<LabelId> stepsWithArguments(const ProgramSystem &system);
+llvm::DenseSet<LabelId> stepsWithUnlabeledArguments(const ProgramSystem &system);
 
 /// Puts the arguments into the labels of the steps with these visible names, by sending them on a channel that has no
 /// reader. The system comes from lowerSystem(). The time is linear in its size.

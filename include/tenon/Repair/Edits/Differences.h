@@ -12,8 +12,8 @@ namespace tenon {
 
 /// One hunk of a diff: `removedCount` items at `oldPosition` are replaced by `addedCount` items at `newPosition`.
 struct DiffHunk {
-  size_t oldPosition = 0, removed = 0;
-  size_t newPosition = 0, added = 0;
+  size_t oldPosition = 0, removedCount = 0;
+  size_t newPosition = 0, addedCount = 0;
 };
 
 /// Returns the hunks in order, with unchanged items between them. Takes O(items × moved items) time. If thousands of

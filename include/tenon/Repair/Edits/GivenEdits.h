@@ -19,7 +19,7 @@ struct ChangedLines {
 std::vector<ChangedLines> changedLinesOf(llvm::StringRef before, llvm::StringRef after);
 
 /// Returns the tokens of a text without its layout and its comments, so that equal code compares equal.
-std::string codeOf(llvm::StringRef text);
+std::string codeWithoutLayout(llvm::StringRef text);
 /// Returns some code in backquotes, on one line and shortened.
 std::string quotedCode(llvm::StringRef text);
 

@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// Returns the *sort* of a type: the type under which values are interchangeable when a hole is filled. All number types have the sort `int`.
+/// Returns the *sort* of a type: the type under which values are interchangeable when a hole is filled. All number
+/// types have the sort `int`.
 inline DataType fillingSortOf(DataType type) {
   return SourceType{type}.isNumber() ? DataType() : type;
 }
@@ -16,7 +17,7 @@ inline DataType fillingSortOf(DataType type) {
 /// A variable, constant or other operand that an expression in a hole (`?`) can use.
 struct HoleTerm {
   /// Only a Variable can be assigned. A ReadOnlyValue varies but cannot be assigned, such as the result of a call.
-  enum class Role { Variable, Reading, Parameter, Constant, Literal };
+  enum class Role { Variable, ReadOnlyValue, Parameter, Constant, Literal };
   std::string text;
   DataType type;
   Role role = Role::Variable;
@@ -28,16 +29,16 @@ struct HoleTerm {
 
 /// A statement that could fill a hole, without its operands.
 struct HoleStep {
-  enum class Form { Plain, Jump, Call, Channel, Member };
-  Form form = Form::Plain;
+  enum class Form { Action, Jump, Call, SendOrReceive, SetUpdate };
+  Form form = Form::Action;
   std::string name;
-  std::vector<DataType> operands = {}; ///< The sorts of the operands.
+  std::vector<DataType> operandTypes = {}; ///< The sorts of the operands.
 
   bool operator==(const HoleStep &) const = default;
 };
 
 /// The precedence of an expression's outermost operator, from lowest to highest.
-enum class FillingPrecedence { Or, And, Comparison, Sum, Product, Negation, Word };
+enum class FillingPrecedence { Or, And, Comparison, Sum, Product, Negation, Primary };
 
 struct Hole : HoleSite {
   FillingPrecedence precedence = FillingPrecedence::Or; ///< A filling of lower precedence needs parentheses here.
@@ -45,7 +46,8 @@ struct Hole : HoleSite {
   std::vector<HoleStep> steps = {};
 };
 
-/// Returns the hole at `site` with the terms and statements that its filling can use. `text` is the text of the main file. Takes time linear in the text.
+/// Returns the hole at `site` with the terms and statements that its filling can use. `text` is the text of the main
+/// file. Takes time linear in the text.
 Hole holeWithVocabulary(const HoleSite &site, const Meanings &meanings, const NamedValues &values,
                         llvm::StringRef text);
 

@@ -12,7 +12,9 @@
 
 namespace tenon {
 
-/// Records which locks each editable definition releases exactly as often as it acquires them, on every path. A lock is a mutex, a component or library type with acquire and release operations, or a pair of functions of which one waits for a shared variable and the other resets it. A semaphore does not count as a lock.
+/// Records which locks each editable definition releases exactly as often as it acquires them, on every path. A lock is
+/// a mutex, a component or library type with acquire and release operations, or a pair of functions of which one waits
+/// for a shared variable and the other resets it. A semaphore does not count as a lock.
 class LockBalance {
 public:
   LockBalance() = default;
@@ -24,7 +26,7 @@ public:
 
   /// The calls that acquire and release one lock, without white space.
   struct Lock {
-    std::string take, release;
+    std::string acquireCall, releaseCall;
   };
 
 private:

@@ -22,93 +22,112 @@ class Meanings;
 
 /// The kinds of edits. Those that fix the most common mistakes come first.
 enum class EditKind {
-  Operator, ///< An operator is replaced by a similar one: `<` for `<=`, `-` for `+`, `!=` for `==`.
-  Exchange, ///< Two adjacent steps are swapped.
-  Respell, ///< An action name is corrected to the spelling that another process or a goal has.
-  Number,   ///< A number goes up or down by one.
-  Sibling, ///< Uses another operation of the same component, `while` for `if`, a larger buffer, or a `durable` variable.
-  Guard,    ///< A `when` guard is added.
-  LeaveOut, ///< An alternative or a branch is removed.
+  ReplaceOperator,     ///< An operator is replaced by a similar one: `<` for `<=`, `-` for `+`, `!=` for `==`.
+  SwapSteps,           ///< Two adjacent steps are swapped.
+  RespellAction,       ///< An action name is corrected to the spelling that another process or a goal has.
+  OffByOne,            ///< A number goes up or down by one.
+  UseRelatedConstruct, ///< Uses another operation of the same component, `while` for `if`, a larger buffer, or a
+                       ///< `durable` variable.
+  AddGuard,            ///< A `when` guard is added.
+  RemoveBranch,        ///< An alternative or a branch is removed.
 
-  Partner, ///< A step is inserted that the model evidently lacks, such as an action that another process performs alone.
-  AtomicStore, ///< One assignment becomes atomic.
-  Join,        ///< Alternatives with a common prefix are merged.
+  InsertMissingStep, ///< A step is inserted that the model evidently lacks, such as an action that another process
+                     ///< performs alone.
+  MakeStoreAtomic,   ///< One assignment becomes atomic.
+  MergeAlternatives, ///< Alternatives with a common prefix are merged.
 
-  Insert,    ///< A step is inserted.
-  Borrow, ///< A process gets an alternative of a process that it synchronizes with, or a step gets a branch of a `select`.
-  Narrow,    ///< A guard is strengthened with a conjunct.
-  Remove,    ///< A step is deleted.
-  Operand,   ///< A name, constant or comparison is replaced, or a part of an expression is dropped.
-  NextState, ///< A process continues in another state, or ends where its guard fails.
+  InsertStep, ///< A step is inserted.
+  CopyBranch, ///< A process gets an alternative of a process that it synchronizes with, or a step gets a branch of a
+              ///< `select`.
+  StrengthenGuard, ///< A guard is strengthened with a conjunct.
+  RemoveStep,      ///< A step is deleted.
+  ReplaceOperand,  ///< A name, constant or comparison is replaced, or a part of an expression is dropped.
+  ChangeNextState, ///< A process continues in another state, or ends where its guard fails.
 
-  Widen, ///< A guard gets a disjunct, or a two-way branch condition gets a conjunct or a disjunct.
+  ExtendCondition, ///< A guard gets a disjunct, or a two-way branch condition gets a conjunct or a disjunct.
 
-  Bracket, ///< Steps are wrapped in two calls of one component, such as `lock()` and `unlock()`.
-  Mirror,  ///< One of several copies of a thread swaps two steps, which breaks the symmetry.
+  WrapInCallPair, ///< Steps are wrapped in two calls of one component, such as `lock()` and `unlock()`.
+  BreakSymmetry,  ///< One of several copies of a thread swaps two steps, which breaks the symmetry.
 
-  Relabel,  ///< A relabeling is reversed, or one of its action names is replaced.
-  Move,     ///< A statement moves past more than one other.
-  Enclose, ///< Steps are wrapped in a pair of steps that is not a plain pair of calls, or an enclosing pair is deleted.
-  Copy,     ///< A copy of one of the model's compound statements is inserted.
-  Skip,     ///< Statements are wrapped in an `if` or a `while`.
-  Alphabet, ///< An alphabet extension gains or loses a label.
-  Invent,   ///< A store or a step that occurs nowhere in the model is inserted.
+  ChangeRelabeling, ///< A relabeling is reversed, or one of its action names is replaced.
+  MoveStatement,    ///< A statement moves past more than one other.
+  WrapInStepPair,   ///< Steps are wrapped in a pair of steps that is not a plain pair of calls, or an enclosing pair is
+                    ///< deleted.
+  CopyStatement,    ///< A copy of one of the model's compound statements is inserted.
+  WrapInCondition,  ///< Statements are wrapped in an `if` or a `while`.
+  ChangeAlphabet,   ///< An alphabet extension gains or loses a label.
+  InsertNovelCode,  ///< A store or a step that occurs nowhere in the model is inserted.
 
   NewLock, ///< A new mutex is locked around one or two regions of code.
 
-  /// An unusual restriction: alternatives are forced to alternate, an alternative ends in STOP, or a guard is added to an unusual step, such as an action of a `given` definition.
-  Turns,
+  /// An unusual restriction: alternatives are forced to alternate, an alternative ends in STOP, or a guard is added to
+  /// an unusual step, such as an action of a `given` definition.
+  UnusualRestriction,
 
-  Reshape, ///< A condition is deleted, steps become atomic, or an operand of a composition changes.
-  Replace, ///< A step is replaced by another, or an action moves past more than one other.
-  Offer,   ///< An alternative is added.
-  Recast,  ///< A composition gets another size, or one of its processes is replaced.
+  Restructure,        ///< A condition is deleted, steps become atomic, or an operand of a composition changes.
+  ReplaceStep,        ///< A step is replaced by another, or an action moves past more than one other.
+  AddAlternative,     ///< An alternative is added.
+  ChangeParticipants, ///< A composition gets another size, or one of its processes is replaced.
 };
 
-/// Returns the weight of an edit, which measures its size from 2 (a typo) to 5. So two typo fixes together still weigh less than one of the largest edits.
+/// Returns the weight of an edit, which measures its size from 2 (a typo) to 5. So two typo fixes together still weigh
+/// less than one of the largest edits.
 inline unsigned weightOf(EditKind kind) {
-  return kind <= EditKind::Join ? 2 : kind <= EditKind::Mirror ? 3 : kind <= EditKind::Invent ? 4 : 5;
+  return kind <= EditKind::MergeAlternatives ? 2
+         : kind <= EditKind::BreakSymmetry   ? 3
+         : kind <= EditKind::InsertNovelCode ? 4
+                                             : 5;
 }
 /// Edits up to this weight change one word or one step.
-constexpr unsigned SmallWeight = 3;
+constexpr unsigned MaxSmallEditWeight = 3;
 
 /// Returns true if edits of this kind only remove behavior.
 inline bool onlyRemovesBehavior(EditKind kind) {
-  return kind == EditKind::Guard || kind == EditKind::LeaveOut || kind == EditKind::Narrow || kind == EditKind::Turns;
+  return kind == EditKind::AddGuard || kind == EditKind::RemoveBranch || kind == EditKind::StrengthenGuard ||
+         kind == EditKind::UnusualRestriction;
 }
 
 /// An action that no model has. Inserted into the code as a marker, it shows whether a run reaches that position.
 constexpr llvm::StringLiteral ProbeAction = "probe_";
 
 struct ModelEdit {
-  EditKind kind = EditKind::Operator;
+  EditKind kind = EditKind::ReplaceOperator;
   llvm::StringRef definition, function; ///< The edit's location. `function` is empty outside functions and operations.
   std::vector<SourceEdit> changes;
   std::string description; ///< For example, `enter is put in before exit`.
-  /// Changes that each insert the marker ProbeAction at one position that the edit modifies. If a run remains possible with each marker, it reaches none of these positions, so the edit cannot affect it. Empty if the edit may affect any run, for example by changing an alphabet.
-  std::vector<SourceEdit> probes;
-  /// The number of steps that the edit puts in an order that contradicts the rest of the model. See Preferences::misplacedSteps.
-  unsigned misplacedSteps = 0;
+  /// Changes that each insert the marker ProbeAction at one position that the edit modifies. If a run remains possible
+  /// with each marker, it reaches none of these positions, so the edit cannot affect it. Empty if the edit may affect
+  /// any run, for example by changing an alphabet.
+  std::vector<SourceEdit> reachabilityProbes;
+  /// The number of steps that the edit puts in an order that contradicts the rest of the model. See
+  /// Preferences::misplacedStepCount.
+  unsigned misplacedStepCount = 0;
   size_t statementSpan = 0;   ///< The number of statements that come under a lock, or that a moved statement passes.
   bool addsLock = false;      ///< True if the edit holds a lock where none was held.
   bool changesValues = false; ///< True if the edit changes a value that is stored or sent.
   bool changesCheckedValues = false; ///< True if the edit alters values that goals check. See Preferences.
-  bool isAbduced = false;            ///< True if abduction found the condition, as the weakest that prevents an error.
+  bool hasAbducedCondition = false;  ///< True if abduction found the condition, as the weakest that prevents an error.
   /// The condition that the edit adds, or the new text of one that it changes. Empty for other edits.
   std::string condition = {};
 
-  /// The name of an action, if the edit only changes where that action occurs in sequential code and no choice depends on it. Empty otherwise.
+  /// The name of an action, if the edit only changes where that action occurs in sequential code and no choice depends
+  /// on it. Empty otherwise.
   std::string soleAffectedAction = {};
   bool hasComputedCondition = false; ///< True if the condition was found by solving a game (ConditionGame.h).
 
-  /// The action or call names that the edit involves, without prefixes: the inserted one, the two swapped ones, or the old and the new spelling. A name is empty for a step that is neither an action nor a call.
-  std::vector<std::string> actions = {};
-  /// The kind of repair that the edit's form suggests, such as added synchronization. The search still has to prove that it is one.
-  RepairKind claim = RepairKind::Guess;
-  std::string evidence = {}; ///< For RepairKind::Slip (a typo), what in the model suggests the mistake, such as "line 4 has the same sequence".
+  /// The action or call names that the edit involves, without prefixes: the inserted one, the two swapped ones, or the
+  /// old and the new spelling. A name is empty for a step that is neither an action nor a call.
+  std::vector<std::string> actionNames = {};
+  /// The kind of repair that the edit's form suggests, such as added synchronization. The search still has to prove
+  /// that it is one.
+  RepairKind claimedKind = RepairKind::Guess;
+  std::string typoEvidence = {}; ///< For RepairKind::Slip (a typo), what in the model suggests the mistake, such as
+                                 ///< "line 4 has the same sequence".
 
   unsigned weight() const {
-    return weightOf(changesCheckedValues ? EditKind::Recast : isAbduced ? EditKind::Guard : kind);
+    return weightOf(changesCheckedValues  ? EditKind::ChangeParticipants
+                    : hasAbducedCondition ? EditKind::AddGuard
+                                          : kind);
   }
 };
 
@@ -116,36 +135,43 @@ struct ModelEdit {
 struct EditContext {
   llvm::StringRef text; ///< The text of the file.
   /// The system's definitions, including properties, constants, ranges and sets.
-  std::vector<const ast::Definition *> system;
-  std::vector<const ast::Definition *> editable;
-  llvm::StringSet<>
-      fixedDefinitions; ///< The properties and `given` definitions, which are never edited. An edited composition has to keep them as operands.
+  std::vector<const ast::Definition *> systemDefinitions;
+  std::vector<const ast::Definition *> editableDefinitions;
+  llvm::StringSet<> fixedDefinitions; ///< The properties and `given` definitions, which are never edited. An edited
+                                      ///< composition has to keep them as operands.
 
-  llvm::StringMap<std::vector<LabelPath>> labels; ///< For each definition, the actions of the system under the names that this definition would use.
+  llvm::StringMap<std::vector<LabelPath>> actionsByDefinition; ///< For each definition, the actions of the system under
+                                                               ///< the names that this definition would use.
   /// The conditions that abduction has found, for each definition.
-  llvm::StringMap<std::vector<std::string>> conditions;
-  std::vector<ModelEdit> computed = {};                   ///< Edits whose conditions were found by solving a game.
+  llvm::StringMap<std::vector<std::string>> abducedConditions;
+  std::vector<ModelEdit> computedEdits = {};              ///< Edits whose conditions were found by solving a game.
   bool guessesConditions = true;                          ///< True if simple comparisons are also tried as conditions.
   std::vector<const ast::Definition *> editableData = {}; ///< The shared variables and records that may be edited.
   std::shared_ptr<const Meanings> meanings = {};          ///< The checked name resolution of the whole file.
   /// Returns how messages refer to a line of the text.
   std::function<std::string(size_t)> nameOfLine = [](size_t line) { return "line " + std::to_string(line); };
-  /// The mutexes that a contract mentions. An edit may lock them around any code, even where a thread waits, and even if no thread acquires them yet.
-  std::vector<std::string> mutexes = {};
+  /// The mutexes that a contract mentions. An edit may lock them around any code, even where a thread waits, and even
+  /// if no thread acquires them yet.
+  std::vector<std::string> contractMutexes = {};
 
   /// Returns nameOfLine() for the line that contains `place`, which points into the text.
-  std::string nameOfPlace(const char *place) const { return nameOfLine(std::count(text.begin(), place, '\n') + 1); }
+  std::string nameOfLineAt(const char *place) const { return nameOfLine(std::count(text.begin(), place, '\n') + 1); }
 };
 
-/// Returns all candidate edits, sorted by weight, kind, number of tokens and source position. Layout and comments have no influence, and names affect only RespellAction. Some edits give a text that does not compile. Code that checks for errors is never edited: an `assert`, a condition around nothing but assertions, and an alternative that leads straight to ERROR.
+/// Returns all candidate edits, sorted by weight, kind, number of tokens and source position. Layout and comments have
+/// no influence, and names affect only RespellAction. Some edits give a text that does not compile. Code that checks
+/// for errors is never edited: an `assert`, a condition around nothing but assertions, and an alternative that leads
+/// straight to ERROR.
 std::vector<ModelEdit> editsOf(const EditContext &editContext);
 /// Returns only the edits that can change synchronization: swaps, atomic steps, and edits of compositions and buffers.
 /// Much faster than editsOf().
 std::vector<ModelEdit> orderingEditsOf(const EditContext &editContext);
 
-/// Removes the edits that would disable an error check in a component. Like an `assert`, `if (freed) crash;` is such a check if `crash` is among the `forbidden` action names. A check may be moved, but its action and condition must not change.
-void dropEditsOfTests(std::vector<ModelEdit> &edits, const EditContext &editContext,
-                      const llvm::StringSet<> &forbidden);
+/// Removes the edits that would disable an error check in a component. Like an `assert`, `if (freed) crash;` is such a
+/// check if `crash` is among the `forbidden` action names. A check may be moved, but its action and condition must not
+/// change.
+void dropEditsOfErrorChecks(std::vector<ModelEdit> &edits, const EditContext &editContext,
+                            const llvm::StringSet<> &forbidden);
 
 /// Returns the name of a definition, or of the first channel or shared variable that it declares.
 llvm::StringRef nameOf(const ast::Definition &definition);

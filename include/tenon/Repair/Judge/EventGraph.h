@@ -14,9 +14,9 @@ namespace tenon {
 struct EventGraph {
   /// A source statement, whether or not it is reachable.
   struct Statement {
-    std::string code; ///< A key that identifies the statement across edited versions of the program.
-    std::string text;     ///< The user-visible text, as in "`n++` (line 4)".
-    bool isListed = true; ///< True if executions of this statement are recorded in Step::statements.
+    std::string codeKey;         ///< A key that identifies the statement across edited versions of the program.
+    std::string displayText;     ///< The user-visible text, as in "`n++` (line 4)".
+    bool isListedInSteps = true; ///< True if executions of this statement are recorded in Step::statements.
   };
 
   /// The effect of an edge. Several edges may share one step.
@@ -24,14 +24,15 @@ struct EventGraph {
     ThreadSet threads = 0;
     llvm::SmallVector<EventId, 4> events = {};
     llvm::SmallVector<uint32_t, 1> statements = {};
-    bool onlyPolls = false;  ///< True if the step does no work that another thread or a goal could observe.
-    bool spawns = false;     ///< True if the step starts a thread.
+    bool hasNoObservableWork = false; ///< True if the step does no work that another thread or a goal could observe.
+    bool spawnsThread = false;        ///< True if the step starts a thread.
     bool isOptional = false; ///< True if the thread need not take the step, as for a crash or a spurious wakeup.
-    /// True if the edge repeats the step of another edge from the same state, and so is not a separate nondeterministic choice.
+    /// True if the edge repeats the step of another edge from the same state, and so is not a separate nondeterministic
+    /// choice.
     bool isDuplicateChoice = false;
     /// True if the step ends with an access that has a data race. If another thread runs between this step and the same
     /// thread's next one, it may cause damage that no goal detects.
-    bool isRacy = false;
+    bool endsInRacyAccess = false;
   };
 
   struct Edge {
@@ -40,9 +41,9 @@ struct EventGraph {
   };
 
   struct State {
-    size_t firstEdge = 0;     ///< An index into `edges`. The state's edges end where those of the next state begin.
-    ThreadSet resting = 0;    ///< The threads that have ended or are idle.
-    bool isProperEnd = false; ///< True if having no edges is termination rather than deadlock.
+    size_t firstEdge = 0; ///< An index into `edges`. The state's edges end where those of the next state begin.
+    ThreadSet endedOrIdleThreads = 0; ///< The threads that have ended or are idle.
+    bool isProperTermination = false; ///< True if having no edges is termination rather than deadlock.
     bool isViolation = false;
     bool isQuiescent = false; ///< True if each thread has ended, is idle, or is at its initial location.
   };
@@ -63,8 +64,8 @@ struct EventGraph {
 /// The conditions on how a passing run ends, besides having no violation.
 struct PassingCriteria {
   bool mayDeadlock = false;
-  bool allThreadsMustProgress =
-      false; ///< If true, each thread must do observable work, be idle or have ended on a run's cycle, even if it is never enabled.
+  bool allThreadsMustProgress = false; ///< If true, each thread must do observable work, be idle or have ended on a
+                                       ///< run's cycle, even if it is never enabled.
 };
 
 /// Returns the states from which a run can terminate properly, or continue forever without starving a thread. The runs

@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// Searches for repairs of a model, using the edits up to the mutation level in `options`. Omits repairs that lose behavior or add a fault, unless `settings.allowTrivial` is set.
+/// Searches for repairs of a model, using the edits up to the mutation level in `options`. Omits repairs that lose
+/// behavior or add a fault, unless `settings.allowTrivial` is set.
 llvm::Expected<RepairSearchResult> searchMutations(llvm::StringRef text, llvm::StringRef file,
                                                    const RepairQuestion &question, const RepairSettings &settings,
                                                    const MutationSearchOptions &options, const Budget &budget);

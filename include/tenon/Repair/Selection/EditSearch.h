@@ -1,9 +1,10 @@
 //===- tenon/Repair/Selection/EditSearch.h - The search for edits ---------===//
 //
-// This search finds both repairs and grading hints. It tries synchronization edits and the smallest edits first, screens
-// each with a quick check, and proves those that pass in order of preference (docs/repair-reference.md). Finding a
-// *guess*, a repair that is not proved to preserve the passing runs, does not end the search. After all single edits, the
-// search adds further edits to the few most promising ones. TENON_LOG=repair logs the outcome of each edit.
+// This search finds both repairs and grading hints. It tries synchronization edits and the smallest edits first,
+// screens each with a quick check, and proves those that pass in order of preference (docs/repair-reference.md).
+// Finding a *guess*, a repair that is not proved to preserve the passing runs, does not end the search. After all
+// single edits, the search adds further edits to the few most promising ones. TENON_LOG=repair logs the outcome of each
+// edit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,18 +24,19 @@ struct FoundRepair {
   std::string text; ///< The whole file, with the `expect` clauses of its goals updated.
   struct Change {
     std::string definition, description;
-    unsigned line = 0; ///< The 1-based line of the change in the original text.
+    unsigned line = 0;          ///< The 1-based line of the change in the original text.
     std::string condition = {}; ///< The condition that the edit adds or rewrites. Empty for other edits.
     EditKind kind = {};
   };
   std::vector<Change> changes;
-  std::string editedText; ///< The file before the `expect` clauses were updated.
+  std::string textWithOldExpectations; ///< The file before the `expect` clauses were updated.
   RepairKind kind = RepairKind::Guess;
-  std::vector<std::string> grounds; ///< Sentences that say why the repair has its `kind`. Empty until the repair has been compared with the passing runs.
-  std::vector<std::string> costs;   ///< What the repair makes worse, in whole sentences.
-  std::string difference;           ///< How the repair behaves differently from the best one.
-  RunCounts runs;
-  bool counts = true;          ///< True if the repair is acceptable, because nothing has become worse.
+  std::vector<std::string> justification; ///< Sentences that say why the repair has its `kind`. Empty until the repair
+                                          ///< has been compared with the passing runs.
+  std::vector<std::string> drawbacks;     ///< What the repair makes worse, in whole sentences.
+  std::string differenceFromBest;         ///< How the repair behaves differently from the best one.
+  RunCounts runCounts;
+  bool isAcceptable = true;    ///< True if the repair is acceptable, because nothing has become worse.
   bool isFullyCompared = true; ///< True if the comparison that found the `drawbacks` covered all states and values.
   std::optional<bool> certified;
   bool trustsTranslation = false; ///< See Answer::trustsTranslation.
@@ -50,20 +52,23 @@ struct Assessment {
     Proved,
   };
   Outcome outcome = Outcome::Fails;
-  bool losesBehavior = false;     ///< True if the system can no longer do something that it could do.
-  bool addsFault = false;         ///< True if the edit introduces a new fault.
-  bool changesQuestion = false; ///< True if the goals hold only because the edit weakens the specification or the environment (QuestionChanges.h).
-  uint32_t depth = 0;             ///< The number of actions before the failure, if the outcome is FailsLater.
-  uint32_t violatedGoalCount = 0; ///< The number of other goals that are still violated.
+  bool losesBehavior = false;        ///< True if the system can no longer do something that it could do.
+  bool addsFault = false;            ///< True if the edit introduces a new fault.
+  bool changesSpecification = false; ///< True if the goals hold only because the edit weakens the specification or the
+                                     ///< environment (QuestionChanges.h).
+  uint32_t failureDepth = 0;         ///< The number of actions before the failure, if the outcome is FailsLater.
+  uint32_t violatedGoalCount = 0;    ///< The number of other goals that are still violated.
   Preferences penalties = {};
   /// Why the text fails, or which other goals it violates. Filled only while repair logging is on.
-  std::vector<std::string> notes = {};
+  std::vector<std::string> logNotes = {};
 };
 
 /// How far an unverified repair deviates from a sample of the faulty model's passing runs. Less is better.
 struct RunDistance {
-  bool changesThread = false; ///< True if some thread can no longer perform the sequence of actions that it had in a passing run.
-  size_t steps = 0; ///< The average number of actions and stores to insert into or delete from a passing run so that the repair can perform it.
+  bool changesThreadBehavior =
+      false; ///< True if some thread can no longer perform the sequence of actions that it had in a passing run.
+  size_t meanEditDistance = 0; ///< The average number of actions and stores to insert into or delete from a passing run
+                               ///< so that the repair can perform it.
 
   auto operator<=>(const RunDistance &) const = default;
 };
@@ -71,33 +76,41 @@ struct RunDistance {
 /// A candidate repair: a text with one or more edits, and its assessment.
 struct Revision : Assessment {
   FoundRepair repair;
-  llvm::StringSet<> changed; ///< The definitions that are edited, or built from an edited one.
-  unsigned weight = 0;
-  std::optional<RunDistance> runDistance; ///< The deviation from the passing runs. Measured only for an unverified repair that could be among the best.
+  llvm::StringSet<> affectedDefinitions; ///< The definitions that are edited, or built from an edited one.
+  unsigned editWeight = 0;
+  std::optional<RunDistance> runDistance; ///< The deviation from the passing runs. Measured only for an unverified
+                                          ///< repair that could be among the best.
   bool addsLock = false;
   size_t statementSpan = 0;
-  std::vector<std::string> slipActions; ///< The names of the actions that the edits insert, swap or respell. They are hidden when a typo fix is verified.
-  std::string evidence; ///< For a typo fix, a sentence that says what in the model points to the mistake.
-  llvm::SmallVector<EditKind, 3> kinds;
-  /// Whether an edit changes a stored or sent value, and whether the last edit's condition comes from a game or from abduction.
-  bool changesValues = false, hasFoundCondition = false;
+  std::vector<std::string> slipActions; ///< The names of the actions that the edits insert, swap or respell. They are
+                                        ///< hidden when a typo fix is verified.
+  std::string slipEvidence; ///< For a typo fix, a sentence that says what in the model points to the mistake.
+  llvm::SmallVector<EditKind, 3> editKinds;
+  /// Whether an edit changes a stored or sent value, and whether the last edit's condition comes from a game or from
+  /// abduction.
+  bool changesValues = false, hasSynthesizedCondition = false;
 
-  bool has(llvm::ArrayRef<EditKind> some) const {
-    return llvm::any_of(kinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
+  bool hasEditOfKind(llvm::ArrayRef<EditKind> some) const {
+    return llvm::any_of(editKinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
   }
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
-  bool counts() const { return !losesBehavior && !addsFault && !changesQuestion; }
-  /// Returns the number of other goals still violated, and the sum of the penalties for missing actions, failures and lost behavior.
-  auto faults() const {
-    return std::pair(violatedGoalCount, penalties.missingActions + penalties.failures + penalties.lostWork);
+  bool isAcceptable() const { return !losesBehavior && !addsFault && !changesSpecification; }
+  /// Returns the number of other goals still violated, and the sum of the penalties for missing actions, failures and
+  /// lost behavior.
+  auto remainingFaultCounts() const {
+    return std::pair(violatedGoalCount,
+                     penalties.missingActions + penalties.remainingFailureCount + penalties.lostBehaviorCount);
   }
-  bool isFlawless() const { return faults() == std::pair(0U, 0U); }
-  auto size() const {
-    return std::tuple(weight, penalties.suppliesNoMissingStep, statementSpan + penalties.misplacedSteps,
+  bool isFlawless() const { return remainingFaultCounts() == std::pair(0U, 0U); }
+  auto editSizeKey() const {
+    return std::tuple(editWeight, penalties.suppliesNoMissingStep, statementSpan + penalties.misplacedSteps,
                       penalties.changedRuns);
   }
-  /// Returns the sort key of repairs, where less is better. A criterion that is not yet measured takes its best value. Ties go to the more common kind of edit.
-  auto rank() const { return std::tuple(faults(), isGuess(), runDistance.value_or(RunDistance()), size()); }
+  /// Returns the sort key of repairs, where less is better. A criterion that is not yet measured takes its best value.
+  /// Ties go to the more common kind of edit.
+  auto rank() const {
+    return std::tuple(remainingFaultCounts(), isGuess(), runDistance.value_or(RunDistance()), editSizeKey());
+  }
 };
 
 /// Supplies the search with edits, and evaluates them.
@@ -109,37 +122,45 @@ public:
   /// `withConditions` is set, the judge need not spend work on new conditions.
   virtual std::vector<ModelEdit> editsFor(LoadedModel &base, DefinitionGraph &mentions, bool withConditions) = 0;
   /// Returns only the synchronization edits, if they are much cheaper to find than all edits. Called before editsFor().
-  virtual std::vector<ModelEdit> synchronizationsFor(LoadedModel &, DefinitionGraph &) { return {}; }
-  /// Returns true if the failure occurs only when a thread is preempted. Only a synchronization edit can then be verified.
-  virtual bool isRace() { return false; }
+  virtual std::vector<ModelEdit> synchronizationEditsFor(LoadedModel &, DefinitionGraph &) { return {}; }
+  /// Returns true if the failure occurs only when a thread is preempted. Only a synchronization edit can then be
+  /// verified.
+  virtual bool failureNeedsPreemption() { return false; }
   /// Announces the edits that canAffectFailure() may be asked about, so that the answers can be computed in parallel.
   virtual void prefetchEdits(llvm::ArrayRef<const ModelEdit *>) {}
   /// Returns false if the edit certainly leaves the counterexample intact, so that checking it is pointless.
-  virtual bool canHelp(const ModelEdit &) { return true; }
-  /// Looks for a failure of an edited model with a small work limit. May run in a worker process, where side effects are lost.
+  virtual bool canAffectFailure(const ModelEdit &) { return true; }
+  /// Looks for a failure of an edited model with a small work limit. May run in a worker process, where side effects
+  /// are lost.
   virtual Assessment quickCheck(Lowering &version, const Revision &revision) = 0;
-  /// Discards the counterexamples that quickCheck() has cached, so that later results do not depend on which worker ran earlier checks.
-  virtual void clearLearnedRuns() = 0;
-  /// For a candidate that still fails, but later than before, records which behavior it loses and which runs it changes. May run in a worker process.
+  /// Discards the counterexamples that quickCheck() has cached, so that later results do not depend on which worker ran
+  /// earlier checks.
+  virtual void clearCachedCounterexamples() = 0;
+  /// For a candidate that still fails, but later than before, records which behavior it loses and which runs it
+  /// changes. May run in a worker process.
   virtual void assessLosses(Revision &) {}
-  /// Tries to prove that a passing candidate preserves the faulty model's passing runs. Records the justification, or else demotes the candidate to a guess.
+  /// Tries to prove that a passing candidate preserves the faulty model's passing runs. Records the justification, or
+  /// else demotes the candidate to a guess.
   virtual void proveClaim(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
   /// Returns true if proveClaim() can still succeed. If not, all edits are treated as unverified guesses.
   virtual bool canProveClaims() { return false; }
-  /// Returns true if a sample of the faulty model's passing runs exists. If not, unverified repairs are ranked only by size.
+  /// Returns true if a sample of the faulty model's passing runs exists. If not, unverified repairs are ranked only by
+  /// size.
   virtual bool knowsPassingRuns() { return false; }
   /// Measures how far an unverified repair deviates from the sampled passing runs.
   virtual RunDistance runDistanceOf(const Revision &) { return {}; }
   /// Counts the sampled passing runs whose order of actions a synchronization rules out.
-  virtual size_t countLostOrders(const Revision &) { return 0; }
-  /// Runs the full check on a candidate that has passed the quick check. If the result is undecided, the search calls this once more with `isPatient` set, for a longer attempt.
+  virtual size_t countLostInterleavings(const Revision &) { return 0; }
+  /// Runs the full check on a candidate that has passed the quick check. If the result is undecided, the search calls
+  /// this once more with `isPatient` set, for a longer attempt.
   virtual void prove(Revision &revision, bool isPatient) = 0;
   /// Announces the best repair so far, so that its certification can start in parallel with the search.
   virtual void announceBest(const Revision &) {}
   /// Describes how a repair differs in behavior from a better one, if it does.
-  virtual std::optional<std::string> difference(const Revision &, const Revision &) { return std::nullopt; }
+  virtual std::optional<std::string> describeDifference(const Revision &, const Revision &) { return std::nullopt; }
 
-  LockBalance locks; ///< The locks that the current base text acquires and releases in pairs. Edits that break the pairing are rejected.
+  LockBalance locks; ///< The locks that the current base text acquires and releases in pairs. Edits that break the
+                     ///< pairing are rejected.
   uint64_t work = 0; ///< Each call adds its work, in the units of StateSpace::work.
   /// True once an acceptable repair is known, so quickCheck() need not analyze unacceptable edits further.
   bool hasRepair = false;
@@ -147,22 +168,25 @@ public:
 };
 
 struct EditSearchOptions {
-  unsigned alternatives = 1; ///< How many repairs are wanted.
-  unsigned guesses = 1; ///< How many repairs are wanted if the best is unverified (a guess), even if `maxAlternatives` is less.
+  unsigned maxAlternatives = 1; ///< How many repairs are wanted.
+  unsigned maxGuesses =
+      1; ///< How many repairs are wanted if the best is unverified (a guess), even if `maxAlternatives` is less.
   unsigned maxEdits = 3;
   uint64_t maxWork = 0; ///< The work limit. The search ends earlier if no other edit can beat the best repair so far.
-  bool allowsTrivial = true; ///< If true and every repair found loses behavior or adds a fault, the best of them is still proved and returned.
+  bool allowsTrivial = true;    ///< If true and every repair found loses behavior or adds a fault, the best of them is
+                                ///< still proved and returned.
   bool listsAllGuesses = false; ///< If true, a guess is returned even beside a clearly better repair.
-  /// Once the search has done this much work and has a repair that fixes all goals and loses no behavior, it tries only edits of lower weight than that repair.
-  uint64_t workForRivals = UINT64_MAX;
+  /// Once the search has done this much work and has a repair that fixes all goals and loses no behavior, it tries only
+  /// edits of lower weight than that repair.
+  uint64_t maxWorkForHeavierEdits = UINT64_MAX;
 };
 
 struct EditSearchResult {
   /// The repairs, best first. If none is acceptable, this holds at most the best unacceptable one.
   std::vector<FoundRepair> repairs;
-  uint64_t candidates = 0, refuted = 0, proved = 0, trivial = 0;
-  uint64_t undecided = 0;          ///< The number of candidates whose proof reached a limit.
-  bool triedAll = false;
+  uint64_t candidateCount = 0, refutedCount = 0, proofAttemptCount = 0, unacceptableCount = 0;
+  uint64_t undecidedCount = 0; ///< The number of candidates whose proof reached a limit.
+  bool hasTriedAllSingleEdits = false;
   std::set<unsigned> suspectLines; ///< The lines at which a single edit eliminates the original counterexample.
 };
 

@@ -11,36 +11,40 @@ namespace tenon {
 /// The result of repairing a C program or a component by mutation.
 struct MutationReport {
   struct Repair {
-    size_t size = 0, keptRunCount = 0, runs = 0;
-    std::string cut;
+    size_t changeCount = 0, keptRunCount = 0, passingRunCount = 0;
+    std::string loopBoundNote;
     std::string source; ///< The repaired text of the first file.
     std::string diff;   ///< The diff of all files.
-    std::vector<std::string> places, costs;
+    std::vector<std::string> changedLocations, drawbacks;
     /// For a repair of synchronization: sentences on what it changes, and on what has been verified.
-    std::vector<std::string> changes = {}, grounds = {};
+    std::vector<std::string> changes = {}, justification = {};
   };
-  struct Refuted {
+  struct RefutedCandidate {
     std::string changes;
-    std::vector<std::string> places;
+    std::vector<std::string> suspectLocations;
   };
   std::vector<Repair> repairs;
-  std::vector<Refuted> refuted;
+  std::vector<RefutedCandidate> refutedCandidates;
   std::vector<MutatedFile> files;
-  Verdict verdict = Verdict::Unknown; ///< The verdict is Holds if the input is already correct, or if a repair was found.
-  std::string summary; ///< The overall result in words. It is printed after the number of repairs, if there are any.
+  Verdict verdict =
+      Verdict::Unknown; ///< The verdict is Holds if the input is already correct, or if a repair was found.
+  std::string summary;  ///< The overall result in words. It is printed after the number of repairs, if there are any.
   std::vector<std::string> notes; ///< Remarks that are printed before the repairs.
-  std::vector<std::string> references;
+  std::vector<std::string> referenceFunctions;
   bool isComplete = false, isVacuous = false;
   /// True if the C program has threads, so that the repairs edit statements and have no counts of passing runs.
-  bool isSynchronization = false;
-  size_t tests = 0, failingTests = 0; ///< The numbers of all tests and of failing ones. Zero unless tests are the specification.
-  size_t exhaustedSize = 0;
+  bool isSynchronizationRepair = false;
+  size_t testCount = 0,
+         failingTestCount =
+             0; ///< The numbers of all tests and of failing ones. Zero unless tests are the specification.
+  size_t maxFullySearchedSize = 0;
   MutationStatistics statistics;
   std::string system;
   std::string property, component; ///< The goal and the repaired component of a model. Both are empty for a C program.
-  size_t trivial = 0; ///< The number of candidates that pass the goal, but were rejected for losing behavior or adding a fault.
+  size_t unacceptableCount =
+      0; ///< The number of candidates that pass the goal, but were rejected for losing behavior or adding a fault.
 
-  bool isComponent() const { return !component.empty(); }
+  bool isComponentRepair() const { return !component.empty(); }
 };
 
 /// Appends `file:line` to `places`, unless it is already there.

@@ -16,14 +16,15 @@ namespace tenon {
 
 class JoinedSource;
 
-/// The repair algorithms. The first three remove error traces (AssumeGuaranteeRepair.h), and must keep the order of SyntacticMethod.
+/// The repair algorithms. The first three remove error traces (AssumeGuaranteeRepair.h), and must keep the order of
+/// SyntacticMethod.
 enum class RepairMethod {
   Exact,
   Approximate,
   Aggressive,
   Restriction, ///< The search for edits, limited to edits that remove behavior.
-  Best, ///< The search for edits, followed by Approximate if it finds no acceptable repair.
-  Mutation, ///< The search for edits, with no fallback.
+  Best,        ///< The search for edits, followed by Approximate if it finds no acceptable repair.
+  Mutation,    ///< The search for edits, with no fallback.
 };
 llvm::StringRef repairMethodName(RepairMethod method);
 std::optional<RepairMethod> findRepairMethod(llvm::StringRef name);
@@ -48,28 +49,31 @@ struct RepairQuestion {
 
   /// Returns the text after `for` in `repair Client for Encrypts`: a name, `deadlockfree`, `refines Spec`, `reaches
   /// Done` or `Served fair weak`.
-  std::string aim() const;
+  std::string goalText() const;
   /// Returns the question as a statement, such as `Protocol satisfies Encrypts`.
   std::string statement() const;
 };
 
 struct RepairSettings {
   RepairMethod method = RepairMethod::Best;
-  Placement place = Placement::Early;
+  Placement constraintPlacement = Placement::Early;
   bool allowTrivial = false;
   bool allowsGuess = true;
-  unsigned alternatives = 1; ///< How many repairs are reported at most.
-  unsigned guesses = 3; ///< The number of repairs to report if the best is a guess, even if `maxAlternatives` is less.
+  unsigned maxAlternatives = 1; ///< How many repairs are reported at most.
+  unsigned maxGuesses =
+      3; ///< The number of repairs to report if the best is a guess, even if `maxAlternatives` is less.
   /// If true, an assumption about the component is learned for the report without a short time limit.
   bool needsAssumption = false;
   bool showsAssumption = true; ///< If false, no assumption is learned unless `needsAssumption` is set.
-  /// True if a repair search has just failed for another goal of the same system. The next search then gets a lower work limit.
-  bool hasFailedBefore = false;
+  /// True if a repair search has just failed for another goal of the same system. The next search then gets a lower
+  /// work limit.
+  bool hasEarlierSearchFailed = false;
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;
-  CheckOptions check;                   ///< How each version of the model is checked.
-  const JoinedSource *joined = nullptr; ///< Set if the text under repair was concatenated from several files. Used to map lines back to those files.
-  size_t lastWrittenLine = SIZE_MAX;    ///< The last line of the user's text. Later lines were added by Tenon.
+  CheckOptions check;                         ///< How each version of the model is checked.
+  const JoinedSource *joinedSource = nullptr; ///< Set if the text under repair was concatenated from several files.
+                                              ///< Used to map lines back to those files.
+  size_t lastUserLine = SIZE_MAX;             ///< The last line of the user's text. Later lines were added by Tenon.
 
   /// Returns the user-visible name of a line of `version`, such as `line 4` or `lock.fsp:2`. Empty for a line that
   /// Tenon added.

@@ -18,20 +18,21 @@ namespace tenon {
 constexpr llvm::StringLiteral DefaultProgress = "progress";
 
 struct RepairSearchOptions {
-  bool editsOtherSide = false;            ///< If true, B is edited in `A simulates B`.
-  const Answer *originalAnswer = nullptr; ///< The answer to the question, if the caller has it already.
-  unsigned alternatives = 1; ///< How many repairs are wanted. One that behaves like a better one is left out.
-  unsigned guesses = 1; ///< How many repairs are wanted if the best is unverified (a guess), even if `maxAlternatives` is less.
+  bool editsRightSideOfSimulation = false; ///< If true, B is edited in `A simulates B`.
+  const Answer *originalAnswer = nullptr;  ///< The answer to the question, if the caller has it already.
+  unsigned maxAlternatives = 1; ///< How many repairs are wanted. One that behaves like a better one is left out.
+  unsigned maxGuesses =
+      1; ///< How many repairs are wanted if the best is unverified (a guess), even if `maxAlternatives` is less.
   unsigned maxEdits = 3;
-  bool listsAllGuesses =
-      false; ///< If true, unverified repairs are returned even beside a clearly better one, and every repair is certified, not only the first.
-  std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If unset, all are tried.
+  bool listsAllGuesses = false; ///< If true, unverified repairs are returned even beside a clearly better one, and
+                                ///< every repair is certified, not only the first.
+  std::function<bool(const ModelEdit &)> isEditAllowed; ///< Selects the edits to try. If unset, all are tried.
 };
 
 struct RepairSearchResult : EditSearchResult {
   Answer originalAnswer; ///< The result for the unchanged model. The search runs only if it is violated.
-  std::vector<std::string> violationNotes; ///< Sentences about the violation.
-  std::vector<std::string> editable; ///< The names of the definitions that the search was allowed to edit.
+  std::vector<std::string> violationNotes;      ///< Sentences about the violation.
+  std::vector<std::string> editableDefinitions; ///< The names of the definitions that the search was allowed to edit.
 };
 
 /// Searches for repairs of the question. Fails if the text or the question is invalid. The limits count work, so the
@@ -41,7 +42,8 @@ llvm::Expected<RepairSearchResult> searchRepairs(llvm::StringRef text, llvm::Str
                                                  const RepairQuestion &question, const RepairSettings &settings,
                                                  const RepairSearchOptions &options, const Budget &budget);
 
-/// Proves the repaired text `after`, which another method has produced, and compares it with the original `before`. Returns nullopt if the question is not proved.
+/// Proves the repaired text `after`, which another method has produced, and compares it with the original `before`.
+/// Returns nullopt if the question is not proved.
 llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, llvm::StringRef after,
                                                        llvm::StringRef file, const RepairQuestion &question,
                                                        const RepairSettings &settings, const Budget &budget);
@@ -49,11 +51,13 @@ llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, l
 /// Returns the question that the result of a default check answers.
 RepairQuestion questionOf(const Answer &result);
 
-/// Returns the questions of a model's goals, in order. If it has no goals, returns those of the default checks, for `system` if that is not empty.
+/// Returns the questions of a model's goals, in order. If it has no goals, returns those of the default checks, for
+/// `system` if that is not empty.
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings,
                                         llvm::StringRef system = {});
 
-/// Checks a question, and returns the worst of its answers, or nullopt after an error. With `isFinal`, the answer is certified. A vacuous answer counts as violated, as does a non-vacuous one under `expect vacuous`.
+/// Checks a question, and returns the worst of its answers, or nullopt after an error. With `isFinal`, the answer is
+/// certified. A vacuous answer counts as violated, as does a non-vacuous one under `expect vacuous`.
 std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
                                bool isFinal = false);
 

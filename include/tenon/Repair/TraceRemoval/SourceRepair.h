@@ -23,10 +23,10 @@ public:
 
   /// Returns true if a constraint can be inserted at this control location: before a statement that is not a loop or,
   /// in the automaton form, after each action that leads there.
-  bool hasPlaceFor(Location location) const;
+  bool canInsertAt(Location location) const;
   /// Returns true if a constraint can be inserted that guards only these actions, which start at one location. It can
   /// precede a statement, including the first one of a `select` branch, or the action in the automaton form.
-  bool hasPlaceBefore(llvm::ArrayRef<ProgramTransition> actions) const;
+  bool canInsertBefore(llvm::ArrayRef<ProgramTransition> actions) const;
 
   /// Returns the source edits that implement `repair`, or nullopt if inserting `assume` constraints cannot express it.
   std::optional<std::vector<SourceEdit>> edits(const ComponentRepair &repair,
@@ -35,10 +35,11 @@ public:
 private:
   size_t offsetOf(llvm::SMLoc place) const { return static_cast<size_t>(place.getPointer() - buffer.data()); }
   bool contains(llvm::SMRange range) const;
-  std::vector<SourceEdit> assumeAt(Location location, llvm::StringRef condition) const;
-  std::vector<SourceEdit> assumeBefore(llvm::ArrayRef<ProgramTransition> actions, llvm::StringRef condition) const;
+  std::vector<SourceEdit> insertAssumeAt(Location location, llvm::StringRef condition) const;
+  std::vector<SourceEdit> insertAssumeBefore(llvm::ArrayRef<ProgramTransition> actions,
+                                             llvm::StringRef condition) const;
   llvm::StringRef codeBefore(size_t offset) const;
-  std::vector<SourceEdit> assumeBefore(llvm::SMRange range, llvm::StringRef condition) const;
+  std::vector<SourceEdit> insertAssumeBefore(llvm::SMRange range, llvm::StringRef condition) const;
   size_t endOf(const ir::Stmt &statement) const;
 
   const Program &program;

@@ -34,18 +34,19 @@ struct RemovalQuestion {
 
 /// Which components of a system trace removal may edit, and whether the basic assume-guarantee repair loop applies.
 struct RemovalScope {
-  std::vector<std::string> editable; ///< The definitions of components that the text may change.
-  bool usesOnlyBasicFeatures =
-      true; ///< True if the system uses no priority, and nothing that assume-guarantee repair lacks, such as operations or shared variables.
+  std::vector<std::string> editableDefinitions; ///< The definitions of components that the text may change.
+  bool usesOnlyBasicFeatures = true; ///< True if the system uses no priority, and nothing that assume-guarantee repair
+                                     ///< lacks, such as operations or shared variables.
 };
 
-/// Lowers the system to find its editable components. Fails if lowering fails, or if the question's component is unknown or may not be edited.
+/// Lowers the system to find its editable components. Fails if lowering fails, or if the question's component is
+/// unknown or may not be edited.
 llvm::Expected<RemovalScope> scopeOfRemoval(LoadedModel &loaded, const RemovalQuestion &question);
 
 /// The outcome of learning an assumption about a component.
 struct LearnedProof {
-  std::string component; ///< The name of the component's definition.
-  uint64_t states = 0;   ///< The number of states of the component, including its repairs.
+  std::string component;            ///< The name of the component's definition.
+  uint64_t componentStateCount = 0; ///< The number of states of the component, including its repairs.
   uint64_t membershipQueries = 0, equivalenceQueries = 0;
   std::optional<AssumptionReport> assumption; ///< Empty if the loop did not reach a proof with an assumption.
 };
@@ -59,11 +60,12 @@ std::optional<LearnedProof> learnProof(LoadedModel &loaded, const RemovalQuestio
 struct RepairedText {
   std::string text;
   std::vector<std::string> changes = {}; ///< Descriptions of the changes.
-  bool rejects = false;                  ///< True if some accepting states have become rejecting.
+  bool addsRejectingStates = false;      ///< True if some accepting states have become rejecting.
 };
 
 struct RemovalOptions {
-  AgrOptions loop; ///< The options of the assume-guarantee repair loop. removeTraces() fills in the callbacks that say where constraints can be inserted.
+  AgrOptions repairLoopOptions; ///< The options of the assume-guarantee repair loop. removeTraces() fills in the
+                                ///< callbacks that say where constraints can be inserted.
   SemaOptions sema;
   bool allowTrivial = false; ///< If true, a repair is written even if it leaves the component nothing to do.
 };
@@ -74,18 +76,25 @@ struct RemovalResult {
   LearnedProof proof;
   std::vector<RepairStepReport> steps;
   std::vector<std::string> details; ///< A sentence for each entry of `steps`.
-  std::vector<std::string> cycle; ///< The cycle of steps that the error traces repeat, if there are infinitely many error traces.
-  std::optional<RepairedText> written; ///< The repair, if there is one. The caller has to prove and certify it.
-  std::string whyUnwritable;           ///< Why the repair cannot be expressed in the definition, if it cannot.
+  std::vector<std::string>
+      repeatedSteps; ///< The cycle of steps that the error traces repeat, if there are infinitely many error traces.
+  std::optional<RepairedText> repairedText; ///< The repair, if there is one. The caller has to prove and certify it.
+  std::string whyUnwritable;                ///< Why the repair cannot be expressed in the definition, if it cannot.
 };
 
-/// Removes error traces from the question's component, and writes the result into its definition. If the definition has several instances, each iteration removes one trace and parses the text again, up to tuning::MaxTraceRemovalIterations times. `budget` limits parsing and writing, and `limits` the repair loop. Fails as scopeOfRemoval() does.
+/// Removes error traces from the question's component, and writes the result into its definition. If the definition has
+/// several instances, each iteration removes one trace and parses the text again, up to
+/// tuning::MaxTraceRemovalIterations times. `budget` limits parsing and writing, and `limits` the repair loop. Fails as
+/// scopeOfRemoval() does.
 ///
-/// In a system with operations, shared variables or other constructs that assume-guarantee repair lacks, the component gets guards, and no assumption is learned. This enumerates the states of the whole system, up to a million or the limit of the budget.
+/// In a system with operations, shared variables or other constructs that assume-guarantee repair lacks, the component
+/// gets guards, and no assumption is learned. This enumerates the states of the whole system, up to a million or the
+/// limit of the budget.
 llvm::Expected<RemovalResult> removeTraces(llvm::StringRef text, llvm::StringRef file, const RemovalQuestion &question,
                                            const RemovalOptions &options, const Budget &budget, const Budget &limits);
 
-/// Returns the conditions that abduction finds for a few error traces of the question's component, as source text in the component's scope. Returns none if the assume-guarantee repair loop does not apply.
+/// Returns the conditions that abduction finds for a few error traces of the question's component, as source text in
+/// the component's scope. Returns none if the assume-guarantee repair loop does not apply.
 std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQuestion &question, const Budget &budget);
 
 } // namespace tenon

@@ -12,8 +12,9 @@
 
 namespace tenon {
 
-/// How much feedback a student gets. Results never contain more detail than the chosen level, so no output format can leak any.
-enum class HintLevel { Goals, Run, Place, Edit };
+/// How much feedback a student gets. Results never contain more detail than the chosen level, so no output format can
+/// leak any.
+enum class HintLevel { VerdictsOnly, Counterexample, LineToEdit, SuggestedEdit };
 
 /// Alternative grading modes (docs/teaching.md). The command line or the exercise may enable each.
 struct GradeModes {
@@ -22,13 +23,14 @@ struct GradeModes {
 
 struct GradeOptions {
   GradeModes modes;
-  HintLevel hints = HintLevel::Run;
-  double seconds = 10; ///< The processor time for grading each submission. The search for its hints gets the same amount again.
-  double memory = 1;                    ///< The memory limit for each submission, in GiB.
-  uint64_t maxStates = 0;               ///< The state limit for a component with data.
-  std::optional<uint64_t> searchStates; ///< The state limit for a system.
+  HintLevel hintLevel = HintLevel::Counterexample;
+  double secondsPerSubmission =
+      10; ///< The processor time for grading each submission. The search for its hints gets the same amount again.
+  double memoryLimitGiB = 1;               ///< The memory limit for each submission, in GiB.
+  uint64_t maxComponentStates = 0;         ///< The state limit for a component with data.
+  std::optional<uint64_t> maxSystemStates; ///< The state limit for a system.
   unsigned jobs = 1;
-  CheckOptions check; ///< The options for checking the exercise's goals.
+  CheckOptions checkOptions; ///< The options for checking the exercise's goals.
   SemaOptions sema;
   /// Called after the submissions are found and registered as input files. If it returns an error, nothing is graded.
   std::function<llvm::Error()> beforeGrading;
@@ -47,18 +49,19 @@ struct Mark {
   Verdict verdict = Verdict::Unknown;
   std::vector<std::string> trace = {}, cycle = {};
   std::string reason = {}; ///< What is wrong at the end of `trace`.
-  bool isAboutState = false; ///< True if `reason` describes the state after the trace, such as "it is stuck", and not the last step.
+  bool reasonDescribesFinalState =
+      false; ///< True if `reason` describes the state after the trace, such as "it is stuck", and not the last step.
 
   bool holds() const { return verdict == Verdict::Holds; }
   /// Sets `reason` to a description of the state after the trace, such as "it is stuck".
   void setFinalStateReason(std::string state) {
     reason = std::move(state);
-    isAboutState = true;
+    reasonDescribesFinalState = true;
   }
   /// Returns `reason` as reports print it after the trace, such as "then it is stuck".
-  std::string shownReason() const { return isAboutState ? "then " + reason : reason; }
+  std::string shownReason() const { return reasonDescribesFinalState ? "then " + reason : reason; }
   /// Returns "holds", "violated", "vacuous" or "unknown".
-  std::string word() const;
+  std::string verdictText() const;
 };
 
 /// A suggested edit of the student's text. With all its hints applied, a submission passes.
@@ -75,22 +78,24 @@ struct Submission {
   Status status = Status::Error;
   std::string reason; ///< Why the submission is undecided.
   double points = 0;
-  std::vector<Mark> marks; ///< One result for each criterion of the exercise. Empty if the submission could not be checked.
+  std::vector<Mark>
+      marks; ///< One result for each criterion of the exercise. Empty if the submission could not be checked.
   std::vector<GradeHint> hints;
   std::string diff;
   std::vector<PlacedDiagnostic> diagnostics;
   std::vector<std::string> assumptions; ///< The assumptions that lenient grading has made.
   std::vector<std::string> remarks;     ///< Notes on partial credit, and on anything else that the grade depends on.
 
-  std::string text;                              ///< The source, in UTF-8.
-  std::map<std::string, std::vector<int>> lines; ///< Maps each action of the counterexamples to the source lines that mention it.
-  std::string groupingKey; ///< Submissions with the same status and key are reported as one group.
-  std::vector<std::string> includes;             ///< The included files, as real paths or paths within an archive.
-  std::vector<std::string> inputs;               ///< All files that the grading process has read.
-  bool lacksSystem = false;
+  std::string text; ///< The source, in UTF-8.
+  std::map<std::string, std::vector<int>>
+      linesOfAction;                  ///< Maps each action of the counterexamples to the source lines that mention it.
+  std::string groupingKey;            ///< Submissions with the same status and key are reported as one group.
+  std::vector<std::string> includes;  ///< The included files, as real paths or paths within an archive.
+  std::vector<std::string> filesRead; ///< All files that the grading process has read.
+  bool lacksGradedSystem = false;
 
   /// Returns "passed", "failed", "error" or "undecided".
-  std::string word() const;
+  std::string statusText() const;
 };
 
 /// Why a file or folder is not graded.
@@ -101,23 +106,28 @@ struct SkippedFile {
 
 struct Gradebook {
   std::string exercise, system;
-  HintLevel hints = HintLevel::Run;
-  std::vector<Criterion> criteria; ///< The exercise's goals, followed by the criterion `behavior` (matching the reference solution).
-  /// The submissions, grouped so that a group has the same verdicts and the same traces of graded actions, or the same error. The largest group comes first.
-  std::vector<std::vector<Submission>> groups;
-  std::map<std::string, SkippedFile> skipped;
+  HintLevel hintLevel = HintLevel::Counterexample;
+  std::vector<Criterion>
+      criteria; ///< The exercise's goals, followed by the criterion `behavior` (matching the reference solution).
+  /// The submissions, grouped so that a group has the same verdicts and the same traces of graded actions, or the same
+  /// error. The largest group comes first.
+  std::vector<std::vector<Submission>> submissionGroups;
+  std::map<std::string, SkippedFile> skippedFiles;
   std::vector<std::string> notes; ///< Notes for the teacher on which goals and possible submissions are not graded.
   GradeModes modes;
-  std::string stopped = {}; ///< Why grading ended early, if it did. Submissions without a grade by then are undecided.
+  std::string stopReason =
+      {}; ///< Why grading ended early, if it did. Submissions without a grade by then are undecided.
 
   /// Records a skipped file. An entry that is marked as a possible submission is never overwritten.
-  void skip(llvm::StringRef path, llvm::StringRef reason, bool mayBeSubmission = false) {
-    if (SkippedFile &file = skipped[path.str()]; !file.mayBeSubmission)
+  void recordSkippedFile(llvm::StringRef path, llvm::StringRef reason, bool mayBeSubmission = false) {
+    if (SkippedFile &file = skippedFiles[path.str()]; !file.mayBeSubmission)
       file = {reason.str(), mayBeSubmission};
   }
 };
 
-/// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each submission is loaded in its own process, and its systems are substituted for the exercise's reference solutions. Fails if the exercise is invalid or there are no submissions. If the budget runs out, the result has the grades that were finished.
+/// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each submission is loaded in its own
+/// process, and its systems are substituted for the exercise's reference solutions. Fails if the exercise is invalid or
+/// there are no submissions. If the budget runs out, the result has the grades that were finished.
 llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
                                 const GradeOptions &options, const Budget &budget);
 

@@ -21,9 +21,10 @@ public:
 };
 
 struct DriveOptions {
-  uint64_t calls = 100'000; ///< No new test begins after this many inputs.
+  uint64_t maxCalls = 100'000; ///< No new test begins after this many inputs.
   uint64_t seed = 1;
-  std::string repeat; ///< The path of a log or of a JSON report of `check`. If set, only the inputs in that file are sent.
+  std::string
+      repeatFile; ///< The path of a log or of a JSON report of `check`. If set, only the inputs in that file are sent.
   std::string testName = "test"; ///< The name that messages use for the log of a failing test.
 };
 
@@ -33,11 +34,13 @@ struct DriveResult {
   std::string system;
   Answer answer = Answer::Passed;
   std::string reason;
-  uint64_t tests = 0, calls = 0; ///< The total numbers of tests and calls, except those made to shrink a failing test.
+  uint64_t testCount = 0,
+           callCount = 0; ///< The total numbers of tests and calls, except those made to shrink a failing test.
   /// The size of the model as a Mealy machine (0 if it is too large), and how many of its transitions were covered by a
   /// dedicated test.
-  uint64_t states = 0, transitions = 0, testedTransitions = 0;
-  std::string test; ///< The log of the failing test. Its last line is a reset if the failure shows only in that reset.
+  uint64_t stateCount = 0, transitionCount = 0, testedTransitionCount = 0;
+  std::string failingTestLog; ///< The log of the failing test. Its last line is a reset if the failure shows only in
+                              ///< that reset.
   std::vector<std::string> notes;
   /// The result of Follower::follow() for the failing test, if the answer is Differs.
   std::optional<LogResult> explanation;

@@ -19,31 +19,34 @@ namespace tenon::logs {
 
 /// The options of `tenon follow`. An empty string means that the option was not given.
 struct FollowOptions {
-  std::string system; ///< The system to validate against. Defaults to the last composite, or else the only definition, or DEFAULT.
-  std::vector<std::string> unlogged, ignored; ///< The names of the actions that the log omits (`--unlogged`), and of those to skip in it (`--ignore`).
-  std::vector<std::string> fields;            ///< Field mappings, such as `action=event.name`.
+  std::string system; ///< The system to validate against. Defaults to the last composite, or else the only definition,
+                      ///< or DEFAULT.
+  std::vector<std::string> unloggedActions,
+      ignoredActions; ///< The names of the actions that the log omits (`--unlogged`), and of those to skip in it
+                      ///< (`--ignore`).
+  std::vector<std::string> fieldMappings; ///< Field mappings, such as `action=event.name`.
   bool certify = false, coverage = false;
-  bool merge = false, ignoresOthers = false, startsInAnyState = false, explain = false;
+  bool mergesLogs = false, ignoresUnknownLines = false, startsInAnyState = false, showsExplainingRun = false;
   std::vector<std::string> patterns = {}, numberedFields = {};
-  std::string sessionFields = {}, null = {}, skew = {};
+  std::string sessionFields = {}, nullMeaning = {}, clockSkew = {};
   /// If true, a log with an unfinished session is rejected. Without `sessionFields`, a log is one session.
   bool requiresEnd = false;
   /// Field mappings from the model's comments. A log may lack these fields, unless an event is then incomplete.
-  std::vector<std::string> fieldsOfModel = {};
+  std::vector<std::string> fieldMappingsFromModel = {};
   /// True if `patterns` come from the model's comments. A log that they do not match may then be read as CSV.
-  bool arePatternsOfModel = false;
+  bool arePatternsFromModel = false;
 
   /// Adds the comma-separated field names of a `--by` option to `sessionFields`.
   void addSessionFields(llvm::StringRef names);
   /// Adds the `NAME=PATH` of a `--field` option. Fails if that NAME has been given before.
   llvm::Error addField(llvm::StringRef field);
-  bool needsWholeRun() const { return certify || coverage || explain; }
+  bool needsWholeRun() const { return certify || coverage || showsExplainingRun; }
 };
 
 /// Adds the options from the model's comments `// follow: --option ...`, except where `options` already has a value.
 /// Fails for a malformed comment, for an option that does not describe logs, and for a second value of an option that
 /// takes only one.
-llvm::Error addOptionsOfModel(Frontend &frontend, FollowOptions &options);
+llvm::Error addOptionsFromComments(Frontend &frontend, FollowOptions &options);
 
 /// A log file, or standard input for `-`. If `text` is set, it is the content, and the name is used only in messages.
 struct LogSource {
@@ -55,53 +58,56 @@ struct LogSource {
 struct LoggedRun {
   Run run;
   /// For each step, the position of its event: an index into LogResult::files, and a line. An unlogged step has line 0.
-  std::vector<std::pair<uint32_t, uint64_t>> events;
+  std::vector<std::pair<uint32_t, uint64_t>> eventPositionOfStep;
   std::optional<std::string> session;
-  std::vector<std::string> legend; ///< Explains which strings of this session `--number` has replaced by which numbers.
+  std::vector<std::string>
+      numberLegend; ///< Explains which strings of this session `--number` has replaced by which numbers.
 };
 
 struct LogResult {
   /// A log is Violating if each run that matches it violates a goal, or must fail in the steps after the last event.
-  enum class Answer { Run, NoRun, Violating, Unknown, Unreadable };
+  enum class Answer { Accepted, Rejected, Violating, Unknown, Unreadable };
 
   std::string name, system;
   std::vector<std::string> files;
   Answer answer = Answer::Unknown;
   std::string reason; ///< Why the log was not accepted. Empty if it was.
-  uint64_t events = 0, ignored = 0,
-           states = 0; ///< The numbers of explained events, ignored events and searched states.
-  std::string file;    ///< With `line`, the location of the event that the reason is about, if any.
+  uint64_t explainedEventCount = 0, ignoredEventCount = 0,
+           searchedStateCount = 0; ///< The numbers of explained events, ignored events and searched states.
+  std::string file;                ///< With `line`, the location of the event that the reason is about, if any.
   uint64_t line = 0;
   uint64_t column = 0;                    ///< 0 unless the event is an element of a nested array.
   std::vector<std::string> allowedEvents; ///< The events that the model allows in place of the rejected one.
-  std::string refusal; ///< A sentence on what in the model prevents the rejected event.
-  SourcePlace statement; ///< The source position of the statement that prevents the rejected event.
+  std::string blockingReason;             ///< A sentence on what in the model prevents the rejected event.
+  SourcePlace blockingStatement;          ///< The source position of the statement that prevents the rejected event.
   std::vector<std::string> notes;
-  std::optional<LoggedRun> lastSteps; ///< The last steps of a run that matches the log up to the event at which it fails.
+  std::optional<LoggedRun>
+      lastSteps; ///< The last steps of a run that matches the log up to the event at which it fails.
   /// A run that matches the accepted log, or one for each session. Set only with FollowOptions::showsExplainingRun.
-  std::vector<LoggedRun> runs;
+  std::vector<LoggedRun> explainingRuns;
   std::optional<bool> certified;
-  bool trustsTranslation = false;
+  bool certifiesOnlyLoweredModel = false;
   std::optional<PlacedDiagnostic> error; ///< The cause, if the answer is Unreadable.
   double seconds = 0;
 
-  struct Values {
-    uint64_t compared = 0, nulls = 0; ///< The numbers of compared values, and of nulls that matched anything.
-    uint64_t incompleteEvents = 0;    ///< The number of events that lack a value or result that the model has.
+  struct ValueCounts {
+    uint64_t comparedValueCount = 0,
+             wildcardNullCount = 0;    ///< The numbers of compared values, and of nulls that matched anything.
+    uint64_t incompleteEventCount = 0; ///< The number of events that lack a value or result that the model has.
   };
-  std::optional<Values> values;    ///< Set if a run explains the log.
-  std::vector<std::string> unread; ///< A few of the event fields that were never read.
+  std::optional<ValueCounts> valueCounts; ///< Set if a run explains the log.
+  std::vector<std::string> unreadFields;  ///< A few of the event fields that were never read.
 
-  struct Sessions {
-    uint64_t all = 0, refused = 0, undecided = 0;
+  struct SessionCounts {
+    uint64_t total = 0, rejected = 0, undecided = 0;
     uint64_t unfinished = 0; ///< The sessions still open at the end of the log. Counted only if all of it was read.
-    std::optional<std::string> first; ///< The name of the session that LogResult::reason refers to.
+    std::optional<std::string> reportedSession; ///< The name of the session that LogResult::reason refers to.
   };
-  std::optional<Sessions> sessions; ///< Set if FollowOptions::sessionFields is given.
+  std::optional<SessionCounts> sessionCounts; ///< Set if FollowOptions::sessionFields is given.
 
   ExitCode exitCode() const;
   /// Returns the event's location, such as `server.log:12`, or an empty string if the reason is about no event.
-  std::string place() const;
+  std::string eventLocationText() const;
 };
 
 /// Returns placeholders for the results of Follower::followAll(). They are Unknown, and have no reason.
@@ -118,12 +124,12 @@ public:
   ~Follower();
 
   /// Decides whether some run of the model has the events of these sources, interleaved in any way that keeps each
-  /// source's order. Time and memory are linear in the number of states that fit the log, which can be exponential. A single
-  /// source without clocks is streamed, and old events are discarded. The answer is Unknown if a run matches the log, but
-  /// an event may have been overlooked or a goal was not monitored.
+  /// source's order. Time and memory are linear in the number of states that fit the log, which can be exponential. A
+  /// single source without clocks is streamed, and old events are discarded. The answer is Unknown if a run matches the
+  /// log, but an event may have been overlooked or a goal was not monitored.
   LogResult follow(llvm::ArrayRef<LogSource> sources);
-  /// Validates each source, or all as one log with FollowOptions::mergesLogs. Once the budget is exhausted, the remaining
-  /// logs are Unknown. Calls `onResult` with each result and its index as soon as it is known.
+  /// Validates each source, or all as one log with FollowOptions::mergesLogs. Once the budget is exhausted, the
+  /// remaining logs are Unknown. Calls `onResult` with each result and its index as soon as it is known.
   std::vector<LogResult> followAll(llvm::ArrayRef<LogSource> sources,
                                    llvm::function_ref<void(size_t, const LogResult &)> onResult = nullptr);
   /// Returns the options, with `system` set to the system that was chosen.
@@ -131,12 +137,12 @@ public:
   /// Returns the parts of the model that no accepted log has exercised, if FollowOptions::coverage is set.
   std::optional<Coverage> coverage() const;
 
-  struct Subject;
-  Subject &subject() { return *parts; }
+  struct ValidationContext;
+  ValidationContext &context() { return *validationContext; }
 
 private:
-  explicit Follower(std::unique_ptr<Subject> made);
-  std::unique_ptr<Subject> parts;
+  explicit Follower(std::unique_ptr<ValidationContext> made);
+  std::unique_ptr<ValidationContext> validationContext;
 };
 
 } // namespace tenon::logs

@@ -10,9 +10,9 @@ namespace tenon::logs {
 
 /// What one call of `follow` or `drive` has found.
 struct LogReport {
-  std::string model;
+  std::string modelPath;
   std::vector<LogResult> logs;
-  std::optional<DriveResult> tests;
+  std::optional<DriveResult> driveResult;
   std::optional<Coverage> coverage;
 
   ExitCode exitCode() const;

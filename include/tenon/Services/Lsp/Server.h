@@ -28,10 +28,11 @@ namespace tenon::lsp {
 
 struct ServerOptions {
   WorkspaceOptions workspace;
-  double checkSeconds = 60;     ///< The time limit for a check or a repair that the user asked for.
-  double backgroundSeconds = 2; ///< The time limit for analyses that run unasked: automaton sizes, and the warnings from lowering.
-  double maxMemory = 4;         ///< The memory limit of one worker, in GiB.
-  std::optional<uint64_t> searchStates; ///< The state limit for each search of a check.
+  double checkTimeoutSeconds = 60; ///< The time limit for a check or a repair that the user asked for.
+  double backgroundTimeoutSeconds =
+      2; ///< The time limit for analyses that run unasked: automaton sizes, and the warnings from lowering.
+  double maxMemory = 4;                    ///< The memory limit of one worker, in GiB.
+  std::optional<uint64_t> maxSearchStates; ///< The state limit for each search of a check.
 };
 
 /// Serves until the client sends `exit`, closes its stream, or terminates. Returns false if no `shutdown` came first.
@@ -50,9 +51,9 @@ public:
 
   /// Queues the JSON text of one message, which processPendingWork() will answer.
   void receive(llvm::StringRef content);
-  /// Does all pending work. Returns the milliseconds after which it must be called again, or -1 if there is no deadline.
-  /// It must also be called after each message and after output from a worker process.
-  int work();
+  /// Does all pending work. Returns the milliseconds after which it must be called again, or -1 if there is no
+  /// deadline. It must also be called after each message and after output from a worker process.
+  int processPendingWork();
 
 private:
   std::unique_ptr<Session> session;

@@ -11,11 +11,12 @@ namespace tenon {
 /// The response to one command of `tenon animate`, the interactive simulator.
 struct AnimationReply {
   std::string system;
-  std::optional<std::string> command = {}; ///< The command. Not set in the reply that shows the initial state.
-  std::optional<std::string> refusal = {}; ///< Why the command was rejected, or carried out only in part.
-  std::vector<size_t> steps = {};          ///< The trace indices of the steps that the command has taken or listed.
-  std::vector<size_t> moves = {}; ///< The indices in Animation::moves() of the moves that the user can choose next.
-  std::string text = {};                   ///< The reply as the text interface would print it.
+  std::optional<std::string> command = {};      ///< The command. Not set in the reply that shows the initial state.
+  std::optional<std::string> errorMessage = {}; ///< Why the command was rejected, or carried out only in part.
+  std::vector<size_t> stepIndices = {}; ///< The trace indices of the steps that the command has taken or listed.
+  std::vector<size_t> enabledMoveIndices =
+      {};                ///< The indices in Animation::moves() of the moves that the user can choose next.
+  std::string text = {}; ///< The reply as the text interface would print it.
   std::vector<PlacedDiagnostic> diagnostics = {}; ///< The diagnostics that no earlier reply has included.
 };
 

@@ -8,10 +8,12 @@
 
 namespace tenon {
 
-/// Writes each repair as a unified diff, followed by a summary that says whether more repairs may exist. Statistics appear only in verbose output.
+/// Writes each repair as a unified diff, followed by a summary that says whether more repairs may exist. Statistics
+/// appear only in verbose output.
 void writeText(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
-/// Writes the title and changes of the first repair without its diff, which the caller shows elsewhere. The other repairs are only counted.
-void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
+/// Writes the title and changes of the first repair without its diff, which the caller shows elsewhere. The other
+/// repairs are only counted.
+void writeFirstRepairWithoutDiff(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
 
 /// Writes the JSON object of docs/schema.json, with one result of kind `repair` for each report. `seconds` is the
 /// duration of the run.

@@ -23,27 +23,29 @@ struct FileReport {
   std::string file;
   std::vector<Answer> results;
   std::optional<Coverage> coverage = {};
-  /// If not empty, the text report computes its column widths from these instead of `results`. This keeps columns aligned when results are printed one by one.
-  std::vector<Answer> layoutAnswers = {};
+  /// If not empty, the text report computes its column widths from these instead of `results`. This keeps columns
+  /// aligned when results are printed one by one.
+  std::vector<Answer> answersForColumnWidths = {};
 };
 
 /// One row of `tenon lts --stats`.
 struct DefinitionStatistics {
   std::string name;
-  std::string kind;   ///< One of "process", "import", "constraint" and "composite".
-  bool known = false; ///< False if the budget ran out before the LTS was built.
-  std::string reason;
-  size_t alphabet = 0;
+  std::string kind;        ///< One of "process", "import", "constraint" and "composite".
+  bool isComputed = false; ///< False if the budget ran out before the LTS was built.
+  std::string failureReason;
+  size_t alphabetSize = 0;
   /// The counts as decimal strings, since they can exceed 64 bits.
   std::string states, transitions, deadlockStates, errorTransitions;
 };
 
 struct ReportOptions {
-  bool quiet = false; ///< Show only the results whose verdict is not the expected one.
+  bool quiet = false;   ///< Show only the results whose verdict is not the expected one.
   bool verbose = false; ///< Also show times, memory and search depth.
-  /// Write the report as a comment followed by the computed interfaces and controllers, so that the output is valid FSP. With `quiet`, the comment is omitted.
-  bool asSource = false;
-  size_t warnings = 0;         ///< The number of warnings, for the summary line.
+  /// Write the report as a comment followed by the computed interfaces and controllers, so that the output is valid
+  /// FSP. With `quiet`, the comment is omitted.
+  bool writesFspSource = false;
+  size_t warningCount = 0;     ///< The number of warnings, for the summary line.
   bool hasSummary = true;      ///< Write the summary line at the end.
   bool showsFileNames = false; ///< Begin even a single report with the name of its file.
   /// The width of the terminal. With 0, sentences are not wrapped, and traces are laid out for 80 columns.
@@ -53,7 +55,9 @@ struct ReportOptions {
 /// Returns the end of a summary line, such as `; 2 warnings`, or an empty string if there were no warnings.
 std::string warningSuffix(const ReportOptions &options);
 
-/// Writes the text report. Each goal gets a line with its system, kind, verdict and state counts, followed by a description of the fault and the counterexample, if any. A summary line comes last. The output is deterministic unless it is verbose.
+/// Writes the text report. Each goal gets a line with its system, kind, verdict and state counts, followed by a
+/// description of the fault and the counterexample, if any. A summary line comes last. The output is deterministic
+/// unless it is verbose.
 void writeText(llvm::ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, llvm::raw_ostream &os);
 
 /// Returns the summary of writeText(), such as `3 goals: 2 hold, 1 violated`, without the end of the line.
@@ -72,7 +76,7 @@ void writeJson(llvm::ArrayRef<Valuation> values, llvm::json::OStream &json);
 void writeDocument(llvm::raw_ostream &os, llvm::function_ref<void(llvm::json::OStream &)> members);
 
 /// Writes the JSON member `key` as an array of strings. Invalid UTF-8 in the texts is repaired.
-void writeTexts(llvm::json::OStream &json, llvm::StringRef key, llvm::ArrayRef<std::string> texts);
+void writeStringArray(llvm::json::OStream &json, llvm::StringRef key, llvm::ArrayRef<std::string> texts);
 
 /// Writes the JSON member `key` as an array with one object per item. `members(item)` writes each object's members.
 template <typename Range, typename Write>

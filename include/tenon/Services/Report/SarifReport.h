@@ -7,7 +7,9 @@
 
 namespace tenon {
 
-/// Writes a SARIF 2.1.0 log with a single `run`, which lists all of Tenon's rules and has one result per alert. The alerts' texts need not be valid UTF-8. Files below the current folder get relative URIs, and all others absolute ones.
+/// Writes a SARIF 2.1.0 log with a single `run`, which lists all of Tenon's rules and has one result per alert. The
+/// alerts' texts need not be valid UTF-8. Files below the current folder get relative URIs, and all others absolute
+/// ones.
 void writeSarif(llvm::ArrayRef<Alert> alerts, llvm::raw_ostream &os);
 
 } // namespace tenon

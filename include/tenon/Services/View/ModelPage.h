@@ -14,21 +14,21 @@ namespace tenon {
 
 /// The event at which a log fails.
 struct RejectedEvent {
-  size_t result = 0; ///< The index of the log's answer among the results.
+  size_t resultIndex = 0; ///< The index of the log's answer among the results.
   std::string file;
   uint64_t line = 0;
   std::string reason;
   std::vector<std::string> allowedEvents; ///< The events that the model allows in place of the rejected one.
-  std::string refusal; ///< A sentence on what in the model prevents the event.
-  SourcePlace statement; ///< The source position of the statement that prevents the event.
+  std::string blockingReason;             ///< A sentence on what in the model prevents the event.
+  SourcePlace blockingStatement;          ///< The source position of the statement that prevents the event.
   /// The lines of the log around the event, starting at `firstLine`. May be empty.
-  std::vector<std::string> lines = {};
+  std::vector<std::string> surroundingLines = {};
   uint64_t firstLine = 0;
 };
 
 struct ModelPageOptions {
   /// The state limit for a transition system. A larger one is left out, and the page says so.
-  uint64_t maxStates = DefaultStates;
+  uint64_t maxStates = DefaultMaxStates;
   /// The state limit for precomputed drawings, which take quadratic time. The browser lays out a larger automaton on
   /// demand.
   uint64_t maxDrawnStates = 400;
@@ -36,14 +36,15 @@ struct ModelPageOptions {
   uint64_t maxComponentTransitions = 2'000'000;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
-  std::string system; ///< If set, the page shows the default checks (those that need no goal) of this definition.
+  std::string system;      ///< If set, the page shows the default checks (those that need no goal) of this definition.
   bool withRepairs = true; ///< Whether the repair goals are carried out.
   RepairSettings repair;
-  std::vector<RejectedEvent> rejections; ///< The events at which logs were rejected. Empty unless the results are about logs.
+  std::vector<RejectedEvent>
+      rejections; ///< The events at which logs were rejected. Empty unless the results are about logs.
   /// The options for repairs of C programs, and for repair goals that ask for mutation.
   seq::MutationRepairOptions mutation;
 
-  static constexpr uint64_t DefaultStates = 100'000;
+  static constexpr uint64_t DefaultMaxStates = 100'000;
 };
 
 /// Carries out the repair goals of a model, and collects what a page shows: the `results` of Workspace::check()
@@ -57,7 +58,7 @@ std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, llvm::
                               const ModelPageOptions &options);
 
 /// Returns true if the answer's `property` is not one that a goal asked about, but the component that reached ERROR.
-bool propertyIsCulprit(const Answer &result, const Model &model);
+bool propertyNamesFailedComponent(const Answer &result, const Model &model);
 
 struct ProgramPageOptions {
   seq::ProgramOptions check;

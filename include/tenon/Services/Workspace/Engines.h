@@ -13,7 +13,7 @@ namespace tenon {
 /// Tuning options for individual engines. No option can turn "holds" into "violated", or the reverse.
 struct EngineOptions {
   SearchOptions search = {};
-  VerifyOptions rules = {};
+  VerifyOptions assumeGuarantee = {};
   InterfaceOptions interface = {};
   uint64_t seed = DefaultSeed; ///< The seed of random walks.
 };

@@ -16,10 +16,13 @@ struct RepairedModel {
 /// Progress callbacks, for a caller that reports partial results if the run is interrupted.
 struct RepairListener {
   std::function<void(const RepairTask &)> onTaskBegin = [](const RepairTask &) {};
-  std::function<void(const Answer &)> onTaskEnd = [](const Answer &) {}; ///< Called with the result of each task's first attempt, but not for a retry.
+  std::function<void(const Answer &)> onTaskEnd = [](const Answer &) {
+  }; ///< Called with the result of each task's first attempt, but not for a retry.
 };
 
-/// Runs the repair tasks in order, each on the text that the earlier repairs have produced. The first starts from the text of `joined`, or from the workspace's text if `joined` is null. A failed task is retried once if a later repair changes the text. Returns the errors of Workspace::repair().
+/// Runs the repair tasks in order, each on the text that the earlier repairs have produced. The first starts from the
+/// text of `joined`, or from the workspace's text if `joined` is null. A failed task is retried once if a later repair
+/// changes the text. Returns the errors of Workspace::repair().
 llvm::Expected<RepairedModel> repairInSequence(Workspace &workspace, llvm::ArrayRef<RepairTask> tasks,
                                                const RepairSettings &how, const JoinedSource *joined = nullptr,
                                                const RepairListener &listener = {});

@@ -12,12 +12,13 @@ struct RepairScope {
   std::string system, property, component;
 };
 
-/// Returns a task for each `repair` goal and each violated check that matches the scope. If no goal matches, builds a task from the scope's system and property. Returns an error if those names do not exist, or do not determine a task.
+/// Returns a task for each `repair` goal and each violated check that matches the scope. If no goal matches, builds a
+/// task from the scope's system and property. Returns an error if those names do not exist, or do not determine a task.
 llvm::Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope,
                                                     RepairMethod method = RepairMethod::Best);
 
-/// Returns true if the tasks are for Workspace::listMutationRepairs(), false if they are for repairInSequence(), and an error if
-/// they are mixed.
+/// Returns true if the tasks are for Workspace::listMutationRepairs(), false if they are for repairInSequence(), and an
+/// error if they are mixed.
 llvm::Expected<bool> usesMutation(llvm::ArrayRef<RepairTask> tasks);
 
 } // namespace tenon

@@ -9,7 +9,9 @@
 
 namespace tenon {
 
-/// Checks a user's edited text against each task that repairTasks() selects. The result has the edited text only if it passes all tasks, and otherwise the original. Returns the errors of repairTasks() and tryRepair(), or an error if the model has holes (`??`).
+/// Checks a user's edited text against each task that repairTasks() selects. The result has the edited text only if it
+/// passes all tasks, and otherwise the original. Returns the errors of repairTasks() and tryRepair(), or an error if
+/// the model has holes (`??`).
 llvm::Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, const RepairScope &scope,
                                      const RepairSettings &how, const RepairListener &listener = {});
 

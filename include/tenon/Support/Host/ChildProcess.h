@@ -19,8 +19,9 @@
 namespace tenon {
 
 struct ChildOptions {
-  /// The program's file descriptors from 1 to this number are pipes to Tenon. With 1, only standard output is captured, and the program shares Tenon's standard error.
-  unsigned outputs = 1;
+  /// The program's file descriptors from 1 to this number are pipes to Tenon. With 1, only standard output is captured,
+  /// and the program shares Tenon's standard error.
+  unsigned outputPipeCount = 1;
   size_t maxDataBytes = SIZE_MAX; ///< The memory limit for each process of the program, as with `ulimit -d`.
   /// If Tenon ends first, the program gets this long to end by itself, and as long again after SIGTERM.
   unsigned graceSeconds = 0;
@@ -44,7 +45,7 @@ public:
   /// Sends SIGTERM to the group.
   void terminate() const;
   /// Lets the group shut down as if Tenon had exited. The destructor then neither kills it nor waits.
-  void abandon() { cleanupProcess.release(); }
+  void abandon() { cleanupProcess.triggerCleanup(); }
 
   /// Waits at most this long for the end of the program, and returns whether it has ended.
   bool waitForExit(double seconds);
@@ -66,8 +67,8 @@ private:
 /// The exit status and output of a program.
 struct ProgramOutput {
   std::optional<int> exitCode;
-  std::string end;                ///< See ChildProcess::describeEnd().
-  std::vector<std::string> texts; ///< The program's output, indexed by descriptor.
+  std::string exitDescription;                 ///< See ChildProcess::describeEnd().
+  std::vector<std::string> outputOfDescriptor; ///< The program's output, indexed by descriptor.
 };
 
 /// Runs a program to completion with empty input. Fails with the error of ChildProcess::start(), or with

@@ -21,11 +21,11 @@ public:
   /// Returns the ID of the process group that the helper leads. The helper ignores all signals that can be ignored.
   int group() const { return process; }
   /// Tells the helper to clean up now, without waiting for it.
-  void release();
-  bool isReleased() const { return lifeline < 0; }
+  void triggerCleanup();
+  bool isCleanupTriggered() const { return pipeToHelper < 0; }
 
 private:
-  int process, lifeline;
+  int process, pipeToHelper;
 };
 
 } // namespace tenon

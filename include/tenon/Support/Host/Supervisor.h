@@ -17,8 +17,9 @@ struct SupervisorOptions {
   std::function<void(const std::string &reason)> giveUp; ///< Reports what is known, and ends the process.
   std::function<void(const std::string &cause)> fail;    ///< Like giveUp, but after a system failure.
   const Budget *budget = nullptr; ///< The budget whose describe() words the message when a limit is reached.
-  double timeout = 0;                                    ///< The time limit in seconds, or 0 for none.
-  bool isWatched = true; ///< If false, neither limits nor interrupts are handled, so a signal ends the process at once.
+  double timeout = 0;             ///< The time limit in seconds, or 0 for none.
+  bool watchesLimitsAndSignals =
+      true; ///< If false, neither limits nor interrupts are handled, so a signal ends the process at once.
   bool readsTerminal = false;      ///< If true, the command waits for input and would not notice `cancel`.
   std::function<void()> tick = {}; ///< If set, called many times a second, concurrently with the command.
   /// Returns whether giveUp would report a failed goal. Also called if giveUp runs out of memory, so it must not

@@ -40,7 +40,8 @@ size_t containerMemory(const std::string &root = "");
 /// The reason why a request for more memory or threads was refused.
 enum class Shortage { Unknown, Budget, States, Container, Allocation, Threads };
 
-/// Records why the latest request for memory or threads was refused. Worker processes (Worker.h) that are started after the first call share the record with their parent.
+/// Records why the latest request for memory or threads was refused. Worker processes (Worker.h) that are started after
+/// the first call share the record with their parent.
 void recordShortage(Shortage shortage);
 Shortage lastShortage();
 

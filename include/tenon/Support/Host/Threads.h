@@ -28,7 +28,9 @@ bool startWithLargeStack(const std::function<void()> &work);
 /// Like startWithLargeStack(), but the thread is joinable. Returns null if the system cannot create it.
 Thread threadWithLargeStack(const std::function<void()> &work);
 
-/// Runs `work`, and returns false if it throws. The solvers and the standard library throw when the system refuses memory or a thread. The exception is caught only in builds that must not end the process, such as the shared library.
+/// Runs `work`, and returns false if it throws. The solvers and the standard library throw when the system refuses
+/// memory or a thread. The exception is caught only in builds that must not end the process, such as the shared
+/// library.
 bool runCatchingExceptions(llvm::function_ref<void()> work);
 
 /// A watchdog thread that interrupts a solver when the budget runs out. Solvers have no callback for polling, and
@@ -42,11 +44,11 @@ public:
   /// Stops watching, and returns the limit that caused an interrupt, if any.
   Budget::Limit stop() {
     thread.reset();
-    return reached;
+    return reachedLimit;
   }
 
 private:
-  std::atomic<Budget::Limit> reached = Budget::Limit::None;
+  std::atomic<Budget::Limit> reachedLimit = Budget::Limit::None;
   Thread thread;
 };
 

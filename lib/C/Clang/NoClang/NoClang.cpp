@@ -16,7 +16,7 @@ std::optional<std::string> defaultStandardOf(StringRef, bool) {
   return std::nullopt;
 }
 
-bool matchesHost(StringRef) {
+bool tripleMatchesHost(StringRef) {
   return false;
 }
 

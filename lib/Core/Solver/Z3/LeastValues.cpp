@@ -1,6 +1,7 @@
 //===- LeastValues.cpp - Canonical values ---------------------------------===//
 
 #include "tenon/Core/Solver/Smt.h"
+#include "tenon/Support/Tuning.h"
 
 #include "Z3Bridge.h"
 
@@ -100,11 +101,10 @@ std::optional<Rational> LeastSearch::leastInteger(Term term) {
 
 /// Numerator and denominator: the least numerator of the first denominator that is possible.
 std::optional<Rational> LeastSearch::leastReal(Term term) {
-  constexpr int64_t MaxDenominator = 16;
   std::optional<DataValue> current = solver.value(term);
   if (current && current->scalar() == Rational())
     return Rational();
-  for (int64_t denominator = 1; denominator <= MaxDenominator; ++denominator) {
+  for (int64_t denominator = 1; denominator <= tuning::MaxLeastValueDenominator; ++denominator) {
     Term numerator = terms.variable(Z3Bridge::internalVariable(internalVariables++), Sort::integer());
     Term scaled = terms.multiply(terms.number(Sort::real(), Rational(DynamicAPInt(denominator))), term);
     Term isFraction = terms.equal(terms.make(TermOp::IntToReal, {numerator}, Sort::real()), scaled);

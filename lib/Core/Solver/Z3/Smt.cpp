@@ -5,6 +5,7 @@
 #include "WordsAsNumbers.h"
 
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -123,7 +124,6 @@ void SmtSolver::Engine::renewBitSolver() {
 
 /// Most checks are short and need no watch. What the quick solver does not know, Z3's choice of tactics may.
 SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget &budget) {
-  constexpr uint64_t ShortEffort = 100'000;
   limit = budget.exceeded();
   if (limit != Budget::Limit::None)
     return SmtAnswer::Unknown;
@@ -137,13 +137,13 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
       mayCount && any_of(conditions, [this](const auto &entry) { return entry.first && dividesWords(entry.first); });
   if (isNumeric && isUnsatisfiableInNumbers(budget))
     return SmtAnswer::Unsatisfiable;
-  bridge.setEffort(solver, std::min(ShortEffort, effort), theory);
+  bridge.setEffort(solver, std::min(tuning::MaxUnwatchedSmtEffort, effort), theory);
   SmtAnswer answer = take(solver, bridge.reason([&] { return solver.check(assumed); }));
   // About clauses everything is known, and the solver gives no reason.
   bool isCut = theory == SmtTheory::Bits || meansCut(reason);
   if (answer == SmtAnswer::Unknown && isCut && !isNumeric && mayCount && isUnsatisfiableInNumbers(budget))
     return SmtAnswer::Unsatisfiable;
-  if (answer == SmtAnswer::Unknown && effort > ShortEffort && isCut) {
+  if (answer == SmtAnswer::Unknown && effort > tuning::MaxUnwatchedSmtEffort && isCut) {
     bridge.setEffort(solver, effort, theory);
     answer = checkWatched(solver, assumed, budget);
   }
@@ -181,15 +181,13 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
 }
 
 void SmtSolver::Engine::countWork(const Budget &budget) {
-  constexpr Work WorkOfCheck = 100'000;
-  constexpr Work WorkOfLinearEffort = 160;
-  Work unit = theory == SmtTheory::Linear ? WorkOfLinearEffort : WorkOfSmtEffort;
+  Work unit = theory == SmtTheory::Linear ? tuning::WorkOfLinearSmtEffort : WorkOfSmtEffort;
   z3::stats counts = solver.statistics();
   uint32_t before = bridge.countedEffort;
   for (unsigned i = 0; i < counts.size(); ++i)
     if (counts.is_uint(i) && counts.key(i) == "rlimit count")
       bridge.countedEffort = counts.uint_value(i);
-  budget.spend(WorkOfCheck + unit * (bridge.countedEffort - before));
+  budget.spend(tuning::WorkOfSmtCheck + unit * (bridge.countedEffort - before));
 }
 
 /// Assumptions are to be literals: others get a name.

@@ -23,52 +23,54 @@ using namespace llvm;
 namespace tenon {
 
 /// The target of the long jump out of Z3, or null outside of callWithoutEnding().
-static thread_local std::jmp_buf *wayBack = nullptr;
+static thread_local std::jmp_buf *exitJumpTarget = nullptr;
 
 [[noreturn]] static void exitOfZ3(int code) {
-  if (wayBack)
-    std::longjmp(*wayBack, 1);
+  if (exitJumpTarget)
+    std::longjmp(*exitJumpTarget, 1);
   std::exit(code);
 }
 
 [[noreturn]] static void abortOfZ3() {
-  if (wayBack)
-    std::longjmp(*wayBack, 1);
+  if (exitJumpTarget)
+    std::longjmp(*exitJumpTarget, 1);
   std::abort();
 }
 
 namespace {
 
-/// Redirects Z3's calls of exit() and abort() to exitOfZ3() and abortOfZ3(), for the lifetime of this object. It has no effect where the system does not allow that.
+/// Redirects Z3's calls of exit() and abort() to exitOfZ3() and abortOfZ3(), for the lifetime of this object. It has no
+/// effect where the system does not allow that.
 class RedirectedExits {
 public:
   RedirectedExits() {
     dl_iterate_phdr([](dl_phdr_info *object, size_t,
-                       void *self) { return int(static_cast<RedirectedExits *>(self)->visit(*object)); },
+                       void *self) { return int(static_cast<RedirectedExits *>(self)->redirectIfZ3(*object)); },
                     this);
   }
   /// Restores the original entries, because Tenon's shared library may be unloaded while Z3 stays loaded.
   ~RedirectedExits() {
-    for (auto [entry, target] : originals)
-      replace(entry, target);
+    for (auto [entry, target] : originalImportEntries)
+      overwriteImportEntry(entry, target);
   }
   RedirectedExits(const RedirectedExits &) = delete;
   RedirectedExits &operator=(const RedirectedExits &) = delete;
 
 private:
-  bool visit(const dl_phdr_info &object);
+  bool redirectIfZ3(const dl_phdr_info &object);
   void redirect(uintptr_t base, const ElfW(Dyn) * tags);
-  void replace(uintptr_t entry, uintptr_t target) const;
+  void overwriteImportEntry(uintptr_t entry, uintptr_t target) const;
 
   /// The RELRO segment, whose whole pages the loader has made read-only.
   uintptr_t protectedBegin = 0, protectedEnd = 0;
-  std::vector<std::pair<uintptr_t, uintptr_t>> originals;
+  std::vector<std::pair<uintptr_t, uintptr_t>> originalImportEntries;
 };
 
 } // namespace
 
-/// If the loaded shared object is Z3, redirects its calls of exit() and abort(), and returns true. Z3 is recognized by the address of its version string.
-bool RedirectedExits::visit(const dl_phdr_info &object) {
+/// If the loaded shared object is Z3, redirects its calls of exit() and abort(), and returns true. Z3 is recognized by
+/// the address of its version string.
+bool RedirectedExits::redirectIfZ3(const dl_phdr_info &object) {
   auto version = reinterpret_cast<uintptr_t>(Z3_get_full_version());
   const ElfW(Dyn) *tags = nullptr;
   bool isZ3 = false;
@@ -107,12 +109,13 @@ void RedirectedExits::redirect(uintptr_t base, const ElfW(Dyn) * tags) {
       if (name != "exit" && name != "abort")
         continue;
       uintptr_t entry = base + relocation.r_offset;
-      originals.emplace_back(entry, *reinterpret_cast<uintptr_t *>(entry));
-      replace(entry, name == "exit" ? reinterpret_cast<uintptr_t>(exitOfZ3) : reinterpret_cast<uintptr_t>(abortOfZ3));
+      originalImportEntries.emplace_back(entry, *reinterpret_cast<uintptr_t *>(entry));
+      overwriteImportEntry(entry, name == "exit" ? reinterpret_cast<uintptr_t>(exitOfZ3)
+                                                 : reinterpret_cast<uintptr_t>(abortOfZ3));
     }
 }
 
-void RedirectedExits::replace(uintptr_t entry, uintptr_t target) const {
+void RedirectedExits::overwriteImportEntry(uintptr_t entry, uintptr_t target) const {
   auto pageSize = static_cast<uintptr_t>(sysconf(_SC_PAGESIZE));
   uintptr_t page = entry / pageSize * pageSize;
   bool isProtected = page + pageSize > protectedBegin && page + pageSize <= protectedEnd;
@@ -126,7 +129,7 @@ void RedirectedExits::replace(uintptr_t entry, uintptr_t target) const {
 bool callWithoutEnding(function_ref<void()> call) {
   static const RedirectedExits Redirected;
   std::jmp_buf here;
-  SaveAndRestore inCall(wayBack, &here);
+  SaveAndRestore inCall(exitJumpTarget, &here);
   if (setjmp(here) != 0)
     return false;
   call();

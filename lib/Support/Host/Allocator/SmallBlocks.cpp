@@ -6,15 +6,16 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "tenon/Support/Tuning.h"
+
 #include <cstdlib>
 #include <new>
 #include <utility>
 
 namespace {
 
-constexpr size_t SizeClasses = 32, BytesPerClass = 128 * 1024;
-
-/// Returns the size class of an allocation. The classes match the blocks of glibc's malloc (24, 40, 56 bytes and so on), so they waste no space.
+/// Returns the size class of an allocation. The classes match the blocks of glibc's malloc (24, 40, 56 bytes and so
+/// on), so they waste no space.
 constexpr size_t sizeClassOf(size_t bytes) {
   return bytes / 16 + size_t(bytes % 16 > 8);
 }
@@ -29,16 +30,16 @@ struct FreeBlock {
 
 struct FreeList {
   FreeBlock *first;
-  size_t room; ///< The number of further blocks that the list accepts.
+  size_t remainingCapacity; ///< The number of further blocks that the list accepts.
 };
 
-thread_local FreeList freeLists[SizeClasses];
+thread_local FreeList freeLists[tuning::FreeListSizeClassCount];
 
 /// Sets the capacities of a thread's free lists, and frees their blocks when the thread ends.
 struct FreeListOwner {
   FreeListOwner() {
-    for (size_t sizeClass = 0; sizeClass < SizeClasses; ++sizeClass)
-      freeLists[sizeClass].room = BytesPerClass / bytesOfClass(sizeClass + 1);
+    for (size_t sizeClass = 0; sizeClass < tuning::FreeListSizeClassCount; ++sizeClass)
+      freeLists[sizeClass].remainingCapacity = tuning::MaxFreeListBytes / bytesOfClass(sizeClass + 1);
   }
   ~FreeListOwner() {
     for (FreeList &list : freeLists)
@@ -63,12 +64,12 @@ struct FreeListOwner {
 
 void *operator new(size_t bytes) {
   size_t sizeClass = sizeClassOf(bytes);
-  if (sizeClass >= SizeClasses)
+  if (sizeClass >= tuning::FreeListSizeClassCount)
     return allocateBlock(bytes);
   FreeList &list = freeLists[sizeClass];
   if (!list.first)
     return allocateBlock(bytesOfClass(sizeClass));
-  ++list.room;
+  ++list.remainingCapacity;
   return std::exchange(list.first, list.first->next);
 }
 
@@ -78,9 +79,9 @@ void operator delete(void *block) noexcept {
 
 void operator delete(void *block, size_t bytes) noexcept {
   size_t sizeClass = sizeClassOf(bytes);
-  if (!block || sizeClass >= SizeClasses || freeLists[sizeClass].room == 0)
+  if (!block || sizeClass >= tuning::FreeListSizeClassCount || freeLists[sizeClass].remainingCapacity == 0)
     return std::free(block);
   FreeList &list = freeLists[sizeClass];
-  --list.room;
+  --list.remainingCapacity;
   list.first = new (block) FreeBlock{list.first};
 }

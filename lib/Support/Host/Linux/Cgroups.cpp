@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::string kernelFile(const Twine &path) {
+static std::string readKernelFile(const Twine &path) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFileAsStream(path);
   return buffer ? (*buffer)->getBuffer().trim().str() : "";
 }
@@ -21,7 +21,7 @@ static std::string kernelFile(const Twine &path) {
 /// cgroups version 1 a container sees its own group as the root.
 static std::vector<std::string> cgroupFolders(const std::string &root, StringRef controller) {
   std::vector<std::string> folders;
-  std::string groups = kernelFile(root + "/proc/self/cgroup");
+  std::string groups = readKernelFile(root + "/proc/self/cgroup");
   for (StringRef line : split(groups, '\n')) {
     auto [controllers, group] = line.split(':').second.split(':');
     if (controllers.empty() || is_contained(split(controllers, ','), controller))
@@ -36,7 +36,7 @@ std::vector<CgroupMemory> cgroupMemoryLimits(const std::string &root) {
   for (const std::string &folder : cgroupFolders(root, "memory")) {
     size_t least = SIZE_MAX;
     for (const char *file : {"/memory.max", "/memory.high", "/memory.limit_in_bytes"})
-      if (size_t bytes = 0; to_integer(kernelFile(folder + file), bytes, 10))
+      if (size_t bytes = 0; to_integer(readKernelFile(folder + file), bytes, 10))
         least = std::min(least, bytes);
     if (sys::fs::UniqueID identity; least != SIZE_MAX && !sys::fs::getUniqueID(folder, identity))
       limits.push_back({identity.getFile(), least});
@@ -48,9 +48,9 @@ std::optional<unsigned> cgroupProcessors(const std::string &root) {
   std::optional<unsigned> least;
   for (const std::string &folder : cgroupFolders(root, "cpu")) {
     // Cgroups version 2 has the quota and the period in one file. Without a limit, the quota is `max` or -1.
-    std::string both = kernelFile(folder + "/cpu.max");
+    std::string both = readKernelFile(folder + "/cpu.max");
     if (both.empty())
-      both = kernelFile(folder + "/cpu.cfs_quota_us") + " " + kernelFile(folder + "/cpu.cfs_period_us");
+      both = readKernelFile(folder + "/cpu.cfs_quota_us") + " " + readKernelFile(folder + "/cpu.cfs_period_us");
     auto [quotaText, periodText] = StringRef(both).split(' ');
     if (uint64_t quota = 0, period = 0; to_integer(quotaText, quota, 10) && to_integer(periodText, period, 10))
       least = std::min<uint64_t>(least.value_or(UINT_MAX), divideCeil(quota, period));

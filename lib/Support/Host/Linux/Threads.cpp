@@ -71,10 +71,10 @@ bool startWithLargeStack(const std::function<void()> &work) {
 }
 
 Thread threadWithLargeStack(const std::function<void()> &work) {
-  struct Joined {
+  struct JoiningThread {
     pthread_t thread = {};
     bool isStarted = false;
-    ~Joined() {
+    ~JoiningThread() {
       if (isStarted)
         pthread_join(thread, nullptr);
     }
@@ -83,7 +83,7 @@ Thread threadWithLargeStack(const std::function<void()> &work) {
   MemoryUse use = memoryUse();
   size_t room = std::min(limits.addressSpace - std::min(limits.addressSpace, use.addressSpace),
                          limits.data - std::min(limits.data, use.data));
-  auto joined = std::make_shared<Joined>();
+  auto joined = std::make_shared<JoiningThread>();
   joined->isStarted = createWithLargeStack(joined->thread, PTHREAD_CREATE_JOINABLE, room, work);
   return joined->isStarted ? joined : nullptr;
 }
@@ -95,7 +95,7 @@ BudgetWatchdog::BudgetWatchdog(const std::function<void()> &interrupt, const Bud
     std::unique_lock lock(mutex);
     while (!wake.wait_for(lock, end, std::chrono::milliseconds(50), [&] { return end.stop_requested(); }))
       if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
-        reached = limit;
+        reachedLimit = limit;
         interrupt();
       }
   });

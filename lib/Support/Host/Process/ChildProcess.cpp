@@ -5,6 +5,7 @@
 #include "tenon/Support/Problem.h"
 #include "tenon/Support/Stopwatch.h"
 #include "tenon/Support/SystemFailure.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/Errno.h"
@@ -69,7 +70,7 @@ std::error_code ChildProcess::spawn(ArrayRef<std::string> words, unsigned output
 
 Expected<std::unique_ptr<ChildProcess>> ChildProcess::start(ArrayRef<std::string> words, const ChildOptions &options) {
   std::unique_ptr<ChildProcess> child(new ChildProcess(options.graceSeconds));
-  if (std::error_code error = child->spawn(words, options.outputs)) {
+  if (std::error_code error = child->spawn(words, options.outputPipeCount)) {
     std::string what = "cannot start '" + words.front() + "'";
     if (is_contained({EAGAIN, ENOMEM, EMFILE, ENFILE}, error.value()))
       reportSystemFailure(what, error);
@@ -84,7 +85,7 @@ Expected<std::unique_ptr<ChildProcess>> ChildProcess::start(ArrayRef<std::string
 
 ChildProcess::~ChildProcess() {
   for_each(pipes, close);
-  if (cleanupProcess.isReleased())
+  if (cleanupProcess.isCleanupTriggered())
     return;
   kill(-cleanupProcess.group(), SIGKILL);
   if (process > 0) {
@@ -133,13 +134,12 @@ static void readReadyPipes(MutableArrayRef<pollfd> pipes, MutableArrayRef<std::s
 }
 
 Expected<ProgramOutput> runProgram(ArrayRef<std::string> words, const ChildOptions &options, const Budget &budget) {
-  constexpr int PollMilliseconds = 20;
   std::unique_ptr<ChildProcess> child;
   if (Error error = ChildProcess::start(words, options).moveInto(child))
     return error;
   child->closeInput();
   std::vector<pollfd> pipes;
-  for (unsigned descriptor = 0; descriptor <= options.outputs; ++descriptor)
+  for (unsigned descriptor = 0; descriptor <= options.outputPipeCount; ++descriptor)
     pipes.push_back({child->pipe(descriptor), POLLIN, 0});
   std::vector<std::string> texts(pipes.size());
   for (;;) {
@@ -147,8 +147,8 @@ Expected<ProgramOutput> runProgram(ArrayRef<std::string> words, const ChildOptio
       return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
     // Wait for the program to end, not for its pipes to close. A process that it leaves behind may keep them open.
     bool isOpen = any_of(pipes, [](const pollfd &pipe) { return pipe.fd >= 0; });
-    bool hasEnded = child->waitForExit(isOpen ? 0 : PollMilliseconds / 1000.0);
-    int ready = poll(pipes.data(), pipes.size(), isOpen && !hasEnded ? PollMilliseconds : 0);
+    bool hasEnded = child->waitForExit(isOpen ? 0 : tuning::ChildProcessPollMilliseconds / 1000.0);
+    int ready = poll(pipes.data(), pipes.size(), isOpen && !hasEnded ? tuning::ChildProcessPollMilliseconds : 0);
     if (ready > 0)
       readReadyPipes(pipes, texts);
     else if (ready == 0 && hasEnded)

@@ -17,7 +17,7 @@
 
 namespace tenon {
 
-[[noreturn]] static void keep(int lifeline, llvm::function_ref<void()> cleanUp) {
+[[noreturn]] static void cleanUpWhenPipeCloses(int lifeline, llvm::function_ref<void()> cleanUp) {
   setpgid(0, 0);
   prctl(PR_SET_NAME, "keeper"); // A different name lets the helper survive `killall tenon`.
   // Close the standard streams, so that a reader of Tenon's output does not wait for the helper.
@@ -40,26 +40,26 @@ CleanupProcess::CleanupProcess(llvm::function_ref<void()> cleanUp) {
   process = fork();
   if (process == 0) {
     close(ends[1]);
-    keep(ends[0], cleanUp);
+    cleanUpWhenPipeCloses(ends[0], cleanUp);
   }
   pthread_sigmask(SIG_SETMASK, &before, nullptr);
   if (process < 0)
     reportSystemFailure("cannot start a process", llvm::errnoAsErrorCode());
   setpgid(process, process); // Also set the group here, since it must exist even before the helper runs.
   close(ends[0]);
-  lifeline = ends[1];
+  pipeToHelper = ends[1];
 }
 
 CleanupProcess::~CleanupProcess() {
-  if (isReleased())
+  if (isCleanupTriggered())
     return;
   kill(process, SIGKILL);
   llvm::sys::RetryAfterSignal(-1, waitpid, process, nullptr, 0);
-  close(lifeline);
+  close(pipeToHelper);
 }
 
-void CleanupProcess::release() {
-  close(std::exchange(lifeline, -1));
+void CleanupProcess::triggerCleanup() {
+  close(std::exchange(pipeToHelper, -1));
 }
 
 } // namespace tenon

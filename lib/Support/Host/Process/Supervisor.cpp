@@ -11,6 +11,7 @@
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/SystemFailure.h"
+#include "tenon/Support/Tuning.h"
 
 #include "llvm/Support/ErrorHandling.h"
 #include "llvm/Support/Signals.h"
@@ -35,17 +36,17 @@ namespace tenon {
 namespace {
 
 /// Global state for the signal and error handlers, which take no context argument.
-struct Supervised : SupervisorOptions {
+struct SupervisorState : SupervisorOptions {
   pid_t process = 0;
-  void *reserve = nullptr; ///< Memory that is freed when allocation fails, so that the failure can be reported.
-  std::terminate_handler terminate = nullptr;
+  void *emergencyMemory = nullptr; ///< Memory that is freed when allocation fails, so that the failure can be reported.
+  std::terminate_handler previousTerminateHandler = nullptr;
 } supervised;
 
-constexpr size_t ReserveBytes = size_t(4) << 20;
+constexpr size_t EmergencyMemoryBytes = size_t(4) << 20;
 
 } // namespace
 
-static sigset_t endingSignals() {
+static sigset_t terminationSignals() {
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, SIGINT);
@@ -53,8 +54,8 @@ static sigset_t endingSignals() {
   return signals;
 }
 
-static void maskEndingSignals(int how) {
-  sigset_t signals = endingSignals();
+static void maskTerminationSignals(int how) {
+  sigset_t signals = terminationSignals();
   pthread_sigmask(how, &signals, nullptr);
 }
 
@@ -89,7 +90,8 @@ void installFailureHandlers() {
 
 [[noreturn]] static void runOutOfMemory() {
   recordShortage(Shortage::Allocation);
-  if (getpid() != supervised.process) // A worker process just exits, since its parent may get the answer from another worker.
+  if (getpid() !=
+      supervised.process) // A worker process just exits, since its parent may get the answer from another worker.
     _exit(static_cast<int>(ExitCode::Undecided));
   if (thread_local bool isReporting = false; std::exchange(isReporting, true)) {
     bool hasFailed = supervised.hasFailedGoal && supervised.hasFailedGoal();
@@ -100,7 +102,7 @@ void installFailureHandlers() {
   }
   static std::mutex first;
   first.lock();
-  munmap(supervised.reserve, ReserveBytes);
+  munmap(supervised.emergencyMemory, EmergencyMemoryBytes);
   giveUp(describeShortage(Shortage::Allocation));
 }
 
@@ -120,9 +122,9 @@ static void onUncaughtException() {
       reportSystemFailure("cannot start a thread", error.code());
     }
   } catch (...) {
-    supervised.terminate();
+    supervised.previousTerminateHandler();
   }
-  supervised.terminate();
+  supervised.previousTerminateHandler();
 }
 
 /// Reports a crash after a failed allocation as a lack of memory. Z3 does not check some of its allocations, such as
@@ -134,12 +136,13 @@ static void onInvalidAccess(int signal) {
   std::raise(signal);
 }
 
-static void prepareForShortage() {
+static void installOutOfMemoryHandlers() {
   recordShortage(Shortage::Unknown);
-  supervised.reserve = mmap(nullptr, ReserveBytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  supervised.emergencyMemory =
+      mmap(nullptr, EmergencyMemoryBytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   llvm::install_bad_alloc_error_handler([](void *, const char *, bool) { runOutOfMemory(); });
   std::set_new_handler(runOutOfMemory);
-  supervised.terminate = std::set_terminate(onUncaughtException);
+  supervised.previousTerminateHandler = std::set_terminate(onUncaughtException);
   if (systemLimits().reservationLimit() == SystemLimits::None)
     return;
   std::signal(SIGSEGV, onInvalidAccess);
@@ -159,29 +162,28 @@ static void configureAllocator() {
 }
 
 static bool awaitSignal() {
-  sigset_t signals = endingSignals();
+  sigset_t signals = terminationSignals();
   timespec tick{0, 20'000'000};
   return sigtimedwait(&signals, nullptr, &tick) > 0;
 }
 
 /// Returns the grace period in which a search can report its progress and free its tables.
-static double secondsToEnd() {
-  constexpr double BytesFreedInSecond = 4e9;
-  return 0.75 + static_cast<double>(Budget::residentBytes()) / BytesFreedInSecond;
+static double gracePeriodSeconds() {
+  return 0.75 + static_cast<double>(Budget::residentBytes()) / tuning::BytesFreedPerSecond;
 }
 
 /// Cancels the command after an interrupt, and gives up if it does not end in time. A second interrupt ends the process
 /// at once. Signals in the first quarter second count as one, because `timeout` and some shells signal both the process
 /// and its group.
-[[noreturn]] static void interrupt() {
+[[noreturn]] static void handleInterrupt() {
   constexpr unsigned SecondsToReport = 2;
   supervised.cancel();
   Budget atOnce;
   atOnce.setTimeout(0.25);
-  std::chrono::duration<double> patience(secondsToEnd());
+  std::chrono::duration<double> patience(gracePeriodSeconds());
   while (atOnce.exceeded() == Budget::Limit::None)
     awaitSignal();
-  maskEndingSignals(SIG_UNBLOCK);
+  maskTerminationSignals(SIG_UNBLOCK);
   if (!supervised.readsTerminal)
     std::this_thread::sleep_for(patience);
   alarm(SecondsToReport); // Writing may block if nobody reads the output.
@@ -202,15 +204,15 @@ static double secondsToEnd() {
       supervised.tick();
     if (!isOver && due.exceeded() != Budget::Limit::None) {
       isOver = true;
-      grace.limitTo(secondsToEnd() + 0.25);
+      grace.limitTo(gracePeriodSeconds() + 0.25);
     }
     bool isLate = grace.exceeded() != Budget::Limit::None;
     if (!isLate && Budget::residentBytes() < systemLimits().container / 100 * 95)
       continue;
-    maskEndingSignals(SIG_UNBLOCK);
+    maskTerminationSignals(SIG_UNBLOCK);
     giveUp(isLate ? supervised.budget->describe(Budget::Limit::Time) : describeShortage(Shortage::Container));
   }
-  interrupt();
+  handleInterrupt();
 }
 
 /// This host catches nothing here. Exceptions end up in onUncaughtException().
@@ -221,18 +223,18 @@ bool runCatchingExceptions(llvm::function_ref<void()> work) {
 
 void runSupervised(const SupervisorOptions &run) {
   supervised = {run, getpid()};
-  prepareForShortage();
+  installOutOfMemoryHandlers();
   configureAllocator();
   // Z3 and LLVM install handlers of their own, which would swallow a signal that is not blocked.
-  if (run.isWatched)
-    maskEndingSignals(SIG_BLOCK);
+  if (run.watchesLimitsAndSignals)
+    maskTerminationSignals(SIG_BLOCK);
   for (int signal : {SIGINT, SIGTERM})
     std::signal(signal, SIG_DFL);
   if (!startWithLargeStack(run.command)) {
-    maskEndingSignals(SIG_UNBLOCK);
+    maskTerminationSignals(SIG_UNBLOCK);
     run.command();
   }
-  if (run.isWatched)
+  if (run.watchesLimitsAndSignals)
     watchLimits();
   for (;;)
     pause();

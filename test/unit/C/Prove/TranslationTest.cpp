@@ -91,7 +91,7 @@ InputValues randomInputs(const seq::Program &program, std::mt19937 &random) {
     std::vector<Number> &values = inputs.emplace_back();
     for (unsigned i = 0; i < 40; ++i) {
       Number near(Centers[random() % std::size(Centers)]);
-      values.push_back(seq::InputRange(program, input.type).nearestTo(near + int64_t(random() % 8) - 3));
+      values.push_back(seq::InputRange(program, input.type).clamp(near + int64_t(random() % 8) - 3));
     }
     if (input.array != seq::None)
       values.assign(400, Number(1));
@@ -117,7 +117,7 @@ ConcreteState finalState(const TranslatedSystem &translated, const InputValues &
   ConcreteState state = initialState(system);
   for (unsigned steps = 0; steps < 10'000 && !main.locations[state.place[0]].end; ++steps) {
     std::vector<std::pair<ConcreteState, const seq::InputChannel *>> successors;
-    for (const ProgramTransition &transition : main.from(state.place[0])) {
+    for (const ProgramTransition &transition : main.transitionsFrom(state.place[0])) {
       ConcreteMove move{{{0, static_cast<uint32_t>(&transition - main.transitions.data())}}, {}};
       const seq::InputChannel *intake = translated.inputChannelOf(move);
       if (intake) {

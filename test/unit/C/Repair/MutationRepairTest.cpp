@@ -63,7 +63,7 @@ MutationRepairOptions levelOptions(unsigned level, size_t maxSize) {
 TEST(MutationRepair, FindsTheMustLocationSetsAndTheRepairAsPublished) {
   Foo foo;
   MutationRepairOptions options = levelOptions(1, 0);
-  options.explain = true;
+  options.explainsRefutations = true;
   MutationRepairResult result = repairByMutation(foo.program, options, Budget());
   ASSERT_EQ(result.verdict, MutationRepairResult::Verdict::Repaired);
   EXPECT_TRUE(result.isComplete);
@@ -306,13 +306,13 @@ TEST(MutationRepair, AgreesWithAllPatchesOneByOneWithAndWithoutLocalization) {
     if (result.verdict == MutationRepairResult::Verdict::Correct)
       continue;
     ++programs;
-    ASSERT_LE(result.statistics.units, 8U);
-    ASSERT_EQ(result.statistics.undecided, 0U) << "seed " << seed;
+    ASSERT_LE(result.statistics.mutableUnitCount, 8U);
+    ASSERT_EQ(result.statistics.undecidedCount, 0U) << "seed " << seed;
     ASSERT_NE(result.verdict, MutationRepairResult::Verdict::Unknown) << "seed " << seed;
     std::set<Patch> expected = BruteForce(program, result.mutations, options.bound).minimalRepairs(options.maxSize);
     // What is right only up to the bound is counted instead of listed.
     ASSERT_EQ(std::erase_if(expected, [found = patchesOf(result)](const Patch &patch) { return !found.count(patch); }),
-              result.statistics.boundArtifacts)
+              result.statistics.failingBeyondBoundCount)
         << "seed " << seed;
     ASSERT_EQ(patchesOf(result), expected) << "seed " << seed;
     repaired += !expected.empty();
@@ -344,10 +344,10 @@ TEST(MutationRepair, AgreesWithAllPatchesOneByOneAtLevel3) {
     options.bound = 3;
     Program program = fault.program;
     MutationRepairResult result = repairByMutation(program, options, Budget());
-    if (result.verdict == MutationRepairResult::Verdict::Correct || result.statistics.boundArtifacts)
+    if (result.verdict == MutationRepairResult::Verdict::Correct || result.statistics.failingBeyondBoundCount)
       continue;
     ++programs;
-    ASSERT_EQ(result.statistics.undecided, 0U) << "seed " << seed;
+    ASSERT_EQ(result.statistics.undecidedCount, 0U) << "seed " << seed;
     BruteForce brute(program, result.mutations, options.bound);
     std::set<Patch> found = patchesOf(result);
     for (const ProgramRepair &repair : result.repairs)

@@ -38,7 +38,7 @@ std::string traceOf(Runner &runner, const Program &program, const InputValues &i
   std::string trace = std::to_string(static_cast<int>(outcome.kind));
   for (VarId variable = 0; variable < program.variables.size(); ++variable) {
     const Variable &info = program.variables[variable];
-    for (uint64_t i = 0; info.function == None && !info.isHidden && i < (info.isArray ? info.length : 1); ++i)
+    for (uint64_t i = 0; info.function == None && !info.isGenerated && i < (info.isArray ? info.length : 1); ++i)
       llvm::raw_string_ostream(trace) << ' ' << runner.valueOf(variable, i);
   }
   return trace;

@@ -34,7 +34,7 @@ void compareVerdicts(const std::string &text, uint32_t seed, Verdicts &verdicts)
   const seq::Program *program = frontend.analyze(/*isMath=*/false);
   ASSERT_TRUE(program) << text;
   BoundedOptions options;
-  options.bound = 1 + seed % 4;
+  options.unwindingBound = 1 + seed % 4;
   options.checkUndefined = false;
   Budget budget;
   Answer result = checkBounded(*program, frontend.sourceManager(), options, budget);
@@ -43,7 +43,7 @@ void compareVerdicts(const std::string &text, uint32_t seed, Verdicts &verdicts)
   bool isCut = false;
   for (unsigned run = 0; run < 60; ++run) {
     InputValues inputs = randomInputs(*program, random);
-    Outcome within = runner.run(inputs, {options.bound});
+    Outcome within = runner.run(inputs, {options.unwindingBound});
     isCut |= within.kind == Outcome::Kind::BoundReached;
     if (result.verdict != Verdict::Violated) {
       ASSERT_FALSE(within.isError()) << text << "seed " << seed;

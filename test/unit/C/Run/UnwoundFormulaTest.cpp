@@ -78,8 +78,8 @@ Substitution randomMutants(seq::Program &program, std::mt19937 &random) {
   };
   size_t count = program.exprs.size();
   for (ExprId site = 0; site < count; ++site) {
-    UnitId unit = program.exprs[site].unit;
-    if (random() % 12 || unit == None || program.units[unit].isFixed)
+    UnitId unit = program.exprs[site].repairUnit;
+    if (random() % 12 || unit == None || program.repairUnits[unit].isProtected)
       continue;
     switch (program.exprs[site].op) {
     case Op::Add:
@@ -98,7 +98,7 @@ Substitution randomMutants(seq::Program &program, std::mt19937 &random) {
       change(site, [&](Expr &node) { node.op = random() % 2 ? Op::GreaterEqual : Op::NotEqual; });
       break;
     case Op::Constant:
-      if (!program.exprs[site].type.isTruth() && program.exprs[site].type.width >= 32)
+      if (!program.exprs[site].type.isTruthValue() && program.exprs[site].type.width >= 32)
         change(site, [&](Expr &node) { node.constant += 1; });
       break;
     default:
@@ -124,7 +124,7 @@ void compare(const std::string &text, bool isMath, uint32_t seed) {
   options.bound = 1 + seed % 3;
   options.checkBounds = seed % 4 == 0;
   options.checkUndefined = seed % 4 == 1;
-  options.isNamed = [&](UnitId unit) { return seed % 5 != 0 && !program.units[unit].isFixed; };
+  options.isNamed = [&](UnitId unit) { return seed % 5 != 0 && !program.repairUnits[unit].isProtected; };
   TermContext terms;
   Budget budget;
   UnwoundFormula formula(program, terms, options, budget);
@@ -217,7 +217,7 @@ TEST(UnwoundFormulaTest, HasAConstraintForEachAssignmentAndCondition) {
   const seq::Program *program = frontend.analyze(/*isMath=*/true);
   ASSERT_TRUE(program);
   UnwindOptions options;
-  options.isNamed = [&](UnitId unit) { return !program->units[unit].isFixed; };
+  options.isNamed = [&](UnitId unit) { return !program->repairUnits[unit].isProtected; };
   TermContext terms;
   Budget budget;
   UnwoundFormula formula(*program, terms, options, budget);
@@ -244,7 +244,7 @@ TEST(UnwoundFormulaTest, CopiesOfAUnitAreDefinitionsOfIt) {
   ASSERT_TRUE(program);
   UnwindOptions options;
   options.bound = 3;
-  options.isNamed = [&](UnitId unit) { return program->units[unit].kind == UnitKind::Returned; };
+  options.isNamed = [&](UnitId unit) { return program->repairUnits[unit].kind == RepairUnitKind::ReturnValue; };
   TermContext terms;
   Budget budget;
   UnwoundFormula formula(*program, terms, options, budget);

@@ -75,7 +75,7 @@ struct Tally {
 static void compareWithExactSearch(const std::string &text, const seq::ThreadOptions &options, std::mt19937 &random,
                                    Tally &tally) {
   constexpr Work Patience = 2000 * WorkPerMillisecond;
-  SCOPED_TRACE(text + (options.hasSpurious ? "" : "--no-spurious"));
+  SCOPED_TRACE(text + (options.allowsSpuriousSteps ? "" : "--no-spurious"));
   Budget budget;
   CFrontend frontend;
   frontend.parseText(text, "random.c");
@@ -85,18 +85,18 @@ static void compareWithExactSearch(const std::string &text, const seq::ThreadOpt
   InterleavingSearch exact(exactMachine, frontend.sourceManager(), budget);
   exact.advance(Patience);
   tally.violations += exact.fault.has_value() + exact.race.has_value() + exact.deadlock.has_value();
-  for (Precision precision : {Precision::Tested, Precision::Needed}) {
+  for (Precision precision : {Precision::BranchConditions, Precision::IndicesOnly}) {
     StepMachine machine(*program, options, precision, /*isSymmetric=*/true);
     InterleavingSearch search(machine, frontend.sourceManager(), budget);
     // In a small program, the walks would find what a wrong reduction misses.
-    search.learnsByWalks = false;
+    search.learnsFromRandomWalks = false;
     // A goal that the exact search has violated is no longer wanted, but a proof of it would be wrong all the same.
-    search.wantsFault = !exact.fault || random() % 2;
-    search.wantsDeadlock = !exact.deadlock || random() % 2;
+    search.checksFaults = !exact.fault || random() % 2;
+    search.checksDeadlocks = !exact.deadlock || random() % 2;
     for (bool keepsDoubts : {false, true}) {
       if (keepsDoubts) {
         machine.refinePossibleFaults();
-        search.reopen();
+        search.restartAfterRefinement();
       }
       search.advance(Patience);
       if (!search.isComplete || machine.gap)
@@ -105,7 +105,7 @@ static void compareWithExactSearch(const std::string &text, const seq::ThreadOpt
       EXPECT_FALSE(isSafe && exact.fault);
       EXPECT_FALSE(!search.race && exact.race);
       EXPECT_FALSE(goesOn && exact.deadlock);
-      tally.proofs += keepsDoubts && precision == Precision::Tested && isSafe && goesOn;
+      tally.proofs += keepsDoubts && precision == Precision::BranchConditions && isSafe && goesOn;
     }
   }
 }
@@ -115,7 +115,7 @@ TEST(EqualThreadsTest, NoProofHidesAViolation) {
   Tally tally;
   for (unsigned round = 0; round < test::systemsToTry(100) && !HasFailure(); ++round) {
     std::string text = randomWorkers(random);
-    compareWithExactSearch(text, {.hasSpurious = random() % 4 != 0}, random, tally);
+    compareWithExactSearch(text, {.allowsSpuriousSteps = random() % 4 != 0}, random, tally);
   }
   EXPECT_GT(tally.proofs, test::casesToSee(20));
   EXPECT_GT(tally.violations, test::casesToSee(20));
@@ -436,7 +436,7 @@ TEST(EqualThreadsTest, AJoinFreesAnIdentityThatTheStateNames) {
   ASSERT_TRUE(program);
   Budget budget;
   seq::ThreadOptions options;
-  StepMachine machine(*program, options, Precision::Tested, /*isSymmetric=*/true);
+  StepMachine machine(*program, options, Precision::BranchConditions, /*isSymmetric=*/true);
   InterleavingSearch search(machine, frontend.sourceManager(), budget);
   search.advance(2000 * WorkPerMillisecond);
   EXPECT_TRUE(machine.gap);

@@ -72,8 +72,8 @@ std::string randomQuestionsText(RandomSystems &random) {
         texts.push_back(model.labels->text(id).str());
       return texts.empty() ? std::string(otherwise) : set(texts);
     };
-    os << "fluent " << fluent.name << " = <" << labels(fluent.starting, "never") << ", " << labels(fluent.ending, "nor")
-       << "> initially " << fluent.initially << "\n";
+    os << "fluent " << fluent.name << " = <" << labels(fluent.initiatingLabels, "never") << ", "
+       << labels(fluent.terminatingLabels, "nor") << "> initially " << fluent.initially << "\n";
   }
   os << "assert A = (" << formulaText(model, *randomFormula(formulas, model, shape)) << ")\n";
   os << "progress G = ";
@@ -119,7 +119,7 @@ TEST(Certify, AgreesWithTheCheckerOnRandomSystemsAndNotWithTheOppositeVerdict) {
       ASSERT_TRUE(text.ok()) << text.diagnostics() << source;
       CheckOptions options = optionsFor();
       options.certify = true;
-      options.meaning.fair = fair ? Choice::Fair : Choice::Arbitrary;
+      options.semantics.fairness = fair ? Choice::Fair : Choice::Arbitrary;
       std::optional<Network> network = text.network("S");
       ASSERT_TRUE(network) << source;
       for (const Answer &result : Checker(*text.lowering, options).run("S")) {

@@ -53,7 +53,7 @@ private:
 
   /// Asks every method of the table that applies. Without a property, the question is about deadlock.
   Verdict compareMethods(const std::string &property) {
-    static const CheckOptions options{.engines = standardEngines(), .certify = true, .review = false};
+    static const CheckOptions options{.engines = standardEngines(), .certify = true, .reviewsResults = false};
     Question question(options, "S", property.empty() ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies, property);
     size_t sides = text.lowering->operands(*text.model().findDefinition("S"))->size();
     bool hasSafety = property.empty() || property == "P";
@@ -96,8 +96,8 @@ private:
     if (!run.network)
       return;
     // Under priority, the run of a property with silent steps is one of the composed system.
-    llvm::ArrayRef<Component> own = run.partOf(*network);
-    replay(run, *animate(own.front().name == "S" ? networkOfOne(own.front().lts) : *network));
+    llvm::ArrayRef<Component> own = run.componentsOfSystem(*network);
+    replay(run, *animate(own.front().name == "S" ? singleComponentNetwork(own.front().lts) : *network));
   }
 
   static void replay(const Run &run, Animation &animation) {

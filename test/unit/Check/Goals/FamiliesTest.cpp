@@ -41,7 +41,7 @@ static std::pair<size_t, uint64_t> searchError(const ProgramSystem &system, Step
   StateSearch search(steps, {.wantDeadlock = false}, budget);
   if (search.advance(UINT32_MAX) != StateSearch::Status::Found)
     return {0, search.statistics().states};
-  std::optional<ProgramRun> run = steps.runAlong(*search.path(), budget);
+  std::optional<ProgramRun> run = steps.runToFault(*search.path(), budget);
   EXPECT_TRUE(run && run->replay.isViolation);
   return {run ? run->steps.size() : 0, search.statistics().states};
 }

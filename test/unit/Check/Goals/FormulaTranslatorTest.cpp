@@ -36,11 +36,11 @@ TEST(FormulaTranslator, RestrictionKeepsVerdictsAndShortestPrefixes) {
     if (shape.safety) {
       EXPECT_EQ(prefixOf(*part.monitor()), prefixOf(*whole.monitor()));
     } else {
-      bool expected = accepts(*whole.violations(choice));
-      EXPECT_EQ(accepts(*part.violations(choice)), expected);
-      EXPECT_EQ(accepts(part.reducibleViolations(choice)->violations), expected);
+      bool expected = accepts(*whole.violationAutomaton(choice));
+      EXPECT_EQ(accepts(*part.violationAutomaton(choice)), expected);
+      EXPECT_EQ(accepts(part.automatonForReduction(choice)->violationAutomaton), expected);
     }
-    restricted += part.isRestricted();
+    restricted += part.usesReachableValuations();
   }
   EXPECT_GT(restricted, runs / 50);
 }

@@ -30,7 +30,7 @@ TEST(LimitsOfGoals, AreNotMisnamedByEarlierOnes) {
   ASSERT_TRUE(text.ok()) << text.diagnostics();
   text.lowering->setMaxStates(10);
   CheckOptions options = optionsFor();
-  options.review = false;
+  options.reviewsResults = false;
   Checker checker(*text.lowering, options);
 
   Answer first = checker.ask({options, "Counter", Goal::Kind::Refines, "Counter"}).at(0);

@@ -55,7 +55,7 @@ TEST(LivenessMethods, AgreeOnProgress) {
     ProgressSearch direct = searchProgress(network, requirements, budget);
     for (llvm::StringRef method : {"compositional", "reduced"}) {
       Finding answer = decideBy(method, network, ProgressAim(requirements), budget);
-      const auto &search = std::get<ProgressSearch>(answer.found);
+      const auto &search = std::get<ProgressSearch>(answer.result);
       ASSERT_EQ(search.limit, Budget::Limit::None);
       ASSERT_EQ(search.reachesError, direct.reachesError);
       for (size_t i = 0; i < requirements.size() && answer.engine && answer.engine->name == method; ++i, ++applied) {
@@ -90,11 +90,11 @@ TEST(LivenessMethods, AgreeOnFormulas) {
             random.chance(0.5) ? TemporalFormula::Op::Always : TemporalFormula::Op::Eventually, {}, 0, formula, {}});
       FormulaQuestion question{model, *formula, round % 2 ? Choice::Fair : Choice::Arbitrary,
                                isSafety(model, *formula, &occurring)};
-      auto direct = std::get<AcceptanceSearch>(decideBy("direct", network, question, budget).found);
+      auto direct = std::get<AcceptanceSearch>(decideBy("direct", network, question, budget).result);
       for (llvm::StringRef method : {"compositional", "reduced"}) {
         SCOPED_TRACE(method.str() + " " + std::to_string(round));
         Finding answer = decideBy(method, network, question, budget);
-        const auto &search = std::get<AcceptanceSearch>(answer.found);
+        const auto &search = std::get<AcceptanceSearch>(answer.result);
         ASSERT_EQ(search.limit, Budget::Limit::None);
         ASSERT_EQ(search.found.has_value(), direct.found.has_value());
         ASSERT_TRUE(direct.found || search.reachesError == direct.reachesError);

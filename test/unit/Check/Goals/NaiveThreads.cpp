@@ -18,7 +18,7 @@ static DataValue valueAt(const ConcreteState &state, Term term) {
 NaiveThreads::NaiveThreads(const ProgramSystem &source, size_t maxStates) : system(source) {
   ConcreteState first{initialPlace(system), {}};
   for (const ProgramVariable &variable : system.variables)
-    first.values.push_back(variable.initial ? valueAt(first, variable.initial) : leastValue(variable));
+    first.values.push_back(variable.initial ? valueAt(first, variable.initial) : valueNearestZero(variable));
   states.push_back(first);
   for (; next < states.size() && states.size() <= maxStates; ++next)
     expand(next);
@@ -48,7 +48,7 @@ void NaiveThreads::expand(size_t from) {
     for (auto mover : step.movers) {
       const ProgramAction &action = transitionAt(system, mover).action;
       if (action.isOperation() && action.kind == ActionKind::Read)
-        reads = action.stores.empty() || (!action.sent.empty() && all_of(action.stores, [&](const auto &store) {
+        reads = action.stores.empty() || (!action.sentValues.empty() && all_of(action.stores, [&](const auto &store) {
                   return state.values[store.variable] == after.values[store.variable];
                 }));
       else if (!system.components[mover.first].isBuffer && !edge.isCrash)

@@ -99,12 +99,12 @@ TEST(Protocols, AnAtomicBlockComputesWhatItsStepsDo) {
 /// The verdict of the engines for data, which have to agree with each other and with the interpreter.
 Verdict verdictOfPrograms(const ProgramSystem &system, ReachabilityGoal goal) {
   Budget budget;
-  ProgramAnswer states = checkProgram(system, {.goal = goal, .engines = {true}}, budget);
+  ProgramAnswer states = checkProgram(system, {.goal = goal, .isEngineEnabled = {true}}, budget);
   EXPECT_TRUE(!states.run || !states.run->replay.problem) << *states.run->replay.problem;
-  if (states.states > 200)
+  if (states.stateCount > 200)
     return states.verdict;
-  ProgramAnswer sets =
-      checkProgram(system, {.goal = goal, .engines = {false, true, true, true, true}, .wantInvariant = true}, budget);
+  ProgramAnswer sets = checkProgram(
+      system, {.goal = goal, .isEngineEnabled = {false, true, true, true, true}, .wantInvariant = true}, budget);
   EXPECT_EQ(sets.verdict, states.verdict) << sets.reason;
   EXPECT_TRUE(!sets.run || !states.run || sets.run->moves == states.run->moves);
   if (goal == ReachabilityGoal::Violation) {
@@ -117,10 +117,10 @@ Verdict verdictOfPrograms(const ProgramSystem &system, ReachabilityGoal goal) {
 /// Buffers that the environment fills can make millions of states. Another system is drawn then.
 bool isSmall(const ProgramSystem &system) {
   FiniteStates states(system);
-  states.initialStates([](uint32_t) { return true; });
+  states.forEachInitialState([](uint32_t) { return true; });
   uint64_t steps = 50'000;
   for (uint32_t state = 0; state < states.size(); ++state)
-    if (!states.successors(state, steps, [](const FiniteStates::Successor &) {}))
+    if (!states.forEachSuccessor(state, steps, [](const FiniteStates::Successor &) {}))
       return false;
   return true;
 }
@@ -167,7 +167,7 @@ TEST(Protocols, AllEnginesAgree) {
     again.budget.onProgress = nullptr;
     for (const char *method : {"direct", "reduced", "compositional"}) {
       CheckOptions options = optionsFor(method);
-      options.review = false;
+      options.reviewsResults = false;
       std::vector<Verdict> found;
       for (const Answer &result : Checker(*again.lowering, options).run())
         ++seen[found.emplace_back(result.verdict)];

@@ -24,7 +24,7 @@ TEST(Refinement, ThePartAlongAGuideComparesLikeTheWhole) {
     RandomSystems random(seed);
     Network network = random.network();
     Lts guide = random.lts(), whole = llvm::cantFail(compose(network, budget));
-    Lts part = partReachedBy(network, guide, budget).value();
+    Lts part = subgraphReachedByTraces(network, guide, budget).value();
     ComparisonResult expected = llvm::cantFail(refinesTraces(guide, whole, budget));
     ComparisonResult found = llvm::cantFail(refinesTraces(guide, part, budget));
     ASSERT_EQ(found.equivalent, expected.equivalent) << seed;
@@ -82,12 +82,13 @@ bool hasWord(LoweredText &text, const Answer &answer) {
   Lowering &lowering = *text.lowering;
   LtsRef specification =
       lowerSpecification(*text.model().findDefinition(answer.property), lowering.channelsOf(answer.system),
-                         (*lowering.ltsNamed(answer.system))->alphabet(), lowering).value_or(nullptr);
+                         (*lowering.ltsNamed(answer.system))->alphabet(), lowering)
+          .value_or(nullptr);
   Subsets sets(*specification, Subsets::OnError::Keep);
   Subsets::Id set = sets.initial();
-  for (const std::string &label : answer.counterexample->word.value())
+  for (const std::string &label : answer.counterexample->visibleLabels.value())
     if (std::optional<Action> action = specification->alphabet().find(label))
-      set = sets.after(set, *action);
+      set = sets.successorSet(set, *action);
   return !sets[set].empty();
 }
 
@@ -96,10 +97,11 @@ void compareAlgorithms(LoweredText &text, const std::string &system, const std::
   SCOPED_TRACE(system + " refines " + specification + ", large beyond " + std::to_string(few));
   Answer small = refinement(text, system, specification, UINT32_MAX),
          large = refinement(text, system, specification, few);
-  ASSERT_EQ(large.word(), small.word()) << large.reason << " / " << small.reason;
-  ++tally[large.word().str()];
+  ASSERT_EQ(large.verdictText(), small.verdictText()) << large.reason << " / " << small.reason;
+  ++tally[large.verdictText().str()];
   tally["by an engine"] += !large.engine.empty();
-  if (large.engine.empty() || !large.counterexample || large.counterexample->word == small.counterexample->word) {
+  if (large.engine.empty() || !large.counterexample ||
+      large.counterexample->visibleLabels == small.counterexample->visibleLabels) {
     EXPECT_EQ(large.reason, small.reason);
     return;
   }

@@ -27,10 +27,10 @@ bool isAlone(uint64_t seed) {
 Schedule eagerSchedule(uint64_t seed = 2) {
   return {.smallSystemStates = 1,
           .headStartWork = 0,
-          .firstRound = Work(2000) << (seed % 3 * 4),
+          .firstRoundWork = Work(2000) << (seed % 3 * 4),
           .breakEvenWork = Work(1) << (isAlone(seed) ? 62 : 50),
           .maxWorkRatio = 1U << (isAlone(seed) ? 16 : seed % 5 * 4),
-          .initialShare = 1 << 16};
+          .initialSecondaryShare = 1 << 16};
 }
 
 /// The direct search, which says that it has much to do before it begins.
@@ -66,7 +66,7 @@ public:
     return own.run(task, budget);
   }
   bool needsComponentLts() const override { return own.needsComponentLts(); }
-  llvm::StringRef title() const override { return own.title(); }
+  llvm::StringRef displayName() const override { return own.displayName(); }
 
 private:
   const Engine &own;
@@ -74,7 +74,7 @@ private:
 };
 
 /// The engines for data are added apart. Views need a constant for the number of threads, which the random models lack.
-bool isLeftOut(const Turn &turn) {
+bool isLeftOut(const TurnPolicy &turn) {
   return turn.engine->input == Engine::Input::Programs || turn.engine->name == ViewsMethod;
 }
 
@@ -83,16 +83,16 @@ CheckOptions eagerTurns(uint64_t seed) {
   static const std::shared_ptr<const EngineTable> standard = standardEngines();
   auto table = std::make_shared<EngineTable>(eagerSchedule(seed));
   table->add(std::make_unique<Laggard>());
-  std::vector<Turn> turns = standard->schedule().turns;
+  std::vector<TurnPolicy> turns = standard->schedule().turnPolicies;
   std::erase_if(turns, isLeftOut);
   std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % turns.size()), turns.end());
   if (isAlone(seed))
-    turns = {standard->schedule().turns[seed / 7 % turns.size()]};
-  for (const Turn &turn : turns)
+    turns = {standard->schedule().turnPolicies[seed / 7 % turns.size()]};
+  for (const TurnPolicy &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
   table->add(std::make_unique<Borrowed>(*standard->explicitStateEngine(), /*isLagging=*/true));
   addEnginesForData(*table);
-  return {.engines = table, .review = false};
+  return {.engines = table, .reviewsResults = false};
 }
 
 std::vector<std::string> actionsOf(const Answer &result) {
@@ -129,7 +129,7 @@ std::vector<Answer> ask(LoweredText &text, const CheckOptions &options, llvm::St
 TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
   std::set<std::string> winners, winnersOnPrograms;
   CheckOptions plain = optionsFor("direct");
-  plain.review = false;
+  plain.reviewsResults = false;
   forRandomModels(150, [&](LoweredText &text, uint64_t seed) {
     for (const char *property : {"", "P", "Safe", "Live", "*"}) {
       CheckOptions options = eagerTurns(seed);
@@ -140,13 +140,13 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
         EXPECT_EQ(results.at(i).verdict, wanted[i].verdict) << property << results[i].reason;
         EXPECT_NE(results[i].certified, false) << property;
         if (results[i].answeredBy)
-          (results[i].isAboutPrograms ? winnersOnPrograms : winners).insert(results[i].answeredBy->title().str());
+          (results[i].isAboutPrograms ? winnersOnPrograms : winners).insert(results[i].answeredBy->displayName().str());
       }
     }
   });
   if (isLongSuite()) {
     std::shared_ptr<const EngineTable> standard = standardEngines();
-    for (const Turn &turn : standard->schedule().turns)
+    for (const TurnPolicy &turn : standard->schedule().turnPolicies)
       EXPECT_TRUE(isLeftOut(turn) || winners.contains(turn.engine->name.str()) ||
                   winnersOnPrograms.contains(turn.engine->name.str()))
           << turn.engine->name.str();
@@ -162,7 +162,7 @@ TEST(Schedule, NothingDependsOnTheJobs) {
     for (const char *property : {"", "P", "Live"}) {
       CheckOptions options = eagerTurns(seed);
       Answer alone = ask(text, options, property).at(0);
-      if (alone.answeredBy && alone.answeredBy->needsProcess())
+      if (alone.answeredBy && alone.answeredBy->needsWorkerProcess())
         continue;
       violated += alone.verdict == Verdict::Violated;
       for (unsigned jobs : {2, 5}) {
@@ -212,7 +212,7 @@ struct Duel {
     direct = first.get();
     other = second.get();
     table.add(std::move(first));
-    table.add(std::move(second), Turn());
+    table.add(std::move(second), TurnPolicy());
   }
   Finding run() { return decide({.aim = SafetyAim(), .network = &network}, table, budget); }
 
@@ -257,9 +257,10 @@ TEST(Schedule, AnUnknownSaysHowFarEachGot) {
   duel.budget.limitWork(500 * WorkPerMillisecond);
   Finding finding = duel.run();
   EXPECT_EQ(finding.verdict(), Verdict::Unknown);
-  ASSERT_EQ(finding.attempts.size(), 2U);
-  EXPECT_EQ(finding.attempts[0].progress, std::to_string(10'000 * duel.direct->done) + " states searched to depth 0");
-  EXPECT_EQ(finding.attempts[1].engine, "other");
+  ASSERT_EQ(finding.engineProgress.size(), 2U);
+  EXPECT_EQ(finding.engineProgress[0].progress,
+            std::to_string(10'000 * duel.direct->done) + " states searched to depth 0");
+  EXPECT_EQ(finding.engineProgress[1].engine, "other");
 }
 
 TEST(Schedule, KeepsTheBudget) {
@@ -300,7 +301,7 @@ public:
     if (wakes)
       return replayError();
     Finding finding;
-    finding.found.emplace<SafetySearch>().deadlock.emplace();
+    finding.result.emplace<SafetySearch>().deadlock.emplace();
     finding.needsShortening = true;
     return finding;
   }
@@ -313,7 +314,7 @@ TEST(Schedule, ATraceThatDoesNotReplayIsAnInternalError) {
   for (bool wakes : {false, true}) {
     auto table = std::make_shared<EngineTable>(eagerSchedule());
     table->add(std::make_unique<Laggard>());
-    table->add(std::make_unique<Dreamer>(wakes), Turn());
+    table->add(std::make_unique<Dreamer>(wakes), TurnPolicy());
     LoweredText text("A = B[0], B[i:0..4999] = (a -> B[(i + 1) % 5000]).");
     ASSERT_TRUE(text.ok()) << text.diagnostics();
     text.budget.onProgress = nullptr;
@@ -336,7 +337,7 @@ TEST(Schedule, ATraceThatDoesNotReplayIsAnInternalError) {
 TEST(Schedule, ANewEngineIsOneRow) {
   auto table = std::make_shared<EngineTable>(eagerSchedule());
   table->add(std::make_unique<Laggard>());
-  table->add(std::make_unique<Glancer>(), Turn());
+  table->add(std::make_unique<Glancer>(), TurnPolicy());
   table->makeReviewer = standardEngines()->makeReviewer;
   LoweredText text(
       "A = (a -> b -> c -> A). property Any = (a -> Any). property Order = (a -> b -> Order).\n"

@@ -54,7 +54,7 @@ constexpr const char *WalkedFamilies[] = {
 std::vector<std::string> traceOf(LoweredText &text, llvm::StringRef method, uint64_t seed = DefaultSeed) {
   CheckOptions options = optionsFor(method, {.seed = seed});
   options.certify = true;
-  options.review = false;
+  options.reviewsResults = false;
   bool hasProperty = text.model().findDefinition("P").has_value();
   Question question(options, "S", hasProperty ? Goal::Kind::Satisfies : Goal::Kind::DeadlockFree,
                     hasProperty ? "P" : "");
@@ -140,14 +140,14 @@ TEST(SteeredWalk, AgreesWithTheSearchOnRandomPrograms) {
         example.system, {.goal = isDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation}, budget);
     SteeredWalks walks(example.system, isDeadlock, seed);
     for (WalkCounts counts; counts.walks < 500 && !walks.isFinished();)
-      walks.advance(counts);
-    const std::optional<StatePath> &fault = walks.fault();
+      walks.takeOneWalk(counts);
+    const std::optional<StatePath> &fault = walks.pathToFault();
     missed += !fault && expected.run;
     if (!fault)
       continue;
     ++found;
     EXPECT_EQ(expected.verdict, Verdict::Violated);
-    std::optional<ProgramRun> run = walks.steps().runAlong(*fault, budget);
+    std::optional<ProgramRun> run = walks.steps().runToFault(*fault, budget);
     EXPECT_TRUE(run && isConfirmedByReplay(*run, isDeadlock));
   }
   EXPECT_GT(found, casesToSee(75));

@@ -72,7 +72,7 @@ public:
   NaiveDistances(const ProgramSystem &source, const KnownCondition &condition) : system(source) {
     ConcreteState first{initialPlace(system), {}};
     for (const ProgramVariable &variable : system.variables)
-      first.values.push_back(variable.initial ? valueAt(first, variable.initial) : leastValue(variable));
+      first.values.push_back(variable.initial ? valueAt(first, variable.initial) : valueNearestZero(variable));
     std::vector<std::pair<ConcreteState, size_t>> states{{first, 0}};
     for (size_t next = 0; next < states.size(); ++next) {
       auto [state, depth] = states[next];
@@ -136,7 +136,7 @@ public:
 private:
   /// Asks a goal of the text by every method, and under both readings of constraints.
   void compare(size_t number, bool hasRun, std::optional<size_t> length) {
-    static const CheckOptions options{.engines = standardEngines(), .certify = true, .review = false};
+    static const CheckOptions options{.engines = standardEngines(), .certify = true, .reviewsResults = false};
     const Goal &goal = text.model().goals[number];
     Verdict expected = hasRun == (goal.kind == Goal::Kind::Reaches) ? Verdict::Holds : Verdict::Violated;
     ++tally[std::to_string(number) + " " + verdictName(expected).str()];
@@ -146,7 +146,8 @@ private:
       const Engine *engine = question.method.engine = options.engines->findMethod(name)->engine;
       if (name == "circular" && text.lowering->operands(*text.model().findDefinition("S"))->size() > 2)
         continue;
-      question.meaning.reading = ++tally["questions"] % 3 ? ConstraintReading::Urgent : ConstraintReading::Interleaved;
+      question.semantics.constraintSemantics =
+          ++tally["questions"] % 3 ? ConstraintReading::Urgent : ConstraintReading::Interleaved;
       Answer result = Checker(*text.lowering, options).ask(question).at(0);
       if (result.verdict == Verdict::Unknown && onlyRefutes(*options.engines, engine))
         continue;

@@ -145,8 +145,8 @@ private:
       SCOPED_TRACE(property + " by " + name.str());
       CheckOptions options = standard;
       options.method.engine = options.engines->findMethod(name)->engine;
-      options.meaning.fair = Choice::Weak;
-      options.review = false;
+      options.semantics.fairness = Choice::Weak;
+      options.reviewsResults = false;
       options.certify = name == "direct";
       Goal::Kind aim = property.empty() ? Goal::Kind::StuckFree : Goal::Kind::Satisfies;
       Answer result = Checker(*text.lowering, options).ask({options, "S", aim, property}).at(0);
@@ -157,7 +157,7 @@ private:
         auto animation = run->programs ? animate(*run->programs) : animate(*run->network);
         EXPECT_EQ(llvm::toString(animation->follow(*run).takeError()), "");
         EXPECT_EQ(run->programs != nullptr, text.model().hasData("S"));
-        EXPECT_TRUE(!property.empty() || !run->leaves.empty());
+        EXPECT_TRUE(!property.empty() || !run->componentStatuses.empty());
       }
     }
   }
@@ -213,7 +213,7 @@ CheckOptions optionsWithOpening(uint64_t states) {
   auto table = std::make_shared<EngineTable>(Schedule{.smallSystemStates = states});
   table->add(directEngine({}));
   CheckOptions options{table};
-  options.review = false;
+  options.reviewsResults = false;
   return options;
 }
 
@@ -231,7 +231,7 @@ TEST(Threads, SearchesThatEndEarlyAgreeWithTheReference) {
     auto compare = [&](llvm::StringRef property, Choice choice) {
       SCOPED_TRACE(property.str() + " under fairness " + std::to_string(static_cast<int>(choice)));
       auto ask = [&](CheckOptions options, bool certifies) {
-        options.meaning.fair = choice;
+        options.semantics.fairness = choice;
         options.certify = certifies;
         Goal::Kind aim = property.empty() ? Goal::Kind::StuckFree : Goal::Kind::Satisfies;
         return Checker(*text.lowering, options).ask({options, "S", aim, property}).at(0);
@@ -258,33 +258,36 @@ std::vector<bool> faultsWith(StepPasses passes, LoweredText &text, const Tempora
   static const CheckOptions options = optionsFor("direct");
   const SystemModel &data = *text.model().findSystem("S");
   std::shared_ptr<const SystemGraph> graph =
-      text.lowering->graph(data, {.threads = GraphOptions::Threads::Stuck, .passes = passes}).value_or(nullptr);
+      text.lowering
+          ->graph(data, {.threadObservation = GraphOptions::ThreadObservation::ForStuckThreads, .reductions = passes})
+          .value_or(nullptr);
   if (graph->network.components.front().lts->hasError())
     return {};
   reduced += graph->isReduced;
-  std::vector<bool> faults{searchStuck(graph->network, graph->threads, text.budget).found.has_value()};
-  graph = text.lowering->graph(data, {.passes = passes}).value_or(nullptr);
+  std::vector<bool> faults{searchStuck(graph->network, graph->threadRoles, text.budget).found.has_value()};
+  graph = text.lowering->graph(data, {.reductions = passes}).value_or(nullptr);
   for (const char *action : {"a", "b", "work", "served"}) {
     ProgressRequirement recurs{.condition = {}, .labels = {text.model().labels->intern(action)}};
     faults.push_back(!searchProgress(graph->network, recurs, text.budget).sets.empty());
   }
   for (Choice choice : {Choice::Fair, Choice::Arbitrary, Choice::Weak}) {
-    GraphOptions view{.threads = choice == Choice::Weak ? GraphOptions::Threads::Fair : GraphOptions::Threads::Ignored,
-                      .passes = passes};
-    collectLabels(text.model(), formula, view.labels);
+    GraphOptions view{.threadObservation = choice == Choice::Weak ? GraphOptions::ThreadObservation::ForFairness
+                                                                  : GraphOptions::ThreadObservation::Ignored,
+                      .reductions = passes};
+    collectLabels(text.model(), formula, view.observedLabels);
     graph = text.lowering->graph(data, view).value_or(nullptr);
     auto search = [&](FormulaAim aim) {
       return decide({.aim = std::move(aim), .network = &graph->network}, *options.engines, text.budget,
                     options.method.engine);
     };
     Finding finding =
-        decideFormula(graph->network, {text.model(), formula, choice, false, &graph->threads}, text.budget, search);
+        decideFormula(graph->network, {text.model(), formula, choice, false, &graph->threadRoles}, text.budget, search);
     faults.push_back(finding.verdict() == Verdict::Violated);
   }
   return faults;
 }
 
-TEST(Threads, EachPassPreservesLiveness) {
+TEST(ThreadObservation, EachPassPreservesLiveness) {
   constexpr uint64_t MaxStates = 2000;
   unsigned compared = 0, reduced[3] = {}, unreduced = 0;
   uint64_t wanted = systemsToTry(300);
@@ -294,10 +297,10 @@ TEST(Threads, EachPassPreservesLiveness) {
     LoweredText text(source);
     text.budget.onProgress = nullptr;
     const SystemModel *data = text.model().findSystem("S");
-    if (!data || !text.lowering->graph(*data, {.passes = {.resetDead = false}, .maxStates = MaxStates}))
+    if (!data || !text.lowering->graph(*data, {.reductions = {.resetDeadVariables = false}, .maxStates = MaxStates}))
       continue;
     const TemporalFormula &formula = *text.model().findAssertion("ByAction")->formula;
-    std::vector<bool> expected = faultsWith({.resetDead = false}, text, formula, unreduced);
+    std::vector<bool> expected = faultsWith({.resetDeadVariables = false}, text, formula, unreduced);
     compared += !expected.empty();
     unsigned several = 0;
     ASSERT_EQ(faultsWith({}, text, formula, unreduced), expected);

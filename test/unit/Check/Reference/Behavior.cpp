@@ -87,24 +87,25 @@ private:
     reference::Expansion expansion = source.expand(state);
     isTooLarge |= expansion.isPartial;
     Sight sight;
-    if (sight.choices = expansion.choices; !sight.choices.empty())
+    if (sight.choices = expansion.initialValueChoices; !sight.choices.empty())
       return sight;
     visible.clear();
-    source.forEachValue(state, [&](const reference::Slot &slot, const Rational &value) {
+    source.forEachValue(state, [&](const reference::ScalarSlot &slot, const Rational &value) {
       if (std::optional<VariableId> id = variables.find(slot)) {
         visible.emplace_back(*id, slot.element);
         sight.text += valueText(programs.variables[*id], slot.element, value);
       }
     });
     addFlags(
-        sight, system, [&](uint32_t leaf) { return expansion.resting[leaf]; }, expansion.allAccept,
-        expansion.monitorFails || !expansion.conditions.all());
+        sight, system, [&](uint32_t leaf) { return expansion.endedOrIdleLeaves[leaf]; },
+        expansion.areAllLeavesAccepting, expansion.monitorFails || !expansion.conditionValues.all());
     for (const reference::Step &step : expansion.steps)
       if (step.target == ErrorState)
-        sight.error = std::max(sight.error, step.isDoubtful ? Happens::Maybe : Happens::Yes);
+        sight.error = std::max(sight.error, step.isFailureUncertain ? Happens::Maybe : Happens::Yes);
       else
-        addStep(sight, stepText(step.leaves, step.isHidden ? "" : reference::textOf(step.label), step.breaksInvariant),
-                !step.unfair.empty(), step.target);
+        addStep(sight,
+                stepText(step.leaves, step.isHidden ? "" : reference::textOf(step.label), step.violatesInvariant),
+                !step.unfairLeaves.empty(), step.target);
     sight.deadlock = expansion.isDeadlock ? Happens::Yes : expansion.mayBeDeadlock ? Happens::Maybe : Happens::No;
     return sight;
   }
@@ -192,8 +193,9 @@ private:
 
   bool isBreach(const ConcreteState &before, ConcreteState after) const {
     append_range(after.values, before.values);
-    return invariant &&
-           any_of(invariant->from(0), [&](const ProgramTransition &t) { return t.breach && holds(t.breach, after); });
+    return invariant && any_of(invariant->transitionsFrom(0), [&](const ProgramTransition &t) {
+             return t.stepViolation && holds(t.stepViolation, after);
+           });
   }
 
   /// A variable without elements has not been given its initial value yet.
@@ -218,7 +220,7 @@ private:
     auto locationOf = [&](size_t number) { return programAt(programs, number).locations[state.place[number]]; };
     size_t leaves = programs.components.size();
     bool fails = programs.monitor && (state.place.back() == ErrorLocation || !locationOf(leaves).accepting);
-    for (const ProgramTransition &violation : invariant ? invariant->from(0) : ArrayRef<ProgramTransition>())
+    for (const ProgramTransition &violation : invariant ? invariant->transitionsFrom(0) : ArrayRef<ProgramTransition>())
       fails |= !holds(violation.action.defined, state) || holds(violation.action.guard, state);
     addFlags(
         sight, system, [&](uint32_t leaf) { return locationOf(leaf).end || locationOf(leaf).idle; },
@@ -241,7 +243,7 @@ private:
         isAtBound |= step.isCut;
         if (step.isCut)
           return;
-        reference::SeenStep seen = seenStepOf(programs, step, state, inputs);
+        reference::StepToReplay seen = observableStepOf(programs, step, state, inputs);
         if (seen.fails) {
           sight.error = Happens::Yes;
           return;
@@ -391,8 +393,8 @@ BehaviorComparison compareBehavior(const SystemModel &system, StringRef property
 
   Place place = initialPlace(*programs);
   bool startsBroken = is_contained(ArrayRef(place).take_front(system.leaves.size()), ErrorLocation);
-  if (startsBroken || source->initial() == ErrorState)
-    return {startsBroken && source->initial() == ErrorState ? "" : "only one of the two starts in ERROR"};
+  if (startsBroken || source->initialState() == ErrorState)
+    return {startsBroken && source->initialState() == ErrorState ? "" : "only one of the two starts in ERROR"};
   Interpreted interpreted(system, *source, *programs);
   for (uint32_t state = 0; !interpreted.sightOf(state).choices.empty();)
     state = interpreted.sightOf(state).choices.front();

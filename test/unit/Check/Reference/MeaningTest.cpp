@@ -39,13 +39,13 @@ std::string eventsOf(const std::string &text) {
   auto note = [&](reference::State, const reference::Expansion &state) {
     if (state.isDeadlock)
       events.insert("DEADLOCK");
-    if (!state.conditions.all())
+    if (!state.conditionValues.all())
       events.insert("FALSE");
     for (const reference::Step &step : state.steps)
       events.insert(step.target == reference::ErrorState ? "ERROR" : reference::textOf(step.label));
     return true;
   };
-  if (reference::explore(*system, 100'000, Budget(), note) != reference::ExploreResult::All)
+  if (reference::explore(*system, 100'000, Budget(), note) != reference::ExploreResult::Complete)
     events.insert("MORE");
   events.erase("");
   return llvm::join(events, " ");

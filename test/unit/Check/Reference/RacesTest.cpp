@@ -25,25 +25,25 @@ std::optional<Verdict> verdictOfInterpreter(LoweredText &text) {
     return std::nullopt;
   auto goesOn = [](reference::State, const reference::Expansion &state) { return !state.hasRace; };
   reference::ExploreResult explored = reference::explore(*source, MaxStates, Budget(), goesOn);
-  if (explored == reference::ExploreResult::Some)
+  if (explored == reference::ExploreResult::Incomplete)
     return std::nullopt;
-  return explored == reference::ExploreResult::All ? Verdict::Holds : Verdict::Violated;
+  return explored == reference::ExploreResult::Complete ? Verdict::Holds : Verdict::Violated;
 }
 
 void expectVerdict(LoweredText &text, llvm::StringRef method, Verdict wanted) {
   CheckOptions options = optionsFor(method);
   options.certify = wanted == Verdict::Violated;
-  options.review = false;
+  options.reviewsResults = false;
   for (const Answer &answer : Checker(*text.lowering, options).ask({options, "S", Goal::Kind::RaceFree})) {
     ASSERT_EQ(verdictName(answer.verdict).str(), verdictName(wanted).str()) << method.str() << ": " << answer.reason;
     ASSERT_NE(answer.certified, false) << method.str();
     if (!answer.counterexample)
       continue;
     ASSERT_EQ(answer.counterexample->race.size(), 2U);
-    const Run::Access &one = answer.counterexample->race.front(), &other = answer.counterexample->race.back();
+    const Run::RacingAccess &one = answer.counterexample->race.front(), &other = answer.counterexample->race.back();
     EXPECT_NE(one.thread, other.thread);
     EXPECT_TRUE((one.isWrite || other.isWrite) && !(one.isAtomic && other.isAtomic));
-    EXPECT_TRUE(one.place.starts_with(other.place) || other.place.starts_with(one.place));
+    EXPECT_TRUE(one.accessedName.starts_with(other.accessedName) || other.accessedName.starts_with(one.accessedName));
   }
 }
 

@@ -100,7 +100,7 @@ TEST(Translation, HasTheRunsOfSpawnedThreads) {
 TEST(Translation, HasCertifiedVerdictsOnSpawnedThreads) {
   CheckOptions options = optionsFor();
   options.certify = true;
-  options.review = false;
+  options.reviewsResults = false;
   uint64_t wanted = systemsToTry(400) / 10, fromSource = 0;
   for (uint64_t seed = 0; seed < wanted; ++seed) {
     LoweredText small(randomThreads(seed));
@@ -123,7 +123,7 @@ TEST(Translation, HasTheRunsOfNamedSteps) {
 TEST(Translation, HasCertifiedVerdictsOnNamedSteps) {
   CheckOptions options = optionsFor();
   options.certify = true;
-  options.review = false;
+  options.reviewsResults = false;
   uint64_t wanted = systemsToTry(400) / 10, fromSource = 0;
   for (uint64_t seed = 0; seed < wanted; ++seed) {
     std::string source = randomSteps(seed) + "check S using reduced;\ncheck S satisfies Live fair weak;\n"
@@ -148,7 +148,7 @@ TEST(Translation, HasTheRunsOfCompositions) {
 TEST(Translation, HasCertifiedLivenessOfProtocols) {
   CheckOptions options = optionsFor();
   options.certify = true;
-  options.review = false;
+  options.reviewsResults = false;
   uint64_t wanted = systemsToTry(300) / 5, fromSource = 0;
   for (uint64_t seed = 0; seed < wanted; ++seed) {
     LoweredText small(randomProtocol(seed));
@@ -167,7 +167,7 @@ TEST(Translation, HasCertifiedLivenessOfProtocols) {
 TEST(Translation, HasVerdictsThatTheInterpreterCertifies) {
   CheckOptions options = optionsFor();
   options.certify = true;
-  options.review = false;
+  options.reviewsResults = false;
   uint64_t wanted = systemsToTry(1000) / 20, fromSource = 0, answers = 0;
   for (uint64_t seed = 0, models = 0; models < wanted; ++seed) {
     std::string source = randomSource(seed);

@@ -42,8 +42,9 @@ void followAll(StringRef source, StringRef method, Tally &tally, const std::stri
       FAIL() << context << toString(std::move(problem));
     Run::Ending outcome = animation->ending();
     ASSERT_TRUE(result.kind != CheckKind::Deadlock || outcome == Run::Ending::Deadlock) << context;
-    ASSERT_TRUE(result.kind != CheckKind::Safety ||
-                (outcome == Run::Ending::Error && animation->run().culprit == result.counterexample->culprit))
+    ASSERT_TRUE(
+        result.kind != CheckKind::Safety ||
+        (outcome == Run::Ending::Error && animation->run().failingComponent == result.counterexample->failingComponent))
         << context;
     std::vector<Animation::Choice> choices = animation->choices();
     animation->goBack(0);

@@ -22,18 +22,18 @@ struct CountingEdge {
 
 /// Counts up in steps of one or two, and stops at 10.
 class Counter final : public LazyGraph<CountingEdge> {
-  Extent expand(StateId state, std::vector<Edge> &found) override {
+  EdgeCoverage expand(StateId state, std::vector<Edge> &found) override {
     ++work;
     for (StateId next = state + 1; next <= std::min(state + 2, 10U); ++next)
       found.push_back({next});
-    return state == 5 ? Extent::Sampled : Extent::Whole;
+    return state == 5 ? EdgeCoverage::Sampled : EdgeCoverage::Complete;
   }
-  bool isAtRest(StateId) override { return false; }
+  bool isValidEndState(StateId) override { return false; }
 };
 
-std::string textOf(const ValueSampler::Choices &choices) {
+std::string textOf(const ValueSampler::Combinations &choices) {
   std::vector<std::string> rows;
-  for (const ValueSampler::Row &row : choices.rows)
+  for (const ValueSampler::Combination &row : choices.all)
     rows.push_back(join(map_range(row, [](const DataValue &value) { return printValue(value); }), ":"));
   return join(rows, " ") + (choices.isSampled ? " ..." : "");
 }
@@ -50,7 +50,7 @@ TEST(LazyGraph, ExpandsOnceAndSaysWhatIsMissing) {
 
   graph.maxWork = 1;
   EXPECT_EQ(graph.edges(0).size(), 2U);
-  EXPECT_EQ(graph.extent(5), Extent::Cut);
+  EXPECT_EQ(graph.edgeCoverage(5), EdgeCoverage::Truncated);
   EXPECT_FALSE(graph.isDeadlock(5));
   EXPECT_FALSE(graph.isExact());
   EXPECT_FALSE(graph.isSampled());
@@ -64,7 +64,7 @@ TEST(LazyGraph, SamplesRunsWithinItsEffort) {
   Counter graph;
   std::set<StateId> ends;
   auto isAllowed = [](const CountingEdge &edge) { return edge.target != 3; };
-  graph.sampleRuns(1000, 4, isAllowed, [&](Counter::Walk run, StateId last) {
+  graph.sampleRuns(1000, 4, isAllowed, [&](Counter::EdgePath run, StateId last) {
     EXPECT_EQ(last, run.empty() ? 0 : run.back()->target);
     if (run.size() == 4)
       ends.insert(last);
@@ -90,10 +90,11 @@ TEST(ValueSampler, TriesAllOfFewValuesAndOtherwiseThoseNearNumbers) {
   Term name = terms.variable(FirstInput, Sort::integer());
   StepInput any{name, {}, {}}, small{name, number(3), number(6)}, large{name, number(5), number(1000)};
   ValueSampler sampler(number(-7), 4);
-  EXPECT_EQ(textOf(sampler.choicesFor(small, terms)), "3 4 5 6");
-  EXPECT_EQ(textOf(sampler.choicesFor(any, terms)), "0 1 6 -6 7 -7 8 -8 ...");
-  EXPECT_EQ(textOf(sampler.choicesFor({large, small}, terms)), "5:3 5:6 6:3 6:6 7:3 7:6 8:3 8:6 1000:3 1000:6 ...");
-  EXPECT_EQ(textOf(sampler.choicesFor({large, small}, terms, /*important=*/1)), "5:3 6:6 7:3 8:6 1000:3 ...");
+  EXPECT_EQ(textOf(sampler.combinationsFor(small, terms)), "3 4 5 6");
+  EXPECT_EQ(textOf(sampler.combinationsFor(any, terms)), "0 1 6 -6 7 -7 8 -8 ...");
+  EXPECT_EQ(textOf(sampler.combinationsFor({large, small}, terms)),
+            "5:3 5:6 6:3 6:6 7:3 7:6 8:3 8:6 1000:3 1000:6 ...");
+  EXPECT_EQ(textOf(sampler.combinationsFor({large, small}, terms, /*important=*/1)), "5:3 6:6 7:3 8:6 1000:3 ...");
 }
 
 TEST(ConcreteStates, ReachThePlacesOfTheInterpreter) {
@@ -111,14 +112,14 @@ TEST(ConcreteStates, ReachThePlacesOfTheInterpreter) {
 
     ConcreteStates states(example.system, ValueSampler({}, 1000));
     std::vector<ConcreteState> initial;
-    ASSERT_EQ(states.initialStates(initial), Extent::Whole);
+    ASSERT_EQ(states.initialStates(initial), EdgeCoverage::Complete);
     StateId last = 0;
     for (const ConcreteState &state : initial)
       last = std::max(last, states.numberOf(state));
     for (StateId state = 0; state <= last; ++state) {
       reached.insert(states[state].place);
-      for (const ConcreteStates::Choice &choice : states.choicesAt(state))
-        last = std::max(last, states.follow(state, choice));
+      for (const ConcreteStates::EnabledStep &choice : states.enabledStepsAt(state))
+        last = std::max(last, states.successor(state, choice));
       ASSERT_NE(last, ErrorState);
     }
     EXPECT_TRUE(reached == expected);

@@ -38,9 +38,9 @@ Outcome search(const ProgramSystem &system, bool wantsDeadlock, StepPasses passe
     status = states.advance(portion);
   EXPECT_FALSE(steps.isIncomplete());
   Outcome outcome{status == StateSearch::Status::Found, states.hasSeenError(), states.statistics(), {}};
-  outcome.counts.transitions -= steps.initialCount();
+  outcome.counts.transitions -= steps.initialValuationCount();
   if (outcome.isFound)
-    outcome.run = steps.runAlong(*states.path(), budget);
+    outcome.run = steps.runToFault(*states.path(), budget);
   return outcome;
 }
 
@@ -61,11 +61,11 @@ void expectFault(const ProgramSystem &system, bool wantsDeadlock, const std::opt
 std::optional<SearchStatistics> countSlowly(const ProgramSystem &system, uint64_t steps) {
   FiniteStates states(system);
   SearchStatistics counts;
-  states.initialStates([](uint32_t) { return true; });
+  states.forEachInitialState([](uint32_t) { return true; });
   for (uint32_t state = 0; state < states.size(); ++state) {
     counts.states += !llvm::is_contained(
         llvm::ArrayRef<Location>(states.place(state)).take_front(system.components.size()), ErrorLocation);
-    if (!states.successors(state, steps, [&](const FiniteStates::Successor &) { ++counts.transitions; }))
+    if (!states.forEachSuccessor(state, steps, [&](const FiniteStates::Successor &) { ++counts.transitions; }))
       return std::nullopt;
   }
   return counts;
@@ -127,7 +127,7 @@ void compareReductions(const ProgramSystem &system, bool wantsDeadlock, uint64_t
   auto compare = [&](StepPasses passes) {
     StepPlan plan = planSteps(system, passes);
     SCOPED_TRACE(describePlan(system, plan));
-    if (!CompiledSteps(system, plan, !wantsDeadlock).reduces())
+    if (!CompiledSteps(system, plan, !wantsDeadlock).appliesReduction())
       return false;
     Outcome reduced = search(system, wantsDeadlock, passes, 1 + seed % 2, seed % 3 == 1);
     EXPECT_EQ(reduced.isFound, plain.isFound);
@@ -365,14 +365,14 @@ component C {
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
     ProgramSystem system = *lowerSystem(*text.model().findSystem("S"), *text.lowering);
-    StepTable table(system, planSteps(system, {.resetDead = false}), /*stopsAtViolation=*/true);
+    StepTable table(system, planSteps(system, {.resetDeadVariables = false}), /*stopsAtViolation=*/true);
     StepRunner flat(table, false), native(table, false);
     std::vector<uint64_t> state(table.layout.words());
-    RuleGroup group(table.stations[table.stationOf(0, state.data())].rules);
+    RuleGroup group(table.locationRules[table.locationIndexIn(0, state.data())].rules);
     auto wordsOf = [&](StepOutcomes all) { return std::vector(all.data, all.data + all.count * (state.size() + 1)); };
     std::mt19937_64 numbers(seed);
     for (unsigned run = 0; run < 1500; ++run) {
-      for (const BitField &field : table.layout.cells)
+      for (const BitField &field : table.layout.scalarFields)
         field.set(state.data(), field.domain.low + static_cast<int64_t>(numbers() % field.domain.size()));
       ASSERT_EQ(wordsOf(native.run(group, nullptr, state.data(), /*needsFootprint=*/false)),
                 wordsOf(flat.run(group.rules, nullptr, state.data())));

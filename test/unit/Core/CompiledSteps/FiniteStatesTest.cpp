@@ -22,9 +22,9 @@ static void compareSuccessors(const ProgramSystem &system, FiniteStates &states,
     if (evaluate(steps[position].guard, before).scalar().numerator != 0)
       expected.insert(position);
   uint64_t unlimited = ~uint64_t(0);
-  states.successors(state, unlimited, [&](const FiniteStates::Successor &successor) {
-    taken.insert(successor.position);
-    const SystemStep &step = steps.at(successor.position);
+  states.forEachSuccessor(state, unlimited, [&](const FiniteStates::Successor &successor) {
+    taken.insert(successor.stepIndex);
+    const SystemStep &step = steps.at(successor.stepIndex);
     EXPECT_TRUE(states.place(successor.state) == step.target);
     for (VariableId id = 0; id < system.variables.size(); ++id) {
       DataValue value = before(id);
@@ -47,7 +47,7 @@ TEST(FiniteStates, KeptStepsAreThoseOfEveryPlace) {
     example.system.reading = seed % 2 ? ConstraintReading::Urgent : ConstraintReading::Interleaved;
     SCOPED_TRACE(example.describe());
     FiniteStates states(example.system);
-    states.initialStates([&](uint32_t) { return states.size() < 10; });
+    states.forEachInitialState([&](uint32_t) { return states.size() < 10; });
     for (uint32_t state = 0; state < std::min<size_t>(states.size(), 300); ++state)
       if (!isViolation(example.system, states.place(state)))
         compareSuccessors(example.system, states, state);

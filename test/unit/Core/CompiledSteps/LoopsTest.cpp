@@ -24,8 +24,8 @@ struct Wanderer {
       : system(system), steps(system, planOf(system, listLength), true) {}
 
   static StepPlan planOf(const ProgramSystem &system, unsigned listLength) {
-    StepPlan plan = planSteps(system, {.resetDead = false});
-    plan.room = {listLength, listLength};
+    StepPlan plan = planSteps(system, {.resetDeadVariables = false});
+    plan.reservedCapacity = {listLength, listLength};
     return plan;
   }
 
@@ -59,7 +59,7 @@ struct Wanderer {
   const ProgramSystem &system;
   CompiledSteps steps;
   std::unique_ptr<NextState::Generator> generator = steps.generator();
-  Vector here = Vector(steps.endsOfFields().size());
+  Vector here = Vector(steps.fieldEndMask().size());
   std::map<std::string, Vector> known;
 };
 
@@ -74,7 +74,7 @@ unsigned compare(Wanderer one, Wanderer other, unsigned seed) {
   unsigned count = 0;
   for (; count < 12; ++count) {
     std::set<std::string> successors = one.expand();
-    if (one.steps.hasLists() && one.steps.isIncomplete())
+    if (one.steps.hasReducedCapacity() && one.steps.isIncomplete())
       break;
     EXPECT_EQ(successors, other.expand()) << "seed " << seed;
     if (testing::Test::HasFailure())
@@ -90,18 +90,18 @@ std::optional<ProgramRun> faultOf(const ProgramSystem &system, StepPlan plan, bo
   Budget budget;
   CompiledSteps steps(system, std::move(plan), !isDeadlock);
   StateSearch search(steps, {.wantError = !isDeadlock, .wantDeadlock = isDeadlock}, budget);
-  return search.advance(UINT64_MAX) == StateSearch::Status::Found ? steps.runAlong(*search.path(), budget)
+  return search.advance(UINT64_MAX) == StateSearch::Status::Found ? steps.runToFault(*search.path(), budget)
                                                                   : std::nullopt;
 }
 
 size_t placeCountOf(const ProgramSystem &system) {
   FiniteStates states(system);
-  states.initialStates([](uint32_t) { return true; });
+  states.forEachInitialState([](uint32_t) { return true; });
   uint64_t unlimited = UINT64_MAX;
   std::set<Place> places;
   for (uint32_t state = 0; state < states.size(); ++state) {
     places.insert(states.place(state));
-    states.successors(state, unlimited, [](const FiniteStates::Successor &) {});
+    states.forEachSuccessor(state, unlimited, [](const FiniteStates::Successor &) {});
   }
   return places.size();
 }
@@ -119,7 +119,7 @@ TEST(Loops, FindTheSameInListsAsInBits) {
   unsigned compared = 0;
   for (unsigned seed = 0; seed < systemsToTry(40) && !HasFailure(); ++seed) {
     RandomLoops random(seed, 100);
-    ASSERT_TRUE(Wanderer(random.system, 6).steps.hasLists());
+    ASSERT_TRUE(Wanderer(random.system, 6).steps.hasReducedCapacity());
     compared += compare(Wanderer(random.system, 6), Wanderer(random.system, 0), seed);
   }
   EXPECT_GT(compared, casesToSee(200));
@@ -141,7 +141,7 @@ TEST(Loops, HaveTheFaultsOfTheirCopies) {
       if (!run)
         continue;
       ++faults;
-      for (const ProgramSystem &form : {system, copies, withCopiesFor(system, system, run->moves.distinct())}) {
+      for (const ProgramSystem &form : {system, copies, withCopiesFor(system, system, run->moves.distinctValues())}) {
         ProgramRun same = translateRun(form, system, *run);
         ReplayedRun replay = replayRun(form, same.initialValues, same.moves);
         ASSERT_EQ(same.replay.problem.value_or("") + replay.problem.value_or(""), "") << seed;

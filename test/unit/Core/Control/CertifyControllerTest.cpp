@@ -37,8 +37,8 @@ TEST(CertifyController, NamesEachFlaw) {
                             goal + " }\n" + keyword + " ||C = P~{G}. K = " + controller + " + {Own, u}.")
                                .str());
     ASSERT_TRUE(text.ok()) << text.diagnostics();
-    std::string found = findControllerFlaw(**text.lowering->controlTask(text.model().composites.front()), *text.lts("K"),
-                                           1, text.budget);
+    std::string found = findControllerFlaw(**text.lowering->controlTask(text.model().composites.front()),
+                                           *text.lts("K"), 1, text.budget);
     EXPECT_TRUE(flaw.empty() ? found.empty() : llvm::StringRef(found).contains(flaw)) << controller << ": " << found;
   }
 }

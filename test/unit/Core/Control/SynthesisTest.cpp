@@ -41,7 +41,7 @@ ControlProblem randomProblem(RandomSystems &random, bool isDeterministic) {
   problem.wantsSingleAction = random.chance(0.5);
   if (random.chance(0.3) && isDeterministic) {
     problem.marking = condition(true);
-    problem.mayEndMarked = random.chance(0.3);
+    problem.mayStopInMarkedState = random.chance(0.3);
     if (random.chance(0.3))
       problem.disturbances.insert(random.pick(labels));
     return problem;
@@ -50,7 +50,7 @@ ControlProblem randomProblem(RandomSystems &random, bool isDeterministic) {
     for (unsigned i = random.below(3); i > 0; --i)
       conditions->push_back(condition(random.chance(0.5)));
   if (random.chance(0.25))
-    problem.buchi = condition(random.chance(0.5));
+    problem.buchiCondition = condition(random.chance(0.5));
   return problem;
 }
 
@@ -85,8 +85,8 @@ public:
         }));
       for (const StateCondition &goal : problem.liveness)
         reaching.push_back(reach(goal, problem.assumptions, z));
-      if (problem.buchi)
-        reaching.push_back(reach(*problem.buchi, {}, z));
+      if (problem.buchiCondition)
+        reaching.push_back(reach(*problem.buchiCondition, {}, z));
       return all([&](StateId s) { return forces(s, z) && llvm::all_of(reaching, [&](const Set &y) { return y[s]; }); });
     })[0];
   }
@@ -122,7 +122,8 @@ private:
       hasOwn |= isOwn;
       goesOn |= isOwn ? stays : !problem.disturbances.contains(label);
     }
-    return game.lts.successors(s).empty() ? problem.mayEndMarked && holds(*problem.marking, s) : goesOn || !hasOwn;
+    return game.lts.successors(s).empty() ? problem.mayStopInMarkedState && holds(*problem.marking, s)
+                                          : goesOn || !hasOwn;
   }
   Set reach(const StateCondition &goal, llvm::ArrayRef<StateCondition> assumptions, const Set &z) const {
     return fixed(false, [&](const Set &y) {
@@ -131,8 +132,8 @@ private:
         start = fixed(true, [&](const Set &x) {
           return fixed(false, [&](const Set &w) {
             return all([&](StateId s) {
-              return start[s] ||
-                     (!holds(assumption, s) && forces(s, !problem.buchi || holds(*problem.buchi, s) ? x : w));
+              return start[s] || (!holds(assumption, s) &&
+                                  forces(s, !problem.buchiCondition || holds(*problem.buchiCondition, s) ? x : w));
             });
           });
         });
@@ -157,7 +158,7 @@ TEST(Synthesis, AgreesWithNaiveFixedPoints) {
     Synthesis found = synthesize(problem, budget, random.chance(0.5) ? 1 : 1000);
     ASSERT_TRUE(!isDeterministic || NaiveGame(problem, std::nullopt).isWon() == found.controller.has_value());
     ASSERT_TRUE(found.controller ? NaiveGame(problem, found.controller).isWon()
-                                 : certifyCounterStrategy(problem, *found.play, budget) == true);
+                                 : certifyCounterStrategy(problem, *found.counterStrategy, budget) == true);
     won += found.controller.has_value();
   }
   EXPECT_GT(won, plants / 4);
@@ -185,7 +186,7 @@ TEST(Synthesis, RemediesHelpAndVoidThePlay) {
                                          dropped > 0 && dropped == goals.names.size() ? &modest : nullptr})
       if (mended) {
         ASSERT_TRUE(NaiveGame(*mended, std::nullopt).isWon());
-        ASSERT_EQ(certifyCounterStrategy(*mended, *found.play, budget), false);
+        ASSERT_EQ(certifyCounterStrategy(*mended, *found.counterStrategy, budget), false);
         ++helped;
       }
   }

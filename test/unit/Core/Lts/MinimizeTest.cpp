@@ -209,7 +209,7 @@ TEST(Minimize, WeakLaddersTakeQuadraticWork) {
       edges.emplace_back(s, "a" + std::to_string(s % actions), s + 1);
     }
     Budget budget;
-    budget.limitWork(50 * LtsSteps.unit * Length * Length);
+    budget.limitWork(50 * LtsSteps.workPerUnit * Length * Length);
     llvm::Expected<Lts> small = minimized(ltsWithEdges(Length + 1, edges), Equivalence::Weak, budget);
     ASSERT_TRUE(static_cast<bool>(small)) << actions << " actions: " << llvm::toString(small.takeError());
     EXPECT_EQ(small->stateCount(), Length + 1);

@@ -54,14 +54,14 @@ void expectNaiveAutomaton(const Lts &lts, const llvm::BitVector &silent, Subsets
       if (silent[action])
         std::erase_if(targets, [&](StateId s) { return s != ErrorState || onError != Subsets::OnError::Drop; });
       else
-        expectSet(subsets, subsets.after(set, action), naiveClosure(lts, targets, silent), onError);
+        expectSet(subsets, subsets.successorSet(set, action), naiveClosure(lts, targets, silent), onError);
       if (targets.empty())
         continue;
       ASSERT_FALSE(moves.empty());
       EXPECT_EQ(moves.front().action, action);
       EXPECT_TRUE(llvm::is_sorted(moves.front().targets));
       EXPECT_EQ(States(moves.front().targets.begin(), moves.front().targets.end()), targets);
-      expectSet(subsets, subsets.close(moves.front().targets), naiveClosure(lts, targets, silent), onError);
+      expectSet(subsets, subsets.closureOf(moves.front().targets), naiveClosure(lts, targets, silent), onError);
       moves = moves.drop_front();
     }
     EXPECT_TRUE(moves.empty());
@@ -89,11 +89,11 @@ TEST(Subsets, LeaveStatesOutOrTreatThemAsError) {
     builder.add(s, LabelTable::Tau, s + 1);
   Lts chain = builder.build("chain");
   Subsets subsets(chain, Subsets::OnError::Absorb);
-  subsets.leaveOut(llvm::BitVector(4).set(1));
+  subsets.excludeStates(llvm::BitVector(4).set(1));
   subsets.treatAsError(llvm::BitVector(4).set(3));
   EXPECT_EQ(subsets[subsets.initial()].vec(), std::vector<StateId>{0});
-  EXPECT_EQ(subsets.close(StateId(2)), ErrorState);
+  EXPECT_EQ(subsets.closureOf(StateId(2)), ErrorState);
   EXPECT_EQ(subsets.lastClosureCost().states.vec(), std::vector<StateId>{2});
-  EXPECT_EQ(subsets.close(StateId(3)), ErrorState);
+  EXPECT_EQ(subsets.closureOf(StateId(3)), ErrorState);
   EXPECT_TRUE(subsets.lastClosureCost().states.empty());
 }

@@ -28,7 +28,7 @@ TEST(Binders, AgreeWithTheirExpansion) {
     const ProgramSystem &system = random.system;
     for (Term term : {random.number(3), random.condition(3), random.sets(2)}) {
       Term plain = term;
-      ASSERT_FALSE(expandBinders(plain, system.variables, *system.terms, Budget(), {.arithmetic = true}))
+      ASSERT_FALSE(expandBinders(plain, system.variables, *system.terms, Budget(), {.expandsArithmetic = true}))
           << textOf(term);
       ASSERT_FALSE(needsInterpreter(plain)) << textOf(term);
       std::vector<DataValue> values = random.valuation(), others = random.valuation();

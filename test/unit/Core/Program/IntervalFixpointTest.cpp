@@ -102,7 +102,7 @@ TEST_F(IntervalFixpointTest, CoversRandomRunsOfRandomGraphs) {
 
     std::vector<DataValue> state;
     for (const ProgramVariable &variable : variables)
-      state.push_back(leastValue(variable));
+      state.push_back(valueNearestZero(variable));
     auto valueOf = [&](Term term) { return evaluate(term, [&](VariableId id) { return state[id]; }); };
     for (size_t step = 0, node = 0; step < 100; ++step) {
       const IntervalEdge &edge = edges[node][random() % edges[node].size()];

@@ -52,7 +52,7 @@ TEST(JointMonitor, ViolatesWhereOneOfItsPartsDoes) {
     monitors.back().program.initial = seed % monitors.back().program.locations.size();
     if (std::optional<Monitor> watchdog = watchdogOf(system, seed); watchdog && seed % 2 == 0)
       monitors.push_back(*watchdog);
-    llvm::erase_if(monitors, [&](const Monitor &monitor) { return !onlyWatches(monitor, system); });
+    llvm::erase_if(monitors, [&](const Monitor &monitor) { return !isPassiveMonitor(monitor, system); });
     size_t violated = 0;
     for (const Monitor &monitor : monitors) {
       system.monitor = monitor;

@@ -31,7 +31,8 @@ std::string describeComponents(const Network &network) {
 /// search gets many groups.
 std::vector<Strategy> singleStrategies() {
   std::vector<Strategy> all;
-  for (Strategy::Order order : {Strategy::Order::FewLabels, Strategy::Order::FewStates, Strategy::Order::CloseLink})
+  for (Strategy::Order order :
+       {Strategy::Order::FewestLabels, Strategy::Order::FewestStates, Strategy::Order::MostSharedLabels})
     for (bool usesNeighbors : {false, true})
       for (size_t cap : {1, 1 << 20})
         all.push_back({order, usesNeighbors, cap});
@@ -162,7 +163,7 @@ TEST(Compositional, RandomNetworksGiveTheVerdictsOfTheSearch) {
     }
   for (auto [strategy, met] : llvm::zip(strategies, coverage)) {
     EXPECT_GT(met.joined, runs / 8);
-    if (strategy.usesNeighbors && strategy.cap > 1) {
+    if (strategy.prunesByNeighbors && strategy.maxProductSize > 1) {
       EXPECT_GT(met.restrained, runs / 8);
     }
   }
@@ -174,7 +175,7 @@ void checkProjection(const Network &network, llvm::ArrayRef<LabelId> seen, Strat
   Budget budget;
   ProjectedNetwork projection = tenon::detail::project(network, seen, 0, strategy, budget);
   ASSERT_EQ(projection.limit, Budget::Limit::None);
-  if (!network.restRule().isPossible()) {
+  if (!network.restRule().isSatisfiable()) {
     Lts whole = mapLabels(llvm::cantFail(compose(network, budget)), [&](LabelId label, auto &images) {
       images.push_back(llvm::is_contained(seen, label) ? label : LabelTable::Tau);
     });
@@ -390,7 +391,7 @@ TEST(Compositional, NeighborsRestrain) {
   network.components.push_back(cyclicComponent(network.table, turns));
   for (auto [usesNeighbors, states] : {std::pair(false, 400u), std::pair(true, 40u)}) {
     CompositionalStatistics statistics;
-    compositional(network, {}, Strategy{Strategy::Order::CloseLink, usesNeighbors}, &statistics);
+    compositional(network, {}, Strategy{Strategy::Order::MostSharedLabels, usesNeighbors}, &statistics);
     EXPECT_EQ(statistics.largestStates, states);
   }
 }

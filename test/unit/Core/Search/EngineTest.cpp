@@ -155,8 +155,8 @@ TEST(Engine, LevelTableIsExact) {
     }
     for (auto [key, level] : known) {
       std::array<uint8_t, 3> isTaken;
-      table.take(key, level + 1, isTaken.data());
-      table.take({key, key}, level, &isTaken[1]);
+      table.claimKeysOfLevel(key, level + 1, isTaken.data());
+      table.claimKeysOfLevel({key, key}, level, &isTaken[1]);
       ASSERT_EQ(isTaken, (std::array<uint8_t, 3>{0, 1, 0})) << bits << " bits, key " << key;
     }
   }

@@ -43,7 +43,7 @@ TEST(RowSweeps, ProveWhatHoldsAndNothingElse) {
     auto isHarmless = [&](llvm::ArrayRef<StateId> set, bool isWhole) { return isWhole && llvm::none_of(set, accepts); };
     compare(Choice::Arbitrary, RowSweeps(states.rows(), budget).excludeAcceptingCycles(accepts));
     compare(Choice::Fair, RowSweeps(states.rows(), budget).excludeAcceptingSets(accepts));
-    compare(Choice::Fair, RowSweeps(states.rows(), budget).clearTerminalSets(true, isHarmless));
+    compare(Choice::Fair, RowSweeps(states.rows(), budget).proveTerminalSetsHarmless(true, isHarmless));
   }
   EXPECT_GT(proved, holding * 0.95);
 }

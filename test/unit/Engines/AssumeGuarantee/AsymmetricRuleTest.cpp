@@ -30,7 +30,7 @@ LearningOptions learningOptions(unsigned way) {
 }
 
 /// Holds, violated or not as `direct` says, and with evidence.
-void expectRight(const RuleSystem &system, const VerifyOptions &options, const RuleEvidence &result,
+void expectRight(const RuleSystem &system, const VerifyOptions &options, const AssumeGuaranteeEvidence &result,
                  const std::optional<size_t> &direct) {
   SCOPED_TRACE(ruleName(options.rule).str() + " about " + options.assume + ": " + result.reason);
   ASSERT_EQ(result.verdict, direct ? Verdict::Violated : Verdict::Holds) << shown(system);
@@ -51,7 +51,7 @@ void expectRight(const RuleSystem &system, const VerifyOptions &options, const R
     EXPECT_TRUE(assumption.lts->isDeterministic());
     EXPECT_FALSE(assumption.lts->hasError());
     EXPECT_TRUE(identical(reachable(*assumption.lts), *assumption.lts));
-    EXPECT_EQ(assumption.lts->stateCount(), assumption.automaton.states);
+    EXPECT_EQ(assumption.lts->stateCount(), assumption.automaton.stateCount);
     EXPECT_FALSE(assumption.automaton.source.empty());
   }
 }
@@ -79,7 +79,7 @@ TEST(AsymmetricRule, AllMethodsAgreeWithTheComposition) {
     Budget budget;
     for (const char *side : {"M1", "M2"}) {
       VerifyOptions sat = asymmetricOptions(Rule::AsymSat, side);
-      RuleEvidence smallest = verified(system, sat, budget);
+      AssumeGuaranteeEvidence smallest = verified(system, sat, budget);
       expectRight(system, sat, smallest, direct);
       VerifyOptions learn = asymmetricOptions(Rule::AsymLearn, side);
       // Every way in turn; all of them on some.
@@ -87,15 +87,15 @@ TEST(AsymmetricRule, AllMethodsAgreeWithTheComposition) {
         if (seed % 10 != 0 && way != seed % 4)
           continue;
         learn.learning = learningOptions(way);
-        RuleEvidence learned = verified(system, learn, budget);
+        AssumeGuaranteeEvidence learned = verified(system, learn, budget);
         expectRight(system, learn, learned, direct);
         if (HasFatalFailure())
           return;
         if (direct || learn.learning.refineAlphabet)
           continue;
-        uint64_t size = smallest.assumptions.front().automaton.states;
-        EXPECT_LE(size, learned.assumptions.front().automaton.states) << shown(system);
-        smaller += size < learned.assumptions.front().automaton.states;
+        uint64_t size = smallest.assumptions.front().automaton.stateCount;
+        EXPECT_LE(size, learned.assumptions.front().automaton.stateCount) << shown(system);
+        smaller += size < learned.assumptions.front().automaton.stateCount;
         ++bySize[std::min<uint64_t>(size, 4)];
       }
     }
@@ -130,7 +130,7 @@ TEST(AsymmetricRule, RecursionAgreesWithTheComposition) {
           options.split.items.push_back(system.operands[i].name);
       if (division == 2)
         options.split.items = {"M2+M1", sides == 4 ? "M3 + M4" : "M3"};
-      RuleEvidence result = verified(system, options, budget);
+      AssumeGuaranteeEvidence result = verified(system, options, budget);
       expectRight(system, options, result, direct);
       if (HasFatalFailure())
         return;
@@ -162,7 +162,7 @@ TEST(AsymmetricRule, GuidedTracesAreRuns) {
     VerifyOptions options = asymmetricOptions(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
     options.learning = learningOptions(seed / 2 % 4);
     options.shortestTraceStates = 1;
-    RuleEvidence result = verified(system, options, budget);
+    AssumeGuaranteeEvidence result = verified(system, options, budget);
     expectRight(system, options, result, direct);
     if (HasFatalFailure())
       return;
@@ -188,12 +188,12 @@ TEST(AsymmetricRule, GivenAssumptions) {
     bool holds = !directLength(system);
     Budget budget;
     VerifyOptions options = asymmetricOptions(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
-    RuleEvidence found = verified(system, options, budget);
+    AssumeGuaranteeEvidence found = verified(system, options, budget);
     ASSERT_EQ(found.verdict, holds ? Verdict::Holds : Verdict::Violated);
     // Of three sides, the assumption is about two: the order must be the same.
     if (holds) {
       options.assumption = found.assumptions.front().lts;
-      RuleEvidence again = verified(system, options, budget);
+      AssumeGuaranteeEvidence again = verified(system, options, budget);
       EXPECT_EQ(again.verdict, Verdict::Holds) << again.reason << '\n' << shown(system);
       EXPECT_EQ(again.certified, true) << shown(system);
       EXPECT_FALSE(again.iterations);
@@ -218,7 +218,7 @@ TEST(AsymmetricRule, GivenAssumptions) {
       for (Action action = 1; allows && action <= interface.size(); ++action)
         builder.addAction(0, action, 0);
       options.assumption = std::make_shared<const Lts>(builder.build("Given"));
-      RuleEvidence result = verified(system, options, budget);
+      AssumeGuaranteeEvidence result = verified(system, options, budget);
       // The property's labels that nobody has do not occur.
       LtsBuilder nobody(system.network.table);
       for (LabelId label : system.property->alphabet().labels())
@@ -256,8 +256,8 @@ TEST(AsymmetricRule, SameProblemSameAnswer) {
     Budget budget;
     VerifyOptions options = asymmetricOptions(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
     options.learning = learningOptions(seed / 2 % 4);
-    RuleEvidence results[2];
-    for (RuleEvidence &result : results)
+    AssumeGuaranteeEvidence results[2];
+    for (AssumeGuaranteeEvidence &result : results)
       result = verified(randomRuleSystem(seed), options, budget);
     EXPECT_EQ(results[0].verdict, results[1].verdict);
     EXPECT_EQ(results[0].iterations, results[1].iterations);

@@ -25,8 +25,8 @@ VerifyOptions circularOptions(uint64_t way) {
   return options;
 }
 
-void expectCircularRight(const RuleSystem &system, const RuleEvidence &result, const std::optional<size_t> &direct,
-                         bool isShortest) {
+void expectCircularRight(const RuleSystem &system, const AssumeGuaranteeEvidence &result,
+                         const std::optional<size_t> &direct, bool isShortest) {
   std::string text = describe(*system.property);
   for (const Component &component : system.network.components)
     text += '\n' + describe(*component.lts);
@@ -44,7 +44,7 @@ void expectCircularRight(const RuleSystem &system, const RuleEvidence &result, c
   for (const AssumptionReport &assumption : result.assumptions) {
     EXPECT_TRUE(assumption.lts->isDeterministic());
     EXPECT_FALSE(assumption.lts->hasError());
-    EXPECT_EQ(assumption.lts->stateCount(), assumption.automaton.states);
+    EXPECT_EQ(assumption.lts->stateCount(), assumption.automaton.stateCount);
     EXPECT_FALSE(assumption.automaton.source.empty());
   }
 }
@@ -59,17 +59,17 @@ TEST(CircularRule, AgreesWithTheComposition) {
     std::optional<size_t> direct = directLength(system);
     violated += direct.has_value();
     Budget budget;
-    RuleEvidence results[2];
+    AssumeGuaranteeEvidence results[2];
     for (uint64_t encoding : {0, 1}) {
       results[encoding] = verified(system, circularOptions(encoding), budget);
       expectCircularRight(system, results[encoding], direct, true);
       if (HasFatalFailure())
         return;
     }
-    auto sum = [](const RuleEvidence &result) {
+    auto sum = [](const AssumeGuaranteeEvidence &result) {
       uint64_t states = 0;
       for (const AssumptionReport &assumption : result.assumptions)
-        states += assumption.automaton.states;
+        states += assumption.automaton.stateCount;
       return states;
     };
     EXPECT_EQ(sum(results[0]), sum(results[1]));
@@ -91,7 +91,7 @@ TEST(CircularRule, AnyNumberOfSides) {
     for (uint64_t way = 2; way < CircularWays; ++way) {
       if (seed % 10 != 0 && way != 2 + seed % (CircularWays - 2))
         continue;
-      RuleEvidence result = verified(system, circularOptions(way), budget);
+      AssumeGuaranteeEvidence result = verified(system, circularOptions(way), budget);
       expectCircularRight(system, result, direct, true);
       if (HasFatalFailure())
         return;
@@ -162,7 +162,7 @@ TEST(CircularRule, PipelinesNeedSmallPremises) {
     system.property = std::make_shared<const Lts>(completedProperty(alternation(Stages)));
     VerifyOptions options = circularOptions(seed % 2 ? 2 : 4);
     options.shortestTraceStates = 1;
-    RuleEvidence result = verified(system, options, Budget());
+    AssumeGuaranteeEvidence result = verified(system, options, Budget());
     expectCircularRight(system, result, directLength(system), false);
     if (result.verdict != Verdict::Holds)
       continue;
@@ -180,7 +180,7 @@ TEST(CircularRule, SameProblemSameAnswer) {
   shape.minSides = shape.maxSides = 3;
   for (uint64_t seed = 0; seed < systemsToTry(200); ++seed) {
     Budget budget;
-    RuleEvidence results[2];
+    AssumeGuaranteeEvidence results[2];
     for (unsigned i : {0, 1}) {
       VerifyOptions options = circularOptions(seed % 3 ? 2 + seed % 4 : seed / 3 % 2);
       options.jobs = 1 + i;

@@ -106,21 +106,21 @@ TEST(PartsEngine, AgreesWithTheDirectSearch) {
     SafetySearch expected = searchSafety(network, {}, budget);
     Task task{.aim = SafetyAim{true, true}, .network = &network, .certification = Certification::IfAffordable};
     task.engines = &engines();
-    Finding finding = llvm::cantFail(parts.attempt(task, budget));
+    Finding finding = llvm::cantFail(parts.runIfSupported(task, budget));
     ASSERT_EQ(finding.limit, Budget::Limit::None);
     ASSERT_EQ(network.table->size(), labels);
-    const auto &search = std::get<SafetySearch>(finding.found);
+    const auto &search = std::get<SafetySearch>(finding.result);
     for (bool isDeadlock : {false, true}) {
       const std::optional<SafetySearch::Finding> &found = isDeadlock ? search.deadlock : search.error;
       ASSERT_EQ(found.has_value(), (isDeadlock ? expected.deadlock : expected.error).has_value()) << isDeadlock;
-      const Finding &about = finding.about(isDeadlock);
+      const Finding &about = finding.forDeadlockOrError(isDeadlock);
       if (found)
         ASSERT_TRUE(isExactRun(network, found->trace, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error));
       else
         ASSERT_EQ(about.certificate(budget), true);
       violations += found.has_value();
-      smallProofs[isDeadlock] += !found && !about.proofParts.components.empty();
-      assumptions += !found && !about.proofParts.assumptions.empty();
+      smallProofs[isDeadlock] += !found && !about.compositionalProof.components.empty();
+      assumptions += !found && !about.compositionalProof.assumptions.empty();
     }
   }
   EXPECT_GT(violations, casesToSee(300));
@@ -201,9 +201,9 @@ TEST(PartsEngine, ARuleTakesOverFromADearSubsetWithTheGivenSides) {
     SCOPED_TRACE(seed);
     Network network = randomNetwork(seed);
     Question question(optionsFor(), "S", Goal::Kind::Satisfies, "P");
-    question.sides = {{network.components[1].name}, {}};
+    question.componentPartition = {{network.components[1].name}, {}};
     for (const Component &component : llvm::drop_begin(network.components, 2))
-      question.sides.back().push_back(component.name);
+      question.componentPartition.back().push_back(component.name);
     Budget budget;
     Task task{.aim = SafetyAim(), .network = &network, .question = &question};
     task.certification = Certification::IfAffordable;
@@ -212,8 +212,8 @@ TEST(PartsEngine, ARuleTakesOverFromADearSubsetWithTheGivenSides) {
     ASSERT_EQ(finding.verdict(), fails ? Verdict::Violated : Verdict::Holds);
     ASSERT_TRUE(fails || finding.certificate(budget) == true);
     proofs += network.components.size() == 4 &&
-              llvm::any_of(finding.proofParts.assumptions, [&](const AssumptionReport &report) {
-                return report.about == llvm::join(question.sides.back(), " || ");
+              llvm::any_of(finding.compositionalProof.assumptions, [&](const AssumptionReport &report) {
+                return report.satisfyingPart == llvm::join(question.componentPartition.back(), " || ");
               });
   }
   if (isLongSuite()) {

@@ -184,7 +184,7 @@ inline bool isRunToError(const RuleSystem &system, const Run &counterexample) {
   return length && *length <= counterexample.trace.size() && silent <= counterexample.trace.size();
 }
 
-inline RuleEvidence verified(const RuleSystem &system, const VerifyOptions &options, const Budget &budget) {
+inline AssumeGuaranteeEvidence verified(const RuleSystem &system, const VerifyOptions &options, const Budget &budget) {
   return llvm::cantFail(verify(system.network, system.operands, "P", system.property, options, budget));
 }
 

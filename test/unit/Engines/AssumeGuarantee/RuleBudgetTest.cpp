@@ -40,7 +40,7 @@ property Exclusion = (c[i:C].grant -> c[i].cancel -> Exclusion).
     property = lowering->lts(*model->findDefinition("Exclusion")).value_or(nullptr);
   }
 
-  RuleEvidence verify(const VerifyOptions &options, const Budget &budget) const {
+  AssumeGuaranteeEvidence verify(const VerifyOptions &options, const Budget &budget) const {
     return llvm::cantFail(tenon::verify(*network, *operands, "Exclusion", property, options, budget));
   }
 
@@ -65,7 +65,7 @@ VerifyOptions ruleOptions(unsigned way) {
 }
 
 /// The right verdict, or unknown for this reason.
-void expectRightOrUnknown(const RuleEvidence &result, Verdict right, llvm::StringRef reason) {
+void expectRightOrUnknown(const AssumeGuaranteeEvidence &result, Verdict right, llvm::StringRef reason) {
   if (result.verdict == right)
     return;
   ASSERT_EQ(result.verdict, Verdict::Unknown);
@@ -100,7 +100,7 @@ TEST(RuleBudget, EndsAtAnyConjecture) {
           if (++count == end)
             budget.cancel();
         };
-        RuleEvidence result = system.verify(ruleOptions(way), budget);
+        AssumeGuaranteeEvidence result = system.verify(ruleOptions(way), budget);
         expectRightOrUnknown(result, right, "interrupted");
         unknown += result.verdict == Verdict::Unknown;
       }
@@ -129,7 +129,7 @@ TEST(RuleBudget, EndsAtAnyMoment) {
       ASSERT_LT(seconds, 3600);
       Budget budget;
       budget.setTimeout(seconds);
-      RuleEvidence result = system.verify(ruleOptions(way), budget);
+      AssumeGuaranteeEvidence result = system.verify(ruleOptions(way), budget);
       expectRightOrUnknown(result, Verdict::Holds, "time limit");
       if (result.verdict != Verdict::Unknown)
         break;

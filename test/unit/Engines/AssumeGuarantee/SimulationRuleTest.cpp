@@ -91,7 +91,7 @@ SimulationSystem randomSystem(uint64_t seed) {
   return system;
 }
 
-RuleEvidence verified(const SimulationSystem &system, llvm::StringRef assume = "") {
+AssumeGuaranteeEvidence verified(const SimulationSystem &system, llvm::StringRef assume = "") {
   Budget budget;
   VerifyOptions options;
   options.rule = Rule::Simulation;
@@ -107,16 +107,16 @@ TEST(SimulationRule, agreesWithTheDirectCheck) {
     SimulationSystem system = randomSystem(seed);
     Budget budget;
     SimulationSearch direct = searchSimulation(system.network, *system.specification, {true, true}, budget);
-    RuleEvidence result = verified(system, seed % 2 && system.operands.size() == 2 ? "M1" : "");
+    AssumeGuaranteeEvidence result = verified(system, seed % 2 && system.operands.size() == 2 ? "M1" : "");
     ASSERT_EQ(result.verdict, direct.simulated ? Verdict::Holds : Verdict::Violated) << "seed " << seed;
     ASSERT_EQ(result.certified, true) << "seed " << seed;
     ASSERT_TRUE(result.isSimulation);
     direct.simulated ? ++holds : ++violated;
     learned += *result.iterations > 1;
     if (direct.simulated)
-      mostStates = std::max(mostStates, result.assumptions.front().automaton.states);
+      mostStates = std::max(mostStates, result.assumptions.front().automaton.stateCount);
     else
-      ASSERT_TRUE(result.tree.has_value());
+      ASSERT_TRUE(result.counterexampleTree.has_value());
     if (!direct.simulated) {
       Lts whole = llvm::cantFail(compose(system.network, budget));
       beyondTraces += llvm::cantFail(refinesTraces(whole, *system.specification, budget)).equivalent;
@@ -140,7 +140,7 @@ TEST(SimulationRule, endsWithTheBudget) {
     budget.cancel();
     VerifyOptions options;
     options.rule = Rule::Simulation;
-    RuleEvidence result =
+    AssumeGuaranteeEvidence result =
         llvm::cantFail(verify(system.network, system.operands, "S", system.specification, options, budget));
     EXPECT_TRUE(result.verdict != Verdict::Unknown || !result.reason.empty());
   }

@@ -60,8 +60,8 @@ void expectCovered(const std::vector<AssumptionReport> &assumptions, const Lts &
   }
 }
 
-void expectSymmetricRight(const RuleSystem &system, const RuleEvidence &result, const std::optional<size_t> &direct,
-                          bool isShortest) {
+void expectSymmetricRight(const RuleSystem &system, const AssumeGuaranteeEvidence &result,
+                          const std::optional<size_t> &direct, bool isShortest) {
   SCOPED_TRACE(result.reason + "\n" + shown(system));
   ASSERT_EQ(result.verdict, direct ? Verdict::Violated : Verdict::Holds);
   EXPECT_EQ(result.certified, true);
@@ -78,7 +78,7 @@ void expectSymmetricRight(const RuleSystem &system, const RuleEvidence &result, 
     EXPECT_TRUE(assumption.lts->isDeterministic());
     EXPECT_FALSE(assumption.lts->hasError());
     EXPECT_EQ(assumption.lts->alphabet().labels(), result.assumptions.front().lts->alphabet().labels());
-    EXPECT_EQ(assumption.lts->stateCount(), assumption.automaton.states);
+    EXPECT_EQ(assumption.lts->stateCount(), assumption.automaton.stateCount);
     EXPECT_FALSE(assumption.automaton.source.empty());
   }
 }
@@ -97,12 +97,12 @@ TEST(SymmetricRule, AgreesWithTheComposition) {
       // Every way in turn; all of them on some.
       if (seed % 10 != 0 && way != seed % 4)
         continue;
-      RuleEvidence result = verified(system, symmetricOptions(way), budget);
+      AssumeGuaranteeEvidence result = verified(system, symmetricOptions(way), budget);
       expectSymmetricRight(system, result, direct, true);
       if (HasFatalFailure())
         return;
       for (size_t i = 0; i < result.assumptions.size(); ++i)
-        ++bySize[i][std::min<uint64_t>(result.assumptions[i].automaton.states, 4)];
+        ++bySize[i][std::min<uint64_t>(result.assumptions[i].automaton.stateCount, 4)];
     }
   }
   EXPECT_GT(violated, casesToSee(1000));
@@ -124,7 +124,7 @@ TEST(SymmetricRule, AnyNumberOfSides) {
     holds[system.operands.size()] += !direct;
     Budget budget;
     VerifyOptions options = symmetricOptions(seed);
-    RuleEvidence result = verified(system, options, budget);
+    AssumeGuaranteeEvidence result = verified(system, options, budget);
     expectSymmetricRight(system, result, direct, true);
     if (HasFatalFailure())
       return;
@@ -145,7 +145,7 @@ TEST(SymmetricRule, TheLastPremiseHoldsByDefinition) {
     SCOPED_TRACE(seed);
     RuleSystem system = randomRuleSystem(seed + 7000000, shape);
     Budget budget;
-    RuleEvidence result = verified(system, symmetricOptions(seed), budget);
+    AssumeGuaranteeEvidence result = verified(system, symmetricOptions(seed), budget);
     if (result.verdict != Verdict::Holds)
       continue;
     bool isOwn = llvm::all_of(system.property->alphabet().labels(), [&](LabelId label) {
@@ -184,8 +184,8 @@ TEST(SymmetricRule, GuidedTracesAreRuns) {
 TEST(SymmetricRule, SameProblemSameAnswer) {
   for (uint64_t seed = 0; seed < systemsToTry(200); ++seed) {
     Budget budget;
-    RuleEvidence results[2];
-    for (RuleEvidence &result : results)
+    AssumeGuaranteeEvidence results[2];
+    for (AssumeGuaranteeEvidence &result : results)
       result = verified(randomRuleSystem(seed), symmetricOptions(seed), budget);
     EXPECT_EQ(results[0].verdict, results[1].verdict);
     EXPECT_EQ(results[0].iterations, results[1].iterations);

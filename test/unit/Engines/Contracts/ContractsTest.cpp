@@ -131,7 +131,7 @@ struct Loaded {
   }
 
   static WorkspaceOptions options() {
-    static const CheckOptions Unreviewed{.engines = standardEngines(), .review = false};
+    static const CheckOptions Unreviewed{.engines = standardEngines(), .reviewsResults = false};
     return {.check = Unreviewed};
   }
   Question question(llvm::StringRef method) const {
@@ -345,7 +345,7 @@ TEST(Contracts, AreDraftedForWhatHolds) {
     SCOPED_TRACE(text.model);
     Loaded loaded(text.model);
     Question question = loaded.question(Words{"nway", "asym-learn", "parts", "symmetric"}[seed % 4]);
-    question.method.isRequired = false;
+    question.method.isEngineRequired = false;
     Answer answer = loaded.workspace.ask(question).at(0);
     if (answer.verdict != Verdict::Holds || text.model.find("<<") != string::npos)
       continue;

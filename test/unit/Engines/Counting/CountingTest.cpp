@@ -57,15 +57,15 @@ Network networkFor(RandomSystems &random) {
 
 /// Each change claims something about the network that need not be true.
 void forge(CountingProof &proof, RandomSystems &random) {
-  uint32_t number = random.below(proof.leaves.size());
-  CountingProof::Leaf &leaf = proof.leaves[number];
-  StateId state = random.below(leaf.zoneOf.size());
+  uint32_t number = random.below(proof.components.size());
+  CountingProof::ComponentProof &leaf = proof.components[number];
+  StateId state = random.below(leaf.classOfState.size());
   if (unsigned kind = random.below(3); kind == 0)
-    leaf.zoneOf[state] = leaf.zoneOf.front();
+    leaf.classOfState[state] = leaf.classOfState.front();
   else if (kind == 1)
-    leaf.counters.emplace_back(leaf.zoneOf.size())[state] = 1;
+    leaf.counterValues.emplace_back(leaf.classOfState.size())[state] = 1;
   else
-    proof.traps.emplace_back().emplace_back(number, leaf.zoneOf[state]);
+    proof.traps.emplace_back().emplace_back(number, leaf.classOfState[state]);
 }
 
 TEST(Counting, ProvesAndCertifiesOnlyWhatHolds) {

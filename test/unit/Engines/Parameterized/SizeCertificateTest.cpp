@@ -18,7 +18,7 @@ struct SizedExample {
         prover(std::get<SizeProver>(SizeProver::make(loaded.theModel(), loaded.frontend().sourceManager(), "N", "Main",
                                                      llvm::StringRef(text).contains("Goal") ? "Goal" : "", budget))) {}
 
-  std::shared_ptr<const ViewProof> prove() const { return prover.attempt(2, 1, budget).proof; }
+  std::shared_ptr<const ViewProof> prove() const { return prover.tryProof(2, 1, budget).proof; }
   std::optional<bool> certify(const ViewProof &proof) const { return prover.certify(proof, budget); }
   std::optional<bool> isClosed(const ViewProof &proof) const { return certifyClosure(ViewInvariant(proof), budget); }
 
@@ -143,8 +143,8 @@ TEST(SizeCertificate, FindsAFailureThatNeedsManyMembers) {
   ASSERT_TRUE(proof);
   ViewProof wrong = *proof;
   FamilySystem &system = wrong.system;
-  ASSERT_EQ(system.ledgers.size(), 1U);
-  Term counter = system.scalar(system.ledgers.front().counter);
+  ASSERT_EQ(system.counterDecompositions.size(), 1U);
+  Term counter = system.scalar(system.counterDecompositions.front().counter);
   system.rules.push_back({.guard = system.terms().equal(counter, system.terms().integer(1000)), .fails = true});
   EXPECT_EQ(example.certify(wrong), false);
 }
@@ -155,9 +155,9 @@ TEST(SizeCertificate, RejectsAStoreThatNoShareRecords) {
   ASSERT_TRUE(proof);
   ViewProof wrong = *proof;
   FamilySystem &system = wrong.system;
-  ASSERT_EQ(system.ledgers.size(), 1U);
+  ASSERT_EQ(system.counterDecompositions.size(), 1U);
   TermContext &terms = system.terms();
-  FieldId counter = system.ledgers.front().counter;
+  FieldId counter = system.counterDecompositions.front().counter;
   // No view tells these two values apart.
   Term isHalfway = terms.andOf({terms.equal(system.scalar(FamilySystem::SizeField), terms.integer(1000)),
                                 terms.equal(system.scalar(counter), terms.integer(500))});
@@ -170,8 +170,8 @@ TEST(SizeCertificate, RejectsBoundsThatAFieldLeaves) {
   auto proof = example.prove();
   ASSERT_TRUE(proof);
   ViewProof wrong = *proof;
-  ASSERT_EQ(wrong.system.ledgers.size(), 1U);
-  Field &counter = wrong.system.fields[wrong.system.ledgers.front().counter];
+  ASSERT_EQ(wrong.system.counterDecompositions.size(), 1U);
+  Field &counter = wrong.system.fields[wrong.system.counterDecompositions.front().counter];
   counter.low = 0;
   counter.high = 1000;
   EXPECT_EQ(example.certify(wrong), false);
@@ -183,10 +183,11 @@ TEST(SizeCertificate, DoesNotTakeAPossibleBinderForImpossible) {
   ASSERT_TRUE(proof);
   const FamilySystem &system = proof->system;
   TermContext &terms = system.terms();
-  auto marks = llvm::find_if(system.fields, [](const Field &field) { return field.arraySurplus && field.high == 3; });
+  auto marks =
+      llvm::find_if(system.fields, [](const Field &field) { return field.arrayLengthMinusN && field.high == 3; });
   Term mark = system.element(marks - system.fields.begin(), system.elementIndex);
   auto excludes = [&](TermOp op, int64_t value) {
-    Term binder = terms.bind(op, system.elementIndex, terms.integer(0), system.lastPosition(marks->family),
+    Term binder = terms.bind(op, system.elementIndex, terms.integer(0), system.lastThreadIndex(marks->family),
                              terms.boolean(true), mark, op == TermOp::First ? terms.integer(0) : nullptr);
     ViewProof asked = *proof;
     asked.system.rules = {{.guard = terms.equal(binder, terms.integer(value)), .fails = true}};

@@ -18,12 +18,12 @@ static bool isProvedByViews(const std::string &text) {
   Budget budget;
   auto made =
       SizeProver::make(*model, front.sourceManager(), "N", "Main", model->findObserver("Goal") ? "Goal" : "", budget);
-  if (const auto *obstacle = std::get_if<SizeObstacle>(&made)) {
-    ADD_FAILURE() << obstacle->clause;
+  if (const auto *obstacle = std::get_if<ParametricObstacle>(&made)) {
+    ADD_FAILURE() << obstacle->reasonText;
     return false;
   }
   auto succeeds = [&](unsigned members) {
-    return std::get<SizeProver>(made).attempt(members, 3, budget).outcome == SizeAttempt::Outcome::Proved;
+    return std::get<SizeProver>(made).tryProof(members, 3, budget).outcome == ViewProofAttempt::Outcome::Proved;
   };
   return succeeds(1) || succeeds(2);
 }

@@ -64,20 +64,20 @@ void compareRandomSystems(const ProgramCheckOptions &options, unsigned runs, uin
 ProgramCheckOptions onlyWith(ProgramEngine engine) {
   ProgramCheckOptions options;
   for (unsigned number = 0; number < ProgramEngineCount; ++number)
-    options.engines[number] = number == static_cast<unsigned>(engine);
+    options.isEngineEnabled[number] = number == static_cast<unsigned>(engine);
   return options;
 }
 
 TEST(ProgramCheckerTest, SearchAgreesWithTryingAllValues) {
-  compareRandomSystems(onlyWith(ProgramEngine::Search), 300, 0);
+  compareRandomSystems(onlyWith(ProgramEngine::SymbolicForwardSearch), 300, 0);
 }
 
 TEST(ProgramCheckerTest, StatesAgreeWithTryingAllValues) {
-  compareRandomSystems(onlyWith(ProgramEngine::States), 300, 200'000);
+  compareRandomSystems(onlyWith(ProgramEngine::ExplicitSearch), 300, 200'000);
 }
 
 TEST(ProgramCheckerTest, SolversAgreeWithTryingAllValues) {
-  compareRandomSystems({.jobs = 2, .engines = {/*States=*/false, true, true, true, true}}, 60, 600'000);
+  compareRandomSystems({.jobs = 2, .isEngineEnabled = {/*States=*/false, true, true, true, true}}, 60, 600'000);
 }
 
 /// The canonical run is one, whoever finds it.
@@ -90,12 +90,12 @@ TEST(ProgramCheckerTest, StatesAndSearchFindTheSameRun) {
       continue;
     for (ReachabilityGoal goal : {ReachabilityGoal::Violation, ReachabilityGoal::Deadlock}) {
       ProgramAnswer answers[2];
-      for (ProgramEngine engine : {ProgramEngine::States, ProgramEngine::Search}) {
+      for (ProgramEngine engine : {ProgramEngine::ExplicitSearch, ProgramEngine::SymbolicForwardSearch}) {
         ProgramCheckOptions options = onlyWith(engine);
         options.goal = goal;
         Budget budget;
         budget.setTimeout(secondsForSystem(10));
-        answers[engine == ProgramEngine::Search] = checkProgram(example.system, options, budget);
+        answers[engine == ProgramEngine::SymbolicForwardSearch] = checkProgram(example.system, options, budget);
       }
       if (answers[1].verdict == Verdict::Unknown)
         continue;
@@ -204,7 +204,8 @@ TEST(ProgramCheckerTest, ProversAreRight) {
     if (!expected.complete && !expected.violationDepth)
       continue;
     trials += !expected.violationDepth;
-    for (ProgramEngine engine : {ProgramEngine::Intervals, ProgramEngine::Induction, ProgramEngine::Spacer}) {
+    for (ProgramEngine engine :
+         {ProgramEngine::Intervals, ProgramEngine::SymbolicBackwardSearch, ProgramEngine::Spacer}) {
       ProgramCheckOptions options = onlyWith(engine);
       Budget budget;
       budget.limitWork(2000 * WorkPerMillisecond);
@@ -220,7 +221,7 @@ TEST(ProgramCheckerTest, ProversAreRight) {
     }
   }
   EXPECT_GT(proofs[static_cast<unsigned>(ProgramEngine::Intervals)], trials / 4);
-  EXPECT_GT(proofs[static_cast<unsigned>(ProgramEngine::Induction)], trials / 2);
+  EXPECT_GT(proofs[static_cast<unsigned>(ProgramEngine::SymbolicBackwardSearch)], trials / 2);
   EXPECT_GT(proofs[static_cast<unsigned>(ProgramEngine::Spacer)], trials / 2);
 }
 
@@ -285,8 +286,8 @@ void expectProof(const ProgramSystem &system, ArrayRef<ProgramEngine> engines, R
     options.goal = goal;
     for (unsigned number = 0; number < ProgramEngineCount; ++number) {
       auto other = static_cast<ProgramEngine>(number);
-      options.engines[number] =
-          other == engine || (other == ProgramEngine::Intervals && engine != ProgramEngine::Search);
+      options.isEngineEnabled[number] =
+          other == engine || (other == ProgramEngine::Intervals && engine != ProgramEngine::SymbolicForwardSearch);
     }
     Budget budget;
     budget.setTimeout(3600);
@@ -300,7 +301,7 @@ void expectProof(const ProgramSystem &system, ArrayRef<ProgramEngine> engines, R
 }
 
 TEST(ProgramCheckerTest, RepairedPasswordHolds) {
-  expectProof(password(true), {ProgramEngine::Search, ProgramEngine::Intervals, ProgramEngine::Spacer});
+  expectProof(password(true), {ProgramEngine::SymbolicForwardSearch, ProgramEngine::Intervals, ProgramEngine::Spacer});
 }
 
 /// while (true) { if (x < limit) x++; else x = 0; }, and x <= limit
@@ -327,7 +328,7 @@ TEST(ProgramCheckerTest, AddsUp) {
   SketchTerm x = sketch.variable("C.x", 0), y = sketch.variable("C.y", 0);
   sketch.component("C").assign("A", y, y + x, "B").assign("B", x, x + 1, "A");
   sketch.observer("P").when("Watch", y < 0, "ERROR");
-  expectProof(sketch.system, {ProgramEngine::Intervals, ProgramEngine::Spacer, ProgramEngine::Induction});
+  expectProof(sketch.system, {ProgramEngine::Intervals, ProgramEngine::Spacer, ProgramEngine::SymbolicBackwardSearch});
 }
 
 /// A number that grows on its way to and fro; the receiver's is never behind the sender's.
@@ -386,8 +387,8 @@ ProgramSystem arrays(const Sort &element, uint64_t length) {
 }
 
 TEST(ProgramCheckerTest, FillsAnArray) {
-  expectProof(arrays(Sort::integer(), 10), {ProgramEngine::Search});
-  expectProof(arrays(Sort::bits(32), 10), {ProgramEngine::Search});
+  expectProof(arrays(Sort::integer(), 10), {ProgramEngine::SymbolicForwardSearch});
+  expectProof(arrays(Sort::bits(32), 10), {ProgramEngine::SymbolicForwardSearch});
 }
 
 } // namespace

@@ -41,20 +41,20 @@ void compare(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, Tal
   CompiledSteps steps(system, planSteps(system, {}), !wantsDeadlock);
   StateSearch plain(steps, {.wantError = !wantsDeadlock, .wantDeadlock = wantsDeadlock, .jobs = 1}, budget);
   StateSearch::Status status = plain.advance(20'000);
-  if (status == StateSearch::Status::Paused || !CommandSystem::canList(system))
+  if (status == StateSearch::Status::Paused || !CommandSystem::canListCommands(system))
     return;
   bool isFound = status == StateSearch::Status::Found, dropsUnused = seed % 7 == 0;
   ++(isFound ? tally.found : tally.absent);
 
   StateDiagram set;
-  SaturationOptions options{.evidence = &set, .firstOrder = static_cast<unsigned>(seed % 15)};
+  SaturationOptions options{.reachableSetOutput = &set, .firstOrderHeuristic = static_cast<unsigned>(seed % 15)};
   if (seed % 4 == 1) {
     options.firstCollectionBytes = 2000;
     options.firstTurnWork = 20'000;
   }
   CommandSystem commands(system, {.dropUnused = dropsUnused}, !wantsDeadlock, [](Work) { return true; });
   diagram::Meter meter(budget);
-  CommandSearch search = saturateCommands(commands, wantsDeadlock, meter, options);
+  CommandSearchResult search = saturateCommands(commands, wantsDeadlock, meter, options);
   ASSERT_EQ(search.limit, Budget::Limit::None);
   ASSERT_EQ(search.run.has_value(), isFound);
   if (isFound && seed % 8 == 0) {
@@ -67,7 +67,7 @@ void compare(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, Tal
   EXPECT_EQ(search.reachesError, plain.hasSeenError());
   if (!dropsUnused) {
     EXPECT_EQ(search.statistics.states, plain.statistics().states - 1);
-    EXPECT_EQ(search.statistics.transitions, plain.statistics().transitions - steps.initialCount());
+    EXPECT_EQ(search.statistics.transitions, plain.statistics().transitions - steps.initialValuationCount());
   }
   EXPECT_EQ(certifyCommands(commands, set, wantsDeadlock, budget), true);
   if (search.reachesError) {
@@ -172,7 +172,7 @@ TEST(SaturationWithData, AgreesOnListsAndSets) {
     ASSERT_TRUE(text.ok()) << text.diagnostics();
     Lowered<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
     ASSERT_TRUE(system) << text.diagnostics();
-    ASSERT_FALSE(expandBinders(*system, Budget(), {.arithmetic = true}));
+    ASSERT_FALSE(expandBinders(*system, Budget(), {.expandsArithmetic = true}));
     compare(*system, seed % 2 == 0, seed, tally);
   }
   EXPECT_GT(tally.absent, runs / 4);
@@ -186,10 +186,10 @@ void expectStatesSoon(const std::string &source, uint64_t states) {
   Lowered<ProgramSystem> system = lowerSystem(*text.model().findSystem("Main"), *text.lowering);
   ASSERT_TRUE(system) << text.diagnostics();
   Budget budget;
-  ASSERT_FALSE(expandBinders(*system, budget, {.arithmetic = true}));
+  ASSERT_FALSE(expandBinders(*system, budget, {.expandsArithmetic = true}));
   CommandSystem commands(*system, {}, /*stopsAtViolation=*/true, [](Work) { return true; });
   diagram::Meter meter(budget, Little);
-  CommandSearch search = saturateCommands(commands, /*wantsDeadlock=*/false, meter, {});
+  CommandSearchResult search = saturateCommands(commands, /*wantsDeadlock=*/false, meter, {});
   ASSERT_EQ(search.limit, Budget::Limit::None);
   EXPECT_FALSE(search.run);
   EXPECT_EQ(search.statistics.states, states);

@@ -68,7 +68,7 @@ Network networkFor(RandomSystems &random) {
 
 /// Each order goes first in some runs. Some collect garbage all the time, and some pause all the time.
 SaturationOptions optionsFor(uint64_t seed, StateDiagram *evidence = nullptr) {
-  SaturationOptions options{.evidence = evidence, .firstOrder = static_cast<unsigned>(seed / 4)};
+  SaturationOptions options{.reachableSetOutput = evidence, .firstOrderHeuristic = static_cast<unsigned>(seed / 4)};
   if (seed % 2 == 0)
     options.firstCollectionBytes = 8;
   if (seed % 4 < 2)

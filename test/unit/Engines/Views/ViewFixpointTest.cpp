@@ -40,13 +40,13 @@ static std::string threeRandomThreads(uint64_t seed) {
 
 /// The values of a view, with only the threads whose bits are set. It is empty if the view lacks one of them.
 static std::vector<StateRow> valuesOfView(const ViewGraph &graph, const ViewGraph::View &view, unsigned threads) {
-  std::vector<StateRow> values{{threads}, graph.pieces.back()[view.back()]};
+  std::vector<StateRow> values{{threads}, graph.localStates.back()[view.back()]};
   for (size_t thread = 0; thread < graph.threads.size(); ++thread) {
     if ((threads >> thread & 1) == 0)
       continue;
     if (view[thread] == ViewGraph::Absent)
       return {};
-    values.push_back(graph.pieces[thread][view[thread]]);
+    values.push_back(graph.localStates[thread][view[thread]]);
   }
   return values;
 }
@@ -67,15 +67,15 @@ TEST(ViewFixpoint, CoversAllReachableStates) {
     std::string text = threeRandomThreads(seed);
     SCOPED_TRACE(text);
     LoadedModel loaded(text, "random.fsp", {}, budget);
-    ASSERT_TRUE(loaded.isGood());
+    ASSERT_TRUE(loaded.isLoaded());
     ProgramSystem system = *lowerSystem(*loaded.theModel().findSystem("Main"), loaded.lowering());
     bool fails = checkProgram(system, {.maxStates = 1'000'000}, budget).verdict == Verdict::Violated;
     ViewGraph exact = computeViewFixpoint(system, {1, 2, 3}, 3, budget);
-    ASSERT_EQ(exact.outcome, fails ? ViewGraph::Outcome::Fails : ViewGraph::Outcome::Closed);
+    ASSERT_EQ(exact.outcome, fails ? ViewGraph::Outcome::MayReachError : ViewGraph::Outcome::FixpointReached);
     failing += fails;
     for (int size : {1, 2}) {
       ViewGraph graph = computeViewFixpoint(system, {1, 2, 3}, size, budget);
-      if (graph.outcome != ViewGraph::Outcome::Closed) {
+      if (graph.outcome != ViewGraph::Outcome::FixpointReached) {
         tooCoarse += !fails;
         continue;
       }

@@ -20,7 +20,7 @@ struct CheckedText {
   std::string typesOfHoles() const {
     std::string all;
     for (const HoleSite &hole : meanings.holes())
-      all += (hole.isStep() ? "step" : hole.type ? hole.type->name() : "any") + " ";
+      all += (hole.isStatementOrAction() ? "step" : hole.type ? hole.type->name() : "any") + " ";
     return all;
   }
 
@@ -53,8 +53,9 @@ TEST(Meanings, EffectsFollowDeclarationsAndOperations) {
   CheckedText text("shared 0..3 hidden = 0, bound = 0, served = 0;\n"
                    "component Server { operation void serve() { served++; } }\n"
                    "component A { 0..3 hidden = 0; hidden = sum [i:0..bound] (i); serve(); }\n");
-  Effects effects = EffectFinder(text.meanings, text.meanings.definitions()).of(text.meanings.definitions().back());
-  EXPECT_EQ(effects.shared, (std::set<StringRef>{"bound", "served"}));
+  Effects effects =
+      EffectFinder(text.meanings, text.meanings.definitions()).effectsOf(text.meanings.definitions().back());
+  EXPECT_EQ(effects.sharedVariables, (std::set<StringRef>{"bound", "served"}));
   EXPECT_EQ(effects.writes, (std::set<StringRef>{"hidden", "served"}));
 }
 
@@ -64,7 +65,7 @@ TEST(Meanings, ScopesAgreeWithTheCheckers) {
   for (auto generate : {test::randomSource, test::randomProtocol, test::randomWaiting, test::randomMeeting})
     for (uint64_t seed = 0; seed < 50; ++seed) {
       CheckedText text(generate(seed));
-      for (SymbolTable table = text.meanings.table(), byScope = Meanings(text.frontend.files()).table();
+      for (SymbolTable table = text.meanings.symbolTable(), byScope = Meanings(text.frontend.files()).symbolTable();
            const Occurrence &use : byScope.occurrences()) {
         SymbolId checked = table.find(use.range.Start)->symbol;
         ASSERT_TRUE(checked == use.symbol ||

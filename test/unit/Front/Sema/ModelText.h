@@ -40,10 +40,10 @@ inline std::string systemText(const SystemModel &system, const Model &model) {
   os << "system " << system.name << '\n';
   for (const SystemLeaf &leaf : system.leaves) {
     os << "  " << leaf.name << " = " << (leaf.component ? leaf.component->name : leaf.definition) << " in "
-       << leaf.operand;
+       << leaf.topLevelOperandIndex;
     for (const LabelOperation &operation : llvm::make_pointee_range(leaf.operations)) {
       static const char *const Names[] = {"of ", ":", "::", "/", "\\", "@"};
-      os << ' ' << Names[int(operation.kind)] << operation.instance << labelsText(operation.labels, model);
+      os << ' ' << Names[int(operation.kind)] << operation.compositeInstanceName << labelsText(operation.labels, model);
       for (const auto &[from, to] : operation.oldToNew)
         os << ' ' << model.labels->text(to) << '/' << model.labels->text(from);
     }

@@ -71,7 +71,7 @@ RepairSettings settingsFor(uint64_t seed) {
   RepairSettings settings;
   settings.check = optionsFor();
   settings.method = Methods[seed % 4];
-  settings.place = seed % 3 == 0 ? Placement::End : Placement::Early;
+  settings.constraintPlacement = seed % 3 == 0 ? Placement::End : Placement::Early;
   settings.allowTrivial = seed % 5 == 0;
   return settings;
 }

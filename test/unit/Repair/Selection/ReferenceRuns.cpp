@@ -33,7 +33,7 @@ public:
 
   std::optional<ReferenceRuns> run() {
     constexpr size_t MaxStates = 600;
-    if (system->initial() == reference::ErrorState)
+    if (system->initialState() == reference::ErrorState)
       return std::nullopt;
     while (expansions.size() < system->size()) {
       expansions.push_back(system->expand(expansions.size()));
@@ -43,7 +43,7 @@ public:
     ReferenceRuns runs;
     for (const reference::Expansion &expansion : expansions) {
       State &state = runs.states.emplace_back();
-      for (unsigned leaf : expansion.resting.set_bits())
+      for (unsigned leaf : expansion.endedOrIdleLeaves.set_bits())
         state.resting |= bitOf(leaf);
       for (const reference::Step &step : expansion.steps)
         runs.reachesError |= !state.steps.emplace_back(stepOf(step, expansion)).target;
@@ -62,7 +62,7 @@ private:
   /// Each variable has a name of one letter.
   Event storeOf(StringRef name, const reference::Step &step, unsigned threads) {
     Event event{Event::Store, "", threads};
-    system->forEachValue(step.target, [&](const reference::Slot &slot, const Rational &value) {
+    system->forEachValue(step.target, [&](const reference::ScalarSlot &slot, const Rational &value) {
       if (*slot.declaration.getPointer() != name.front() || (slot.leaf && !is_contained(step.leaves, *slot.leaf)))
         return;
       event.variable = (slot.leaf ? names[*slot.leaf] + "." : "") + name.str();
@@ -90,8 +90,9 @@ private:
       add(step.name.back() == "put" || step.name.back() == "get" ? Event::Call : Event::Action,
           reference::textOf(step.label));
     for (uint32_t leaf : step.leaves)
-      if (spawns && bitOf(leaf) == 2 && (from.resting[leaf] || (joins && expansions[step.target].resting[leaf])))
-        add(Event::Link, from.resting[leaf] ? "B starts" : "B ends");
+      if (spawns && bitOf(leaf) == 2 &&
+          (from.endedOrIdleLeaves[leaf] || (joins && expansions[step.target].endedOrIdleLeaves[leaf])))
+        add(Event::Link, from.endedOrIdleLeaves[leaf] ? "B starts" : "B ends");
     std::set<const ast::SimpleStatement *> executedRanges;
     for (SMRange range : step.executedRanges)
       if (const ast::SimpleStatement *simple = statements.lookup({range.Start.getPointer(), range.End.getPointer()}))
@@ -205,7 +206,8 @@ std::optional<ReferenceRuns::Word> ReferenceRuns::lostIn(const ReferenceRuns &ot
       if (!events.empty())
         possible.insert(events.front());
     for (const std::string &event : possible)
-      pending.emplace_back(after(own, event, view), other.after(theirs, event, all), reference::followedBy(run, event));
+      pending.emplace_back(after(own, event, view), other.after(theirs, event, all),
+                           reference::concatLabels(run, event));
   }
   return std::nullopt;
 }

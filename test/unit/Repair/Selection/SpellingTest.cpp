@@ -120,7 +120,7 @@ protected:
 
   std::string repairOf(StringRef text, const StringMap<StringRef> &originals = {}) {
     LoadedModel model(text, "model.fsp", settings.sema, budget);
-    if (!model.isGood())
+    if (!model.isLoaded())
       return "";
     RepairQuestion question = questionsOf(model.lowering(), settings).front();
     RepairSearchResult result = cantFail(searchRepairs(text, "model.fsp", question, settings, {}, budget));
@@ -128,7 +128,7 @@ protected:
   }
 
   std::vector<ModelEdit> editsFor(LoadedModel &model) {
-    if (!model.isGood())
+    if (!model.isLoaded())
       return {};
     return editsOf(
         cantFail(editContextFor(model, DefinitionGraph(model), questionsOf(model.lowering(), settings).front(), {})));
@@ -140,7 +140,7 @@ protected:
     LoadedModel model(text, "model.fsp", settings.sema, budget);
     std::vector<std::tuple<EditKind, unsigned, int, std::string>> all;
     for (const ModelEdit &edit : editsFor(model))
-      all.emplace_back(edit.kind, edit.weight(), edit.misplacedSteps,
+      all.emplace_back(edit.kind, edit.weight(), edit.misplacedStepCount,
                        undisguised(applyEdits(text, edit.changes), originals));
     return all;
   }
@@ -192,12 +192,12 @@ TEST_F(Spelling, OfAPartnerIsEvidenceForASlip) {
                     "-> Bar). ||Pub = (Guest || Bar). check deadlockfree Pub;",
                     "model.fsp", settings.sema, budget);
   std::vector<ModelEdit> edits = editsFor(model);
-  erase_if(edits, [](const ModelEdit &edit) { return edit.kind != EditKind::Respell; });
+  erase_if(edits, [](const ModelEdit &edit) { return edit.kind != EditKind::RespellAction; });
   ASSERT_EQ(edits.size(), 1U);
   EXPECT_EQ(edits.front().changes.size(), 2U);
-  EXPECT_EQ(edits.front().actions, (std::vector<std::string>{"recieve", "receive"}));
-  EXPECT_EQ(edits.front().claim, RepairKind::Slip);
-  EXPECT_EQ(edits.front().evidence, "Bar has `receive`");
+  EXPECT_EQ(edits.front().actionNames, (std::vector<std::string>{"recieve", "receive"}));
+  EXPECT_EQ(edits.front().claimedKind, RepairKind::Slip);
+  EXPECT_EQ(edits.front().typoEvidence, "Bar has `receive`");
 }
 
 } // namespace

@@ -23,7 +23,7 @@ protected:
 
   Term number(int64_t value) { return builder.number(value); }
   std::string read(Term condition, std::vector<Rational> familiar = {}) {
-    return builder.print(readable(context, condition, familiar, Budget()));
+    return builder.print(simplifiedForDisplay(context, condition, familiar, Budget()));
   }
   Term compare(RandomSystems &random, ArrayRef<Term> variables) {
     Term left = terms.multiply(number(int64_t(random.below(7)) - 3),
@@ -99,7 +99,7 @@ TEST_F(ReadableTerm, IsEquivalent) {
     if (seed % 3 == 0)
       variables.push_back(y);
     Term original = condition(random, variables, 2);
-    Term result = readable(context, original, {}, Budget());
+    Term result = simplifiedForDisplay(context, original, {}, Budget());
     before += sizeOf(original);
     after += sizeOf(result);
     EXPECT_EQ(isValid(context, terms.equal(original, result), Budget()), true)
@@ -122,7 +122,7 @@ TEST_F(ReadableTerm, SaysIntervalsOfOtherSorts) {
         parts.push_back(random.chance(0.3) ? terms.equal(z, bound) : part);
       }
       Term original = terms.orOf({terms.andOf({parts[0], parts[1]}), terms.notOf(parts[2])});
-      Term result = readable(context, original, {}, Budget());
+      Term result = simplifiedForDisplay(context, original, {}, Budget());
       EXPECT_EQ(isValid(context, terms.equal(original, result), Budget()), true)
           << builder.print(original) << " became " << builder.print(result);
     }

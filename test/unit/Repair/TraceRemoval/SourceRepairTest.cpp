@@ -80,7 +80,7 @@ std::string repairedText(const std::string &text) {
   Program original = loaded.system->components[0];
   ComponentText source(original, *loaded.model->findComponent("Client"), loaded.text());
   AgrOptions options;
-  options.hasPlaceFor = [&](Location location) { return source.hasPlaceFor(location); };
+  options.hasPlaceFor = [&](Location location) { return source.canInsertAt(location); };
   AgrResult result = repairComponent(*loaded.system, 0, options, Budget());
   EXPECT_EQ(result.outcome, AgrResult::Outcome::Repaired) << result.reason;
   std::optional<std::vector<SourceEdit>> written = source.edits(*result.component, loaded.system->variables);

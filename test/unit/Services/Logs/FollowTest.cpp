@@ -51,7 +51,7 @@ class NaiveGraph {
 public:
   struct State {
     ConcreteState own;
-    std::vector<Watcher::Standing> standings = {};
+    std::vector<Watcher::StateSet> standings = {};
     bool isBroken = false;
     bool mayFail = false; ///< A step at its place leads to ERROR. It is known with the edges.
     std::optional<std::vector<std::pair<Line, size_t>>> edges = {};
@@ -71,7 +71,7 @@ public:
         for (const ProgramVariable &variable : system.variables)
           state.own.values.push_back(variable.initial ? evaluate(variable.initial, {}) : *next++);
         for (const Watcher &watcher : this->watchers)
-          state.standings.push_back(watcher.begin(state.own));
+          state.standings.push_back(watcher.initialStates(state.own));
         initials = numberOf(state) + 1;
       });
   }
@@ -142,10 +142,10 @@ private:
     if (evaluate(step.guard, valueOf).scalar() == Rational())
       return;
     Run::Step taken;
-    taken.inPrograms = moveOf(system, step, inputs);
-    State next{cantFail(replayMove(system, state.own, taken.inPrograms)), {}, state.isBroken};
+    taken.programMove = moveOf(system, step, inputs);
+    State next{cantFail(replayMove(system, state.own, taken.programMove)), {}, state.isBroken};
     for (size_t i = 0; i < watchers.size() && !state.isBroken; ++i)
-      next.standings.push_back(watchers[i].follow(state.standings[i], state.own, taken, next.own));
+      next.standings.push_back(watchers[i].statesAfter(state.standings[i], state.own, taken, next.own));
     const ProgramAction &action = transitionAt(system, step.movers.front()).action;
     Line line{system.labels->plainText(system.visible(action.label)).str(), {}, {}, step.movers.front().first % 3};
     std::vector<Rational> message;
@@ -184,14 +184,15 @@ struct RandomLog {
   /// The answer, and the most events that a run explains. `isSafe` is set if such a run cannot fail silently.
   std::pair<Said, size_t> searchIn(NaiveGraph &graph, bool &isSafe) const {
     std::set<std::tuple<size_t, unsigned, int>> seen;
-    std::pair<Said, size_t> result(Said::NoRun, 0);
+    std::pair<Said, size_t> result(Said::Rejected, 0);
     auto fits = [](StringRef logged, StringRef value) { return logged == "null" || logged == value; };
     std::function<void(size_t, unsigned, int)> visit = [&](size_t state, unsigned done, int last) {
       if (!seen.emplace(state, done, last).second)
         return;
       result.second = std::max<size_t>(result.second, popcount(done));
       if (done + 1 == 1U << lines.size()) {
-        result.first = graph.states[state].isBroken && result.first != Said::Run ? Said::Violating : Said::Run;
+        result.first =
+            graph.states[state].isBroken && result.first != Said::Accepted ? Said::Violating : Said::Accepted;
         isSafe = isSafe || !graph.mayFailSilently(state);
         return;
       }
@@ -251,7 +252,7 @@ RandomLog randomLog(NaiveGraph &graph, Order order, std::mt19937 &random) {
       continue;
     VariableId id = random() % variables.size();
     auto isAlike = [&](const ProgramVariable &other) { return other.name.ends_with(variables[id].name); };
-    if (!variables[id].isScratch && variables[id].item.isNumeric() && variables[id].sort.length == 0 &&
+    if (!variables[id].isScratch && variables[id].elementType.isNumeric() && variables[id].sort.length == 0 &&
         count_if(variables, isAlike) == 1)
       log.lines.back().state = {id, graph.states[state].own.values[id]};
   }
@@ -272,16 +273,16 @@ void compare(const RandomLog &log, bool isRun, NaiveGraph &graph, logs::Follower
     return;
   logs::LogResult result = follower.follow(sources);
   ++tally[answer];
-  EXPECT_FALSE(isRun && answer == Said::NoRun);
-  if (answer == Said::Run && StringRef(result.reason).contains("must follow this event")) {
+  EXPECT_FALSE(isRun && answer == Said::Rejected);
+  if (answer == Said::Accepted && StringRef(result.reason).contains("must follow this event")) {
     EXPECT_FALSE(isSafe && result.answer == Said::Violating);
     return;
   }
-  if (answer == Said::Run && StringRef(result.reason).contains("was not watched"))
+  if (answer == Said::Accepted && StringRef(result.reason).contains("was not watched"))
     return;
   ASSERT_EQ(result.answer, answer) << result.reason;
   EXPECT_NE(result.certified, false);
-  if (log.order == Order::Lines && answer == Said::NoRun) {
+  if (log.order == Order::Lines && answer == Said::Rejected) {
     EXPECT_EQ(result.line, explained + 1);
   }
 }
@@ -290,7 +291,7 @@ void compare(const RandomLog &log, bool isRun, NaiveGraph &graph, logs::Follower
 bool compareOn(const std::string &text, std::mt19937 random, std::map<Said, size_t> &tally) {
   Budget budget;
   LoadedModel loaded(text, "random.fsp", {}, budget);
-  const SystemModel *source = loaded.isGood() ? loaded.theModel().findSystem("S") : nullptr;
+  const SystemModel *source = loaded.isLoaded() ? loaded.theModel().findSystem("S") : nullptr;
   Lowered<ProgramSystem> system =
       source && whyInfinite(*source).empty() ? lowerSystem(*source, loaded.lowering()) : notLowered();
   if (!system)
@@ -307,7 +308,7 @@ bool compareOn(const std::string &text, std::mt19937 random, std::map<Said, size
       graph.unlogged = {other.lines.front().action};
     if (!follower) {
       logs::FollowOptions options{"S", graph.unlogged, {}, {}, /*certify=*/order == Order::Lines && random() % 2 == 0};
-      options.null = "null";
+      options.nullMeaning = "null";
       follower = cantFail(logs::Follower::create(loaded.lowering(), options));
     }
     compare(log, /*isRun=*/true, graph, *follower, tally);
@@ -329,7 +330,7 @@ TEST(Follow, AgreesWithANaiveSearch) {
     SCOPED_TRACE("seed " + std::to_string(seed) + "\n" + text);
     models += compareOn(text, std::mt19937(seed), tally);
   }
-  for (Said answer : {Said::Run, Said::NoRun, Said::Violating})
+  for (Said answer : {Said::Accepted, Said::Rejected, Said::Violating})
     EXPECT_GT(tally[answer], wanted / 10);
 }
 

@@ -18,7 +18,7 @@ SymbolTable symbolsOf(const CFrontend &frontend) {
 }
 
 SymbolTable symbolsOf(const Frontend &frontend) {
-  return Meanings(frontend.files()).table();
+  return Meanings(frontend.files()).symbolTable();
 }
 
 /// A text in which `«` and `»` stand around names: `«1 N»` is a name that belongs to the group 1. Names of a group are
@@ -78,7 +78,7 @@ void checkWithTypes(llvm::StringRef marked) {
   MarkedText<Frontend> text(marked);
   Meanings meanings(text.frontend.files());
   meanings.check(text.frontend.sourceManager(), {});
-  text.table = meanings.table();
+  text.table = meanings.symbolTable();
   text.check();
 }
 

@@ -61,9 +61,9 @@ RC_GTEST_PROP(Packing, KeepsNumbers, ()) {
   uint32_t limit =
       *rc::gen::element(uint32_t(0xff), uint32_t(0x100), uint32_t(0xffff), uint32_t(0x10000), ~uint32_t(0));
   auto numbers = *rc::gen::container<std::vector<uint32_t>>(rc::gen::inRange(uint32_t(0), limit));
-  RC_ASSERT(unpacked(packed(numbers)) == numbers);
+  RC_ASSERT(unpacked(encodeNumbersAsBase64(numbers)) == numbers);
   numbers.push_back(limit);
-  std::string text = packed(numbers);
+  std::string text = encodeNumbersAsBase64(numbers);
   RC_ASSERT(unpacked(text) == numbers);
   RC_ASSERT(text[0] == (limit < 0x100 ? '1' : limit < 0x10000 ? '2' : '4'));
 }
