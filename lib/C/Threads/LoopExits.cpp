@@ -114,7 +114,7 @@ LoopExits::Exit LoopExits::exitOf(Address backJump) const {
     auto [at, lastWrite] = worklist.pop_back_val();
     const Instruction &now = code.instructions[at];
     bool isImpossible = now.code == Code::Call && program.functions[now.constant].name == "__llvm_unreachable";
-    if (!seen.insert({at, note}).second || isImpossible || (at <= backJump && exitsWithErrorStatus(now)))
+    if (!seen.insert({at, lastWrite}).second || isImpossible || (at <= backJump && exitsWithErrorStatus(now)))
       continue;
     bool isLeft = mayExitInCallee(now),
          isByLibrary = now.code == Code::Call && program.functions[now.constant].isLibrary;
@@ -122,8 +122,8 @@ LoopExits::Exit LoopExits::exitOf(Address backJump) const {
       return Exit::InLoopItself;
     if (isLeft)
       found = Exit::InCallee;
-    for (Address next : successorsGivenWrite(at, note))
-      worklist.emplace_back(next, cleanupWriteAfter(at, note));
+    for (Address next : successorsGivenWrite(at, lastWrite))
+      worklist.emplace_back(next, cleanupWriteAfter(at, lastWrite));
   }
   return found;
 }

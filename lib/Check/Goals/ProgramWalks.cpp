@@ -69,7 +69,7 @@ private:
   DenseMap<uint64_t, uint32_t> ruleOfName;
   FiniteStates::UnstoredState currentState{initialPlace(system), {}}, nextState;
   std::vector<FiniteStates::CandidateStep> enabledSteps;
-  std::vector<uint32_t> enabledRules{InitializationRule}; ///< The rule of each entry of `enabledSteps`.
+  std::vector<uint32_t> rulesOfEnabledSteps{InitializationRule}; ///< The rule of each entry of `enabledSteps`.
   std::vector<DataValue> inputs;                          ///< The inputs of the last step.
 };
 
@@ -99,8 +99,8 @@ void WalkedPrograms::refreshEnabledSteps() {
     else if (cell > 0)
       currentState.place[cell - 1] = state()[cell];
   dirtySlots.clear();
-  enabledRules.assign(state().front() == 0, InitializationRule);
-  if (!enabledRules.empty())
+  rulesOfEnabledSteps.assign(state().front() == 0, InitializationRule);
+  if (!rulesOfEnabledSteps.empty())
     return enabledSteps.clear();
   Work ofGuards = 50 * Work(states.listCandidateSteps(currentState, enabledSteps));
   countWork(50 + 2 * componentOfCell.size() +
@@ -115,22 +115,22 @@ void WalkedPrograms::refreshEnabledSteps() {
       // Charge for compiling the step, which happens once for all its choices.
       countWork(offer.choiceValues.empty() ? 20'000 : 1000);
     }
-    enabledRules.push_back(known->second);
+    rulesOfEnabledSteps.push_back(known->second);
     countWork(150 * offer.choiceValues.size());
   }
 }
 
 ArrayRef<uint32_t> WalkedPrograms::enabledRules() {
   refreshEnabledSteps();
-  for (auto [offer, rule] : zip(enabledSteps, enabledRules))
+  for (auto [offer, rule] : zip(enabledSteps, rulesOfEnabledSteps))
     if (offer.leadsToError && offer.inputs.empty() && !wantsDeadlock)
       return rule;
-  return enabledRules;
+  return rulesOfEnabledSteps;
 }
 
 const FiniteStates::CandidateStep *WalkedPrograms::enabledStepOf(uint32_t rule) {
   refreshEnabledSteps();
-  size_t index = find(enabledRules, rule) - enabledRules.begin();
+  size_t index = find(rulesOfEnabledSteps, rule) - rulesOfEnabledSteps.begin();
   return index < enabledSteps.size() ? &enabledSteps[index] : nullptr;
 }
 
@@ -263,7 +263,7 @@ std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work
       return std::nullopt;
     refreshEnabledSteps();
     size_t length = path.size();
-    for (uint32_t rule : std::vector(enabledRules))
+    for (uint32_t rule : std::vector(rulesOfEnabledSteps))
       if (path.size() == length && is_contained(partsOf(rule), move.movers.front().first))
         for (uint64_t choice = 0; choice < choiceCountOf(rule) && work() < most && isWithinBudget(); ++choice)
           if (arrives({rule, choice}, reached))
@@ -295,7 +295,7 @@ std::optional<Walkable::Path> WalkedPrograms::pathOf(const CompiledSteps &steps,
   for (Action position : packed.actions) {
     refreshEnabledSteps();
     std::vector<uint32_t> candidates(path.empty(), InitializationRule);
-    for (auto [offer, rule] : zip(enabledSteps, enabledRules))
+    for (auto [offer, rule] : zip(enabledSteps, rulesOfEnabledSteps))
       if (offer.stepIndex == position)
         candidates.push_back(rule);
     size_t target = path.size() + 1;

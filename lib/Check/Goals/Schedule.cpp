@@ -479,7 +479,7 @@ bool EngineScheduler::runRound() {
   for (auto [secondary, share] :
        zip(make_range(secondaries.begin(), first == secondaries.end() ? first : std::next(first)), weights))
     if (share != 0)
-      log.write([&one = contestant, work = unit * share] { return describeTurn(one, work); });
+      log.write([&one = secondary, work = unit * share] { return describeTurn(one, work); });
   for (EngineRun &secondary : make_range(secondaries.begin(), first))
     recordTurnResults(secondary);
   if (first == secondaries.end()) {

@@ -82,7 +82,7 @@ bool isValidEndState(const Assembly &assembly, const Composition &composition, A
   if (none_of(leafOffers, std::mem_fn(&LeafOffers::hasEnded)))
     return false;
   for (auto [summary, offers] : zip(summaries, leafOffers))
-    if (!rests(prospect) && (profile.hasEnd || profile.hasIdle || profile.usesShared))
+    if (!rests(offers) && (summary.hasEnd || summary.hasIdle || summary.usesShared))
       return false;
   DenseSet<uint32_t> servers = nonTerminatingScopes(assembly, summaries);
   for (const Composition::SystemPort &port : composition.systemPorts()) {
@@ -99,7 +99,7 @@ bool isValidEndState(const Assembly &assembly, const Composition &composition, A
 /// parts that have ended.
 bool hasSystemEnded(const Composition &composition, ArrayRef<LeafSummary> summaries, ArrayRef<LeafOffers> leafOffers) {
   for (auto [summary, offers] : zip(summaries, leafOffers))
-    if (profile.hasEnd && !prospect.hasEnded)
+    if (summary.hasEnd && !offers.hasEnded)
       return false;
   return any_of(leafOffers, std::mem_fn(&LeafOffers::hasEnded)) &&
          all_of(composition.systemPorts(), [&](const Composition::SystemPort &port) {

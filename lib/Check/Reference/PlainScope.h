@@ -51,7 +51,7 @@ public:
     for (const auto &branch : conditional.branches)
       if (numberOf(*branch.condition) != 0)
         return branch.body;
-    return conditional.runElseAction;
+    return conditional.otherwise;
   }
 
   /// Returns the value of the innermost parameter or index with this name, or null.

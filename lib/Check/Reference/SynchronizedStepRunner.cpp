@@ -94,7 +94,7 @@ void SynchronizedStepRunner::completeSteps(const CombinedStep &jointStep, Partic
   SmallVector<SynchronizingPorts> ordered = byLeaf;
   do {
     for (auto [position, original] : zip(sensitive, order))
-      ordered[position] = byLeaf[rival];
+      ordered[position] = byLeaf[original];
     runUpToCommunication(jointStep, participants, ordered);
   } while (sensitive.size() <= tuning::MaxPermutedPartners && std::next_permutation(order.begin(), order.end()));
 }

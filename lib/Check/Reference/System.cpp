@@ -718,8 +718,8 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
   leafOffers.pop_back();
   expansion.monitorFails = currentState[monitorPosition] == ErrorState || !monitor.isAccepting;
   for (auto [leaf, offers] : enumerate(leafOffers)) {
-    expansion.areAllLeavesAccepting &= prospect.isAccepting;
-    expansion.endedOrIdleLeaves.push_back(prospect.hasEnded || prospect.isIdle || !isThread(leaf));
+    expansion.areAllLeavesAccepting &= offers.isAccepting;
+    expansion.endedOrIdleLeaves.push_back(offers.hasEnded || offers.isIdle || !isThread(leaf));
   }
   for (const Offer &offer : monitor.offers)
     for (const Outcome &outcome :

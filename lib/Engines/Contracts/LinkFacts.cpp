@@ -123,7 +123,7 @@ LinkFacts::Fault LinkFacts::step(State &state, const LinkMessage &message) const
   LabelPath sent = message.values.take_front(channel.resultPosition());
   bool isWrongResult = false;
   for (auto [fact, tracked] : zip(facts, state)) {
-    Fault fault = violationOf(fact, kept, message);
+    Fault fault = violationOf(fact, tracked, message);
     if (fault == Fault::ForbiddenMessage)
       return fault;
     isWrongResult |= fault == Fault::ForbiddenResult;
@@ -136,7 +136,7 @@ LinkFacts::Fault LinkFacts::step(State &state, const LinkMessage &message) const
     return Fault::ForbiddenResult;
   for (auto [fact, tracked] : zip(facts, state))
     if (factObservesMessage(fact, message))
-      kept = trackedValueAfter(fact, kept, message);
+      tracked = trackedValueAfter(fact, tracked, message);
   return Fault::None;
 }
 
@@ -184,8 +184,8 @@ bool LinkFacts::weakenToAllow(ArrayRef<LinkMessage> run) {
   if (fault == Fault::None)
     return false;
   for (auto [fact, tracked] : zip(facts, state))
-    if (violationOf(fact, kept, run.back()) == fault)
-      weaken(fact, run, kept);
+    if (violationOf(fact, tracked, run.back()) == fault)
+      weaken(fact, run, tracked);
   LinkChannel &channel = channels[run.back().channel];
   if (channel.sentRanges.empty())
     channel.firstUseRank = count_if(channels, [](const LinkChannel &other) { return !other.sentRanges.empty(); });

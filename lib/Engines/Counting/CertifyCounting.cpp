@@ -110,7 +110,7 @@ void CountingCertifier::addFiringCounts() {
   for (const std::vector<IndexPair> &rule : ruleParticipants) {
     Term count = newNonNegativeUnknown();
     for (auto [component, action] : rule)
-      componentTerms[leaf].actionUses[action].firingCount = count;
+      componentTerms[component].actionUses[action].firingCount = count;
   }
 }
 
@@ -220,20 +220,20 @@ bool CountingCertifier::checkAndAddTrap(const CountingProof::Trap &trap) {
   std::vector<Term> cases;
   bool holdsAtStart = false;
   for (auto [component, stateClass] : trap) {
-    if (leaf >= componentTerms.size() || zone >= componentTerms[leaf].isInClass.size())
+    if (component >= componentTerms.size() || stateClass >= componentTerms[component].isInClass.size())
       return false;
-    holdsAtStart |= zone == proof.components[leaf].classOfState[Lts::initial()];
-    cases.push_back(componentTerms[leaf].isInClass[zone]);
+    holdsAtStart |= stateClass == proof.components[component].classOfState[Lts::initial()];
+    cases.push_back(componentTerms[component].isInClass[stateClass]);
   }
   std::set<IndexPair> members(trap.begin(), trap.end());
   for (const std::vector<IndexPair> &rule : ruleParticipants) {
     bool oneCanLeave = false, allCanEndOutside = true;
     for (auto [component, action] : rule) {
       bool canEndOutside = false;
-      for (auto [source, target] : componentTerms[leaf].actionUses[action].moves)
-        if (!members.contains({leaf, target})) {
+      for (auto [source, target] : componentTerms[component].actionUses[action].moves)
+        if (!members.contains({component, target})) {
           canEndOutside = true;
-          oneCanLeave |= members.contains({leaf, source});
+          oneCanLeave |= members.contains({component, source});
         }
       allCanEndOutside &= canEndOutside;
     }
@@ -277,7 +277,7 @@ Term CountingCertifier::isInvalidEndState() {
   for (const RestRule::StatusClause &cover : endStateRule.clauses()) {
     std::vector<Term> misses;
     for (auto [component, standing] : cover)
-      misses.push_back(hasStatusOutside(leaf, standing));
+      misses.push_back(hasStatusOutside(component, standing));
     reasons.push_back(terms.andOf(misses));
   }
   return terms.orOf(reasons);
@@ -288,8 +288,8 @@ Term CountingCertifier::hasFault(FaultKinds faults) {
   for (const std::vector<IndexPair> &rule : ruleParticipants) {
     std::vector<Term> offers, failures;
     for (auto [component, action] : rule) {
-      offers.push_back(terms.orOf(componentTerms[leaf].actionUses[action].enablingClasses));
-      append_range(failures, componentTerms[leaf].actionUses[action].failingClasses);
+      offers.push_back(terms.orOf(componentTerms[component].actionUses[action].enablingClasses));
+      append_range(failures, componentTerms[component].actionUses[action].failingClasses);
     }
     stuck.push_back(terms.notOf(terms.andOf(offers)));
     if (faults.error)

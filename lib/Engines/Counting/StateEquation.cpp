@@ -168,7 +168,7 @@ Term StateEquation::isValidEndState() {
   for (const RestRule::StatusClause &cover : net.endStateRule.clauses()) {
     std::vector<Term> members;
     for (auto [component, standing] : cover)
-      members.push_back(hasEndStateStatus(leaf, standing));
+      members.push_back(hasEndStateStatus(component, standing));
     conditions.push_back(terms.orOf(members));
   }
   return terms.andOf(conditions);

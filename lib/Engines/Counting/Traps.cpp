@@ -42,8 +42,8 @@ bool TrapFinder::shrinkToTrap() {
       return false;
     meter.count(20 + 10 * incomingMoves[stateClass].size());
     for (auto [participant, source] : incomingMoves[stateClass]) {
-      uint32_t rule = net.participants[role].rule;
-      if (exitCounts[role]++ == 0 && --nonExitingCounts[rule] == 0)
+      uint32_t rule = net.participants[participant].rule;
+      if (exitCounts[participant]++ == 0 && --nonExitingCounts[rule] == 0)
         removeSourcesOfExits(rule);
       else if (nonExitingCounts[rule] == 0)
         removeFromCandidate(source);

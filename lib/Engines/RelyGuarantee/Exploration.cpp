@@ -68,7 +68,7 @@ std::optional<Path> Exploration::run(const ControlState &first, const Bdd &state
     auto &[controlState, node] = *entry;
     Bdd sources = std::exchange(node.frontierStates, {});
     if (node.edges.empty())
-      node.edges = edgesFrom(situation);
+      node.edges = edgesFrom(controlState);
     for (const Edge &edge : node.edges) {
       context.bddTable.spend(tuning::WorkPerPremiseEdge);
       context.needsLongerLists |= sources.intersects(edge.listOverflowStates);
@@ -81,7 +81,7 @@ std::optional<Path> Exploration::run(const ControlState &first, const Bdd &state
         skippedViolation |= !edge.programStep || !edge.programStep->reachesError;
       }
       if (Bdd next = imageOf(sources.without(faults), edge); !next.isFalse())
-        addReachedStates(edge.programStep ? controlStateAfter(situation, *edge.programStep) : situation,
+        addReachedStates(edge.programStep ? controlStateAfter(controlState, *edge.programStep) : controlState,
                          {next, sources, entry, &edge});
     }
   }

@@ -27,7 +27,7 @@ static std::map<std::string, Bdd> overflowStatesByName(const Premise &premise) {
     for (const Edge &edge : node.edges)
       if (edge.programStep)
         add(edge.programStep->overflowStatesByName);
-    for (uint32_t copy : situation.runningCopies)
+    for (uint32_t copy : controlState.runningCopies)
       add(inner[&premise.partOf(copy)]);
   }
   return all;

@@ -11,7 +11,7 @@ static Bdd projectedReachedStates(const Premise &part, ArrayRef<const BddScalar 
   Bdd states, dropped = bitCubeOf(scalarsWithout(part.symbolicSystem.privateScalars, kept), Before);
   for (const auto &[controlState, node] : part.exploration.controlStates())
     if (!node.reachedStates.isFalse() &&
-        (!isOnlyAtEnd || part.loweredSubject.programs.components.front().locations[situation.locations.front()].end))
+        (!isOnlyAtEnd || part.loweredSubject.programs.components.front().locations[controlState.locations.front()].end))
       states |= node.reachedStates.andExists(dropped);
   return states;
 }

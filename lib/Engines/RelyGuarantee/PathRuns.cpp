@@ -35,9 +35,9 @@ static std::vector<DataValue> inputValuesOf(const PathStep &step) {
   Bdd chosen = step.values & move.relationWithInputs;
   std::vector<DataValue> values;
   for (auto [input, scalars] : zip(move.step.inputs, move.inputScalars)) {
-    chosen = pickOneStep(chosen, cells);
+    chosen = pickOneStep(chosen, scalars);
     values.push_back({input.name->sort(), {}});
-    SymbolicValue words = symbolicValueOf(cells, Before);
+    SymbolicValue words = symbolicValueOf(scalars, Before);
     for (int64_t i = 0; i < std::max<int64_t>(input.name->sort().length, 1); ++i)
       values.back().elements.edit().emplace_back(words[i].minValue(chosen));
   }

@@ -205,12 +205,12 @@ private:
     for (bool hasGrown = true; hasGrown && !premise.context.hasStopped();) {
       hasGrown = false;
       for (const auto &[controlState, node] : reverse(premise.exploration.controlStates())) {
-        Bdd states = progressStates[situation.locations];
+        Bdd states = progressStates[controlState.locations];
         for (const Edge &edge : node.edges)
           if (edge.programStep && states != node.reachedStates)
             states |= node.reachedStates & preimageOf(progressStates[edge.programStep->step.target], edge);
         states = backwardEnvironmentClosure(states, node);
-        hasGrown |= std::exchange(progressStates[situation.locations], states) != states;
+        hasGrown |= std::exchange(progressStates[controlState.locations], states) != states;
       }
     }
     return any_of(premise.exploration.controlStates(), [&](const Exploration::Entry &entry) {

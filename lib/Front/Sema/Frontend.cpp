@@ -86,11 +86,11 @@ const MemoryBuffer *Frontend::benchmarkOf(SMLoc place) const {
 /// What a place in a translation was made from.
 SMRange Frontend::originOf(SMLoc place) const {
   unsigned id = sources.FindBufferContainingLoc(place);
-  auto found = find_if(origins, [&](const auto &entry) { return entry.checkFirstQuantifier == id; });
+  auto found = find_if(origins, [&](const auto &entry) { return entry.first == id; });
   if (id == 0 || found == origins.end())
     return {};
   auto offset = static_cast<size_t>(place.getPointer() - sources.getMemoryBuffer(id)->getBufferStart());
-  auto behind = partition_point(found->second, [&](const auto &part) { return part.checkFirstQuantifier <= offset; });
+  auto behind = partition_point(found->second, [&](const auto &part) { return part.first <= offset; });
   return behind == found->second.begin() ? SMRange() : std::prev(behind)->second;
 }
 

@@ -33,7 +33,7 @@ std::optional<TermOp> termOpOf(Op op) {
                                                    {Op::Divide, TermOp::Divide},
                                                    {Op::Remainder, TermOp::Remainder},
                                                    {Op::Power, TermOp::Power}};
-  const auto *found = find_if(Same, [&](const auto &pair) { return pair.firstStage == op; });
+  const auto *found = find_if(Same, [&](const auto &pair) { return pair.first == op; });
   return found == std::end(Same) ? std::nullopt : std::optional(found->second);
 }
 

@@ -272,13 +272,13 @@ private:
     };
     for (auto [site, spawnHandle] : zip(sites, handlesBySite)) {
       const VariableRef &runs = site.links.runningFlag;
-      if (!round.position)
-        await(round.firstHandle, variableExpr(runs));
-      else if (array && round.handleArray == array)
-        await(round.firstHandle, threadLinkAt(runs, plusConstant(index, -round.indexOffset)));
+      if (!spawnHandle.position)
+        await(spawnHandle.firstHandle, variableExpr(runs));
+      else if (array && spawnHandle.handleArray == array)
+        await(spawnHandle.firstHandle, threadLinkAt(runs, plusConstant(index, -spawnHandle.indexOffset)));
       else if (!runs->type.isParametric())
         for (uint32_t position = 0; position < runs->type.size(); ++position)
-          await(round.firstHandle + position, threadLinkAt(runs, number(position)));
+          await(spawnHandle.firstHandle + position, threadLinkAt(runs, number(position)));
     }
     return atomic(range, std::move(parts));
   }

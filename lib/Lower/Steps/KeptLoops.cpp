@@ -520,14 +520,14 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildMainPathLoops(const 
     if (deviations > tuning::MaxLoopMainPathDeviations || loops == tuning::MaxMainPathLoopTerms || stepError)
       return std::nullopt;
     SymbolicIteration iteration;
-    std::optional<int64_t> iterationBound = findMainPathIteration(loop, way, iteration);
+    std::optional<int64_t> iterationBound = findMainPathIteration(loop, path, iteration);
     if (Term inState = iterationBound ? LoopBounds(iteration.continueCondition, variablesWithTrustedRanges(), terms)
                                             .symbolicIterationBound(iteration.carriedValues)
                                       : nullptr)
       result.costScalesWithMemberCount |= dependsOnContainer(inState);
     for (PathState &next :
-         iterationBound ? runMainPathIterations(loop, std::move(iteration), *iterationBound, std::move(way), exited)
-                        : runIteration(loop, std::move(way), exited)) {
+         iterationBound ? runMainPathIterations(loop, std::move(iteration), *iterationBound, std::move(path), exited)
+                        : runIteration(loop, std::move(path), exited)) {
       if (next.step.communication == start.step.communication) {
         pending.emplace_back(std::move(next), deviations + 1);
         continue;

@@ -24,7 +24,7 @@ public:
     const Scope scope;
     auto visitAll = [&](const auto &definition, ArrayRef<const ast::Statement *> items) {
       visitSequence(items, scope, SequenceKind::OrdinaryBlock);
-      for (const ast::LocalProcess &local : definition.localProcesses)
+      for (const ast::LocalProcess &local : definition.locals)
         visit(local.body, scope);
     };
     if (const auto *process = dyn_cast<ast::ProcessDefinition>(&editedDefinition)) {

@@ -53,7 +53,7 @@ public:
         CodeContents contents(statement);
         bool forbidsPlace = isAssertion(statement) && contents.freeNames().empty() && contents.calls.empty();
         auto [condition, branchBody] = innermostCondition(text, all);
-        if (condition && (forbidsPlace || way == statement))
+        if (condition && (forbidsPlace || branchBody == statement))
           protectedChecks.push_back({spellingOf(condition->range), /*mayBeEnclosed=*/true});
         if (condition && forbidsPlace)
           protectCallees(CodeContents(condition));

@@ -34,7 +34,7 @@ public:
       }
     currentFunction = {};
     for (auto [whole, branchText] : editedOutline.conditionalBranches)
-      addReplacement(EditKind::Restructure, whole, way);
+      addReplacement(EditKind::Restructure, whole, branchText);
   }
 
 private:

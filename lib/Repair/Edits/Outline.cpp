@@ -73,7 +73,7 @@ Outline::Outline(const ast::Definition &definition, const EditContext &editConte
     : definition(definition), meanings(*editContext.meanings) {
   const Scope scope;
   auto begin = [&](const auto &own) {
-    for (const ast::Parameter &parameter : own.componentParameterNames) {
+    for (const ast::Parameter &parameter : own.parameters) {
       if (parameter.variable)
         continue;
       enclosingCode = {parameter.name.range.Start, parameter.defaultValue->range.End};

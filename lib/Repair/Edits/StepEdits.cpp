@@ -24,13 +24,13 @@ public:
 
   void run() {
     for (auto [sequence, at] : positionsIn(editedOutline))
-      editAt(*row, at);
+      editAt(*sequence, at);
   }
 
   void swapAllAdjacentSteps() {
     for (auto [sequence, at] : positionsIn(editedOutline)) {
-      setCurrentPosition(*row, at);
-      swapWithNextStep(*row, at);
+      setCurrentPosition(*sequence, at);
+      swapWithNextStep(*sequence, at);
     }
   }
 

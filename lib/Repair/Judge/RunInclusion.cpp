@@ -158,12 +158,12 @@ RunInclusion findLostRun(ArrayRef<const Lts *> leaders, const Lts &follower, con
           reached.push_back(*next);
       if (reached.size() < leaders.size())
         continue;
-      std::set<MatchConfiguration> followed = following.configurationsAfter(ways, event);
+      std::set<MatchConfiguration> followed = following.configurationsAfter(configurations, event);
       work += followed.size();
       if (work > maxWork)
         return {/*isDecided=*/false};
       if (followed.empty())
-        return {/*isDecided=*/true, tree.pathTo(node, {event}), following.nextEventsOf(ways)};
+        return {/*isDecided=*/true, tree.pathTo(node, {event}), following.nextEventsOf(configurations)};
       tree.add({std::move(reached), std::move(followed)}, node, event);
     }
   }

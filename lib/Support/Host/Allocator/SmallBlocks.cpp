@@ -33,13 +33,13 @@ struct FreeList {
   size_t remainingCapacity; ///< The number of further blocks that the list accepts.
 };
 
-thread_local FreeList freeLists[tuning::FreeListSizeClassCount];
+thread_local FreeList freeLists[tenon::tuning::FreeListSizeClassCount];
 
 /// Sets the capacities of a thread's free lists, and frees their blocks when the thread ends.
 struct FreeListOwner {
   FreeListOwner() {
-    for (size_t sizeClass = 0; sizeClass < tuning::FreeListSizeClassCount; ++sizeClass)
-      freeLists[sizeClass].remainingCapacity = tuning::MaxFreeListBytes / bytesOfClass(sizeClass + 1);
+    for (size_t sizeClass = 0; sizeClass < tenon::tuning::FreeListSizeClassCount; ++sizeClass)
+      freeLists[sizeClass].remainingCapacity = tenon::tuning::MaxFreeListBytes / bytesOfClass(sizeClass + 1);
   }
   ~FreeListOwner() {
     for (FreeList &list : freeLists)
@@ -64,7 +64,7 @@ struct FreeListOwner {
 
 void *operator new(size_t bytes) {
   size_t sizeClass = sizeClassOf(bytes);
-  if (sizeClass >= tuning::FreeListSizeClassCount)
+  if (sizeClass >= tenon::tuning::FreeListSizeClassCount)
     return allocateBlock(bytes);
   FreeList &list = freeLists[sizeClass];
   if (!list.first)
@@ -79,7 +79,7 @@ void operator delete(void *block) noexcept {
 
 void operator delete(void *block, size_t bytes) noexcept {
   size_t sizeClass = sizeClassOf(bytes);
-  if (!block || sizeClass >= tuning::FreeListSizeClassCount || freeLists[sizeClass].remainingCapacity == 0)
+  if (!block || sizeClass >= tenon::tuning::FreeListSizeClassCount || freeLists[sizeClass].remainingCapacity == 0)
     return std::free(block);
   FreeList &list = freeLists[sizeClass];
   --list.remainingCapacity;
