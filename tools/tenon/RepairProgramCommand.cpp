@@ -198,7 +198,7 @@ static ExitCode refuseMutations(const Session &session, const seq::ProgramReader
   return session.fail(problem("a program without threads is repaired only if the built-in reader reads it"));
 }
 
-/// A repair is about the program as it has been read, so `checkOptions` may leave the repaired one unknown.
+/// A repair is about the program as it has been read, so `check` may leave the repaired one unknown.
 static void remarkOnDoubts(const Session &session, seq::ProgramReader &reader) {
   const seq::Program &program = reader.program();
   DiagnosticEngine remarks(reader.diagnostics().sourceManager());

@@ -28,7 +28,7 @@ public:
 
   /// Removes all objects except the global variables, and restores their initial values.
   void reset();
-  /// Creates an object filled with `fillByte`, which may be UninitializedByte. Object IDs are never reused.
+  /// Creates an object filled with `byte`, which may be UninitializedByte. Object IDs are never reused.
   Value create(ObjectInfo facts, int byte);
   void destroy(ObjectId id);
   ObjectInfo objectInfoOf(ObjectId id) const { return objects[id].info; }

@@ -71,7 +71,7 @@ std::optional<Answer> ProofSearch::runProvers(TranslationVariant &version, Work 
   share.limitWork(work);
   ProgramAnswer found = checkProgram(system, how, share);
   version.areProversExhausted = found.run || share.exceeded() == Budget::Limit::None ||
-                                (found.unconfirmedVerdict && found.unconfirmedVerdict->verdict == Verdict::Violated &&
+                                (found.unconfirmed && found.unconfirmed->verdict == Verdict::Violated &&
                                  &version != &translationVariants.back());
   version.mayGuessInvariant &= !found.run;
   if (found.verdict == Verdict::Holds)

@@ -42,16 +42,16 @@ public:
     Term value, isInitialized;
   };
 
-  /// Once `isOverBudget` returns true, which signals an exhausted budget, reads give up and return meaningless results.
+  /// Once `isOver` returns true, which signals an exhausted budget, reads give up and return meaningless results.
   UnwoundMemory(const Program &program, const ScalarTerms &scalars, TimedSlots &slots, std::function<bool()> isOver);
 
   /// Creates the object of a local variable, or a heap block with elements of `type` if `variable` is None, and returns
-  /// a pointer to it. `cellCount` is its size in cells (scalar slots), as an `int`.
+  /// a pointer to it. `count` is its size in cells (scalar slots), as an `int`.
   Term createObject(VarId variable, TypeId type, Term count, bool isSet, Term isReached);
   /// Notes that the next block comes from `realloc`, so it may have the address of a block that is still live.
   void expectRealloc() { isNextFromRealloc = true; }
   size_t localScopeMark() const { return liveLocalObjects.size(); }
-  /// Ends the lifetime of the local objects that were created since localScopeMark() returned `localScopeMark`.
+  /// Ends the lifetime of the local objects that were created since localScopeMark() returned `mark`.
   void releaseLocalsSince(size_t mark);
   /// Frees a block, and returns the condition under which that is allowed.
   Term free(Pointer pointer, Term guard);
@@ -62,13 +62,13 @@ public:
   /// Returns the number of cells (scalar slots) in the object that `pointer` points into, or -1 if that object is not
   /// live.
   Term objectSizeInCells(Pointer pointer, Time when);
-  /// Returns the condition that the `cellCount` cells (scalar slots) at `pointer` lie in a live object. If `type` is
+  /// Returns the condition that the `count` cells (scalar slots) at `pointer` lie in a live object. If `type` is
   /// given, they must have that type and lie in a single struct member.
   Term isValidAccess(Pointer pointer, std::optional<ScalarType> type, Term count, bool isWrite, Time when);
-  /// Returns the condition that the `cellCount` cells (scalar slots) at `pointer` are whole elements of one array of
+  /// Returns the condition that the `count` cells (scalar slots) at `pointer` are whole elements of one array of
   /// `element`. Only then does an operation on cells agree with the same operation on bytes.
   Term isArrayOf(Pointer pointer, TypeId element, Term count, Time when);
-  /// Returns the condition that moving `pointer` by `cellCount` cells (scalar slots) leaves the struct member that it
+  /// Returns the condition that moving `pointer` by `count` cells (scalar slots) leaves the struct member that it
   /// points into. One past the end counts as inside only for an array member.
   Term leavesMember(Pointer pointer, TypeId element, Term count, Time when);
   /// Returns the condition that a pointer is one past the end of a member array. In real memory it may then equal the

@@ -35,7 +35,7 @@ struct StatementRange {
 
 /// Returns the smallest statement range that contains two statements of one function. They may be the same.
 StatementRange enclosingRange(const StatementNode &a, const StatementNode &b);
-/// Returns the statement that acquired the lock `objectKey`, if that is still held before `node`. Otherwise returns
+/// Returns the statement that acquired the lock `object`, if that is still held before `node`. Otherwise returns
 /// null.
 const StatementNode *acquirerOf(const StatementNode &node, llvm::StringRef object);
 /// Returns the later statement of the same block that releases the lock that `acquirer` acquires, or null.

@@ -143,7 +143,7 @@ public:
                : addThreadPlace(thread, which);
   }
   PlaceId callStackPlace(ThreadId thread) { return threadPlace(thread, ThreadPlace::Frames); }
-  /// Returns the place of a bookkeeping variable that all threads share. `depthOrBlockIndex` selects the start routine
+  /// Returns the place of a bookkeeping variable that all threads share. `number` selects the start routine
   /// for `ThreadArguments`, and the loop for `SharedIterations`.
   PlaceId sharedPlace(SharedPlace which, uint32_t number = 0);
 

@@ -65,7 +65,7 @@ void AbstractSearch::recordProvedGoals(InterleavingSearch &exact, Proofs &proofs
     prove(CheckKind::Stuck, exact.checksStuckThreads && !exact.stuckThread && search.provesNoStuckThread(),
           exact.checksStuckThreads);
   } else if (!search.deadlock) {
-    // The abstraction has added no runs, so this search decides `stuckThread` for the program itself.
+    // The abstraction has added no runs, so this search decides `stuck` for the program itself.
     prove(CheckKind::Stuck, !search.stuckThread, exact.checksStuckThreads);
     exact.possiblyHangingLoop = search.possiblyHangingLoop;
     exact.allRunsFailAssumption = search.allRunsFailAssumption;

@@ -138,7 +138,7 @@ public:
   /// For each thread, the number of identical threads directly before it. Among identical sleeping threads, a signal
   /// wakes only the first.
   llvm::ArrayRef<uint32_t> identicalThreadsBefore;
-  /// An optional callback for each indirect call and each pause such as `sleepOnObject`. It gets the number of locks
+  /// An optional callback for each indirect call and each pause such as `sleep`. It gets the number of locks
   /// that the thread holds.
   std::function<void(bool isPause, unsigned locks)> onLockRisk;
 

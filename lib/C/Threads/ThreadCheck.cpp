@@ -125,7 +125,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
     result.answers.back().notes.push_back(
         "no run has started a thread" +
         std::string(optionAdvice("; if the program needs arguments, give them after `--`")));
-  // A deadlock implies stuck threads, so report `stuckThread` in addition only if the user asked for it.
+  // A deadlock implies stuck threads, so report `stuck` in addition only if the user asked for it.
   if (options.checksStuckThreads && (!search.deadlock || options.alwaysReportsStuckGoal))
     answer(CheckKind::Stuck, search.deadlock ? search.deadlock : search.stuckThread);
   if (options.wantsCoverage) {

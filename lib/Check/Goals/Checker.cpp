@@ -140,7 +140,7 @@ bool Checker::compileEverything() {
           used.contains(name) == isUsed && !model.hasData(name) &&
           (definition.kind != DefinitionKind::Composite || !lowering.hasLowered(model.composites[definition.index])) &&
           (!isUsed || lowering.theDiagnostics().errorCount() == errors || retries-- > 0))
-        lowering.network(definition);
+        std::ignore = lowering.network(definition);
   DenseSet<const char *> lowered = componentsOfFirstGoal(lowering);
   for (const ComponentModel &component : lowering.theModel().components)
     if (component.extended.isValid() && !lowered.contains(component.range.Start.getPointer()))
@@ -420,7 +420,7 @@ void Checker::diagnose() {
   lowering.tolerateMissingControllers();
   for (const CompositeModel &composite : model.composites)
     if (composite.control != ControlKind::None)
-      lowering.controlTask(composite);
+      std::ignore = lowering.controlTask(composite);
   lowering.warnOfDeferred();
   if (!compileEverything())
     return;

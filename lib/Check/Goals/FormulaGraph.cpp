@@ -125,7 +125,7 @@ bool FormulaGraphBuilder::mayBeVacuous(const LivenessSystem &part) {
   TemporalFormula never;
   never.op = TemporalFormula::Op::False;
   RunSearch anyRun;
-  searchOnTheFly(never, anyRun);
+  std::ignore = searchOnTheFly(never, anyRun);
   return !anyRun.isFound;
 }
 

@@ -23,7 +23,7 @@ namespace tenon {
 /// larger than the system. A state with the empty set leads to ERROR. Only one thread may search the product.
 class MappedSteps final : public NextState {
 public:
-  /// The mapping equates `mappedValues`, terms over the system, with `targets`, terms over the specification. No
+  /// The mapping equates `values`, terms over the system, with `targets`, terms over the specification. No
   /// specification state matches a system state in which `mappingDefinedCondition` is false. All arguments except these
   /// two lists must outlive this object.
   MappedSteps(const CompiledSteps &system, llvm::ArrayRef<Term> values, Term mappingDefinedCondition,

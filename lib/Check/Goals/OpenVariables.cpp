@@ -448,7 +448,7 @@ static bool areCanonicalValues(const EnvironmentStep::Values &values) {
     std::vector<Rational> scalars(type.scalarCount());
     for (const auto *entry : variable.getValue())
       for (auto [position, element] :
-           zip_equal(positions[entry->first->model->sourcePath.column], entry->second.elements))
+           zip_equal(positions[entry->first->model->sourcePath.columnIndex], entry->second.elements))
         scalars[position] = element;
     return isCanonicalValue(type, scalars);
   });

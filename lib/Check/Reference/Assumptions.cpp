@@ -19,12 +19,12 @@ using namespace llvm;
 namespace tenon::reference {
 
 namespace {
-/// The phases of an `runAssume`. WaitsInPlace, TriesAgain and RecordsReads all evaluate the condition. If it is false,
+/// The phases of an `assume`. WaitsInPlace, TriesAgain and RecordsReads all evaluate the condition. If it is false,
 /// they block, start over, or go to AwaitsChange, respectively.
 enum AssumePhase : uint32_t { NotBegun, WaitsInPlace, TriesAgain, RecordsReads, AwaitsChange };
 } // namespace
 
-/// Whether some operand of the condition's outermost `&&` makes several shared reads or calls. An `runAssume` then
+/// Whether some operand of the condition's outermost `&&` makes several shared reads or calls. An `assume` then
 /// cannot simply wait at the last of them, because the earlier values may be stale.
 bool Machine::hasMultiAccessConjunct(const ast::Expr &condition) const {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&condition))
@@ -61,7 +61,7 @@ void Machine::runAssume(Frame &frame, const ast::Expr &condition) {
   endStep();
 }
 
-/// Ends the step after an `runAssume` has found its condition false, so that the condition is evaluated again later.
+/// Ends the step after an `assume` has found its condition false, so that the condition is evaluated again later.
 /// The statement is not finished, so it keeps its `idle` mark.
 void Machine::restartAssume(Frame &frame) {
   frame.phase = frame.phase == RecordsReads ? AwaitsChange : NotBegun;
@@ -83,8 +83,8 @@ void Machine::recordRead(RecordedRead reading) {
     noting->recordedReads.push_back(std::move(reading));
 }
 
-/// Blocks an `runAssume` until one of the shared reads or calls that its condition has made would give another value.
-/// Repeating that read or call takes one step, after which the `runAssume` starts over.
+/// Blocks an `assume` until one of the shared reads or calls that its condition has made would give another value.
+/// Repeating that read or call takes one step, after which the `assume` starts over.
 void Machine::awaitChangeOfRecordedRead(Frame &frame) {
   if (frame.count == 0) {
     if (tryBeginStep() && passOrBlock(Datum::ofBool(!frame.recordedReads.empty())))
@@ -99,7 +99,7 @@ void Machine::awaitChangeOfRecordedRead(Frame &frame) {
     restartAssume(frame);
 }
 
-/// If the thread is in the middle of an `runAssume`, adds the paths that test its whole condition again in one step.
+/// If the thread is in the middle of an `assume`, adds the paths that test its whole condition again in one step.
 /// This applies only to a condition that reads shared variables and has no side effects.
 void Machine::retestAssume(StepPaths &paths) const {
   for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {

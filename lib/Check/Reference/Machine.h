@@ -4,7 +4,7 @@
 // over or needs a partner. At a nondeterministic choice, the machine is copied, and each copy follows one *path*
 // through the step.
 //
-// The class is split into several files: step boundaries (Machine.cpp), statements (Statements.cpp), `runAssume`
+// The class is split into several files: step boundaries (Machine.cpp), statements (Statements.cpp), `assume`
 // (Assumptions.cpp), the automaton form (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks
 // (Locks.cpp), labels and sets (Labels.cpp), names and types (Names.cpp), `set<T>` (Sets.cpp), quantifiers and `choose`
 // (Binders.cpp), shared channels (Queues.cpp), and static analysis (Forms.cpp, UseFinder.h).
@@ -48,7 +48,7 @@ struct StepPaths {
   /// choose its value first.
   std::optional<VariableAddress> addressToInitialize;
   bool isBlocked = false;          ///< True if some path has to wait.
-  bool isIdle = false;             ///< True if the step begins where an `runIdle` mark allows waiting forever.
+  bool isIdle = false;             ///< True if the step begins where an `idle` mark allows waiting forever.
   bool isAtStop = false;           ///< True if the thread is at STOP.
   bool beginsAtAccept = false;     ///< True if the step begins at an `accept`.
   bool usesShared = false;         ///< True if some path reads or writes a shared variable.
@@ -123,7 +123,7 @@ public:
   /// branch has also decided the partner, so that it is unspecified whether the failed step reaches ERROR or waits.
   bool branchedOnUndefined = false, isFailureUncertain = false;
   bool hasReadShared = false, hasWrittenShared = false;
-  bool isUnfair = false; ///< True if the step enters an `runUnfair` statement, or begins within one.
+  bool isUnfair = false; ///< True if the step enters an `unfair` statement, or begins within one.
   std::vector<llvm::SMRange>
       executedRanges;            ///< With `recordsStatements`, the statements and actions that the step has run.
   bool isExplicitlyFair = false; ///< True if only the step's `fairnessConstraints` apply, and no default fairness.
@@ -201,7 +201,7 @@ private:
   void runReceive(Frame &frame, const ast::SimpleStatement &simple);
   void runAction(Frame &frame, const ast::SimpleStatement &simple);
 
-  // Step names, fairness, guards, `evaluateOld` and deferred range checks (StepMarks.cpp).
+  // Step names, fairness, guards, `old` and deferred range checks (StepMarks.cpp).
   bool emitStepName(Frame &frame, const ast::AtomicStatement &statement);
   void runFairnessStatement(Frame &frame, const ast::FairStatement &statement);
   bool evaluateGuard(Frame &frame, const ast::Expr &condition);
@@ -210,7 +210,7 @@ private:
   bool mayLeaveRangeInStep(const Lvalue &place) const;
   Datum convertWithOverflow(const Datum &value, const Type &type);
 
-  // The `runAssume` statement (Assumptions.cpp).
+  // The `assume` statement (Assumptions.cpp).
   void runAssume(Frame &frame, const ast::Expr &condition);
   bool hasMultiAccessConjunct(const ast::Expr &condition) const;
   void recordRead(RecordedRead reading);
@@ -299,7 +299,7 @@ private:
     Wait,
     Signal,
     Broadcast,
-    MinOrMax,
+    MinOrMax, ///< This and the following functions have no effects. The following ones return lists.
     Subsets,
     Permutations
   };
@@ -436,19 +436,19 @@ private:
   std::optional<size_t> forcedChoice; ///< The alternative that this copy takes at the choice where it was forked.
   std::optional<Datum> receivedValue;
   size_t baseDepth = 0; ///< The machine stops when the stack shrinks to this depth, and never runs deeper frames.
-  size_t outermostAssumeDepth = SIZE_MAX; ///< The depth of the outermost `runAssume` that has begun in this step.
+  size_t outermostAssumeDepth = SIZE_MAX; ///< The depth of the outermost `assume` that has begun in this step.
 
   bool isStepOver =
       false; ///< True once the step has done its work, while control advances to the start of the next step.
   bool hasMadeAccess =
       false; ///< True once the step has made its one shared access, call or communication outside `atomic`.
-  bool hasPassedSelectOrGuard = false; ///< True if the step has taken a branch of a `runSelect`, or passed a guard.
+  bool hasPassedSelectOrGuard = false; ///< True if the step has taken a branch of a `select`, or passed a guard.
   bool hasConditionalSteps =
       false; ///< True if a non-constant condition, like `a` in `a && f()`, has guarded code with steps.
   bool isInLeadingDeclarations =
       false; ///< True until the component does anything but declare variables with constant values.
   bool isInfeasible =
-      false; ///< True if this path is infeasible, and continues only to find `runIdle` and `accept` marks.
+      false; ///< True if this path is infeasible, and continues only to find `idle` and `accept` marks.
   bool isInOperation = false;    ///< True while the machine runs an operation.
   bool isInAtomicUpdate = false; ///< True while the machine runs `cas`, `exchange` or `fetchAdd`.
   /// True while the machine creates a reference, whose target need not exist until it is used.

@@ -109,7 +109,7 @@ std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration,
 }
 
 /// Returns the shared variable of this name, or null. For a goal's condition, this omits the buffers of channels that
-/// are not `sharedVariables`, since a condition refers to those by their prefixed names in the system.
+/// are not `shared`, since a condition refers to those by their prefixed names in the system.
 const Variable *Machine::findShared(StringRef name) const {
   return sharedVariables && (instance->component || !file().isReadableBuffer(name))
              ? findLastVariableNamed(*sharedVariables, name)
@@ -231,7 +231,7 @@ Machine::Lvalue Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathS
   if (auto channel = file().queueChannelsByName.find(root.name);
       channel != file().queueChannelsByName.end() && place.address.leaf == VariableAddress::SharedLeaf)
     declared = channel->second.indices;
-  // For a channel that is not `sharedVariables`, fetch the buffer's contents first, since they decide which elements
+  // For a channel that is not `shared`, fetch the buffer's contents first, since they decide which elements
   // exist.
   Variable *variable = place.variable;
   std::optional<Variable> looked;

@@ -3,7 +3,7 @@
 // The rules that this file implements are in docs/semantics.md and docs/components.md. Further rules:
 // - `x = y = e;` stores into y, and then the same value into x, which makes two writes.
 // - Within code, `const` declares a variable that cannot be assigned.
-// - A step that has failed goes to ERROR even if a later `runAssume` in it is false.
+// - A step that has failed goes to ERROR even if a later `assume` in it is false.
 // - A step that fails does not reach the target of a goal, while `a -> ERROR` does reach the target `a`.
 // - `idle { f(); }` covers only the first statement of f.
 //
@@ -115,7 +115,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     return;
   }
   if (!item.initial) {
-    // Within one step (an operation, `atomic` or `runWhen`), a variable without an initializer starts with the value
+    // Within one step (an operation, `atomic` or `when`), a variable without an initializer starts with the value
     // nearest to zero each time. Elsewhere it starts with an arbitrary value, and keeps its value between executions.
     Variable variable{&item.name, Datum::filledWithKind(type, Datum::Kind::Number)};
     if (!isInsideLargerStep())
@@ -241,7 +241,7 @@ void Machine::runLoop(Frame &frame, const ast::LoopStatement &statement) {
 }
 
 /// Called at the head of a loop. Returns false if the step must end here: an iteration without any step counts as one
-/// silent step, or blocks if it has taken a branch of a `runSelect`. A loop inside an atomic step is known to
+/// silent step, or blocks if it has taken a branch of a `select`. A loop inside an atomic step is known to
 /// terminate, but can seem endless once values are undefined, so those may decide at most 256 iterations.
 bool Machine::tryPassLoopHead(Frame &frame, const ast::LoopStatement &statement) {
   constexpr uint32_t MaxUndefinedIterations = 256, MaxIterations = 1 << 16;
@@ -263,8 +263,8 @@ bool Machine::tryPassLoopHead(Frame &frame, const ast::LoopStatement &statement)
   return false;
 }
 
-/// Runs a `runSelect`, which takes any one branch whose first step is enabled. For a branch without steps, the first
-/// step after the `runSelect` must be enabled.
+/// Runs a `select`, which takes any one branch whose first step is enabled. For a branch without steps, the first
+/// step after the `select` must be enabled.
 void Machine::runSelect(Frame &frame, const ast::SelectStatement &statement) {
   if (frame.phase == 0) {
     if (continueUnlessStepOver())
@@ -356,7 +356,7 @@ void Machine::unwindTo(Exit exit) {
 // Waiting
 //===----------------------------------------------------------------------===//
 
-/// Runs an `assert` or an `runAssume`. `assert(e);` goes to ERROR unless e holds.
+/// Runs an `assert` or an `assume`. `assert(e);` goes to ERROR unless e holds.
 void Machine::runAssertOrAssume(Frame &frame, const ast::ClaimStatement &statement) {
   if (!statement.isAssert)
     return runAssume(frame, *statement.condition);
@@ -375,7 +375,7 @@ void Machine::runAssertOrAssume(Frame &frame, const ast::ClaimStatement &stateme
 /// Runs a guarded statement. `when (free > 0) connect;` tests the condition and does the action in one step.
 void Machine::runWhen(Frame &frame, const ast::WhenStatement &statement) {
   if (!isInsideLargerStep() && !isOneStep(statement)) {
-    if (frame.count == 1) // The body has finished, and its last step ends together with the `runWhen`.
+    if (frame.count == 1) // The body has finished, and its last step ends together with the `when`.
       endStepUnlessEnded();
     if (frame.count == 1 || evaluateGuard(frame, *statement.condition))
       runSequence(frame, statement.step);
@@ -391,7 +391,7 @@ void Machine::runWhen(Frame &frame, const ast::WhenStatement &statement) {
     runSequence(frame, statement.step);
 }
 
-/// Runs a statement marked `runIdle`, at which waiting forever is not a deadlock. Directly before a function call, the
+/// Runs a statement marked `idle`, at which waiting forever is not a deadlock. Directly before a function call, the
 /// mark covers all waiting inside that call.
 void Machine::runIdle(Frame &frame, const ast::IdleStatement &statement) {
   if (frame.count == 0) {
@@ -403,17 +403,17 @@ void Machine::runIdle(Frame &frame, const ast::IdleStatement &statement) {
   runSequence(frame, statement.marked);
 }
 
-/// Runs an `runUnfair` statement. Fairness does not force a step that enters such a statement or begins within it.
+/// Runs an `unfair` statement. Fairness does not force a step that enters such a statement or begins within it.
 void Machine::runUnfair(Frame &frame, const ast::UnfairStatement &statement) {
   if (frame.count == 0 && !continueUnlessStepOver())
     return;
   isUnfair |= frame.count == 0;
   // A silent step that leaves the body is unfair only if it jumps out, reads a shared variable, takes a branch of a
-  // `runSelect` or `choose`, or lies within another `runUnfair`. Otherwise fairness forces it.
+  // `select` or `choose`, or lies within another `unfair`. Otherwise fairness forces it.
   if (frame.count == 1 && !isStepOver && !hasPassedSelectOrGuard && !hasMadeAccess)
     isUnfair =
         any_of(drop_end(thread.frames), [](const Frame &outer) { return outer.asStatement<ast::UnfairStatement>(); });
-  if (frame.count == 1) // The body has finished, and its last step ends together with the `runUnfair`.
+  if (frame.count == 1) // The body has finished, and its last step ends together with the `unfair`.
     endStepUnlessEnded();
   runSequence(frame, statement.body);
 }

@@ -535,7 +535,7 @@ private:
     if (!same)
       return false;
     ConcreteMove &move = *same;
-    erase_if(move.movers, [&](auto mover) { return mover.initialState >= system.components.size(); });
+    erase_if(move.movers, [&](auto mover) { return mover.first >= system.components.size(); });
     for (auto [number, step] : enumerate(possibleSteps()))
       if (step.movers == move.movers &&
           !errorToBool(takeWith(number, step, ArrayRef(move.inputs).take_front(step.inputs.size()))))

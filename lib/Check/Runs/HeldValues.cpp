@@ -126,7 +126,7 @@ bool LockVariable::wasGuarded(size_t step) const {
     const ProgramAction &action = transitionAt(system, mover).action;
     if (owner.isShared)
       return mentionsShared(action.guard, system.variables) || mentionsShared(action.guardAfter, system.variables);
-    return mover.initialState == variable.component && (action.guard || action.guardAfter);
+    return mover.first == variable.component && (action.guard || action.guardAfter);
   });
 }
 

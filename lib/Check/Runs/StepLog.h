@@ -19,8 +19,8 @@ struct StepLog {
   };
 
   void append(const Step &step);
-  /// Decodes the network step that begins at index `encodedOffset` of `encodedNetworkSteps`, and advances
-  /// `encodedOffset` to the next step.
+  /// Decodes the network step that begins at index `word` of `encodedNetworkSteps`, and advances
+  /// `word` to the next step.
   Step readNetworkStep(size_t &word) const;
 
   std::shared_ptr<const Network> network;

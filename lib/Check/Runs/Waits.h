@@ -38,7 +38,7 @@ struct RunParticipants {
   };
 
   RunParticipants(const Run &run, const Model &model);
-  /// Returns the participants of a trace step, other than `participant`, that can hold resources.
+  /// Returns the participants of a trace step, other than `party`, that can hold resources.
   llvm::SmallVector<uint32_t, 2> partnersIn(size_t step, uint32_t party) const;
 
   const Run &run;

@@ -103,7 +103,7 @@ private:
     return memos[number];
   }
   LLVM_ATTRIBUTE_NOINLINE void addMemo(std::vector<Memo> &parts, ArrayRef<uint32_t> rules) {
-    memoBytes += parts.emplace_back(rules, words()).memoBytes();
+    memoBytes += parts.emplace_back(rules, words()).bytes();
     pendingOutcomes.emplace_back();
   }
   StepOutcomes runAndCacheOutcomes(Memo &memo, const StepTable::LocationRules *eager, const uint64_t *state);

@@ -39,11 +39,13 @@ bool PackedCode::fitsRegisters(Term term) const {
   return hasInputLayout || !isArray || term->op() != TermOp::Variable || term->variable() < FirstInput;
 }
 
-/// Returns the depth of terms up to which the recursion of the compiler and of the routines fits into the stack. A
-/// deeper term is left to the exact evaluator, which needs no recursion but is hundreds of times slower.
+/// Returns the depth of terms up to which the compiler's recursion fits into this thread's stack, and that of the
+/// routines into the stack of a worker thread. A deeper term is left to the exact evaluator, which needs no recursion
+/// but is hundreds of times slower.
 static uint16_t maxCompiledDepth() {
-  constexpr size_t BytesPerLevel = 4096, DepthOnAnyStack = 500;
-  return std::clamp<size_t>(stackSize().value_or(0) / BytesPerLevel, DepthOnAnyStack, UINT16_MAX - 1);
+  constexpr size_t CompilerBytesPerLevel = 4096, RoutineBytesPerLevel = 512, DepthOnAnyStack = 500;
+  return std::clamp(stackSize().value_or(0) / CompilerBytesPerLevel, DepthOnAnyStack,
+                    WorkerThreadStackBytes / RoutineBytesPerLevel);
 }
 
 /// Computes the TermInfo of a term whose operands have been analyzed, and marks operands as shared or loop-invariant.

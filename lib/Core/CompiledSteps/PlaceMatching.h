@@ -48,7 +48,7 @@ public:
   llvm::ArrayRef<std::vector<uint32_t>> classesOfCopies() const { return copyClasses; }
   /// Drops the classes whose members have the same control graph, but come from different definitions.
   void keepSameSourceCopies() { copyClasses.resize(sameSourceClassCount); }
-  /// Extends the permutation that maps `threads` to `componentImages` to the whole graph, moving as little else as
+  /// Extends the permutation that maps `threads` to `images` to the whole graph, moving as little else as
   /// possible. Returns nullopt if the threads and their images are connected differently.
   std::optional<PlaceMatch> extendPermutation(llvm::ArrayRef<uint32_t> threads, llvm::ArrayRef<uint32_t> images);
 

@@ -137,10 +137,10 @@ template <typename Action, typename Visit> static void forEachTerm(Action &actio
     visit(store.value);
   }
   llvm::for_each(action.sentValues, visit);
-  for (auto &duty : action.duties)
+  for (auto &duty : action.fairnessDuties)
     llvm::for_each(duty.values, visit);
-  for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.hasSortAndRange,
-                     &action.overwrites})
+  for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.staysInRange,
+                     &action.blindWriteCondition})
     unlessNull(*term);
   for (auto &choice : action.choices) {
     visit(choice.low);

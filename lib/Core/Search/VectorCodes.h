@@ -26,7 +26,7 @@ class VectorCodes {
 public:
   explicit VectorCodes(const Product &product);
 
-  /// Encodes `valueCount` consecutive vectors.
+  /// Encodes `count` consecutive vectors.
   void encode(const uint64_t *vectors, size_t count, uint64_t *codes);
   /// A thread's cache for decode(): the last code that it has decoded, with the result.
   struct Decoded {

@@ -381,7 +381,7 @@ private:
       return answer;
     result.verdict = answer.verdict;
     result.reason = answer.reason;
-    result.unconfirmed = answer.unconfirmedVerdict;
+    result.unconfirmed = answer.unconfirmed;
     result.certified.reset();
     if (options.certify && answer.verdict == Verdict::Holds) {
       if (answer.invariant)

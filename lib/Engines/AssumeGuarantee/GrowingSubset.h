@@ -14,7 +14,7 @@ namespace tenon {
 /// system. And if each state of the subset enables a step that needs no other component, the system has no deadlock.
 class GrowingSubset {
 public:
-  /// Sets up a check of whether the component `targetComponent` can reach ERROR, or a deadlock check if there is no
+  /// Sets up a check of whether the component `target` can reach ERROR, or a deadlock check if there is no
   /// target.
   GrowingSubset(PartsSystem &system, std::optional<uint32_t> target);
 

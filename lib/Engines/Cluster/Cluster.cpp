@@ -385,7 +385,7 @@ auto RankSearch<Words>::nextTraceFrontier(const TraceFrontier &front, size_t lev
   successors.clear();
   std::vector<size_t> parents;
   for (size_t k = 0; k < front.size(); ++k)
-    parents.insert(parents.end(), expander.expand(front[k].vector.data(), successors), k);
+    parents.insert(parents.end(), expander.expand(front[k].stateVector.data(), successors), k);
   std::vector<uint64_t> bits(successors.size() / 64 + 1);
   for (size_t i = 0; i < successors.size(); ++i)
     bits[i / 64] |= uint64_t(!successors.isError(i) && isOnPathToFault(successors.vector(i), level)) << i % 64;

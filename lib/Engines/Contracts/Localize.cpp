@@ -207,7 +207,7 @@ DraftedContracts contractsFromClaims(const PartClaims &claims, bool exact, const
     else
       failed.insert(border.definition);
   }
-  drafts.remove_if([&](const auto &draft) { return failed.contains(draft.firstField); });
+  drafts.remove_if([&](const auto &draft) { return failed.contains(draft.first); });
   return drafts;
 }
 

@@ -371,7 +371,7 @@ Lowered<std::vector<ThreadInterface>> ThreadInterfaceAnalyzer::run(const Interfa
       return reportedErrors();
     auto hasCompound = [&](auto isMeant) {
       return any_of(thread.partsOfCompoundLabel,
-                    [&](const auto &letter) { return isMeant(model.labels->text(letter.firstThread)); });
+                    [&](const auto &letter) { return isMeant(model.labels->text(letter.first)); });
     };
     if (interface) {
       forbidsFallback |= (thread.name != definition && interface->name() == name) ||

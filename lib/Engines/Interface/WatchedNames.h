@@ -31,7 +31,7 @@ const SystemLeaf *correspondingLeafInInstance(const SystemLeaf &general, const S
 
 class WatchedNames {
 public:
-  /// `isolatedSystem` is the question's component in isolation. It must have the variables that the property names.
+  /// `alone` is the question's component in isolation. It must have the variables that the property names.
   WatchedNames(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question);
 
   llvm::ArrayRef<LabelId> actions() const { return propertyActions; }

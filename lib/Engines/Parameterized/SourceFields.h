@@ -14,7 +14,7 @@ namespace tenon {
 /// by name, and skips a thread if its name does not show its index.
 class SourceFields {
 public:
-  /// `sized` is the system instantiated with N = `valueOfN`.
+  /// `sized` is the system instantiated with N = `size`.
   SourceFields(const FamilySystem &system, const SystemModel &sized, int64_t size);
 
   /// Returns the number of threads in a family, or 1 for NoFamily.

@@ -44,7 +44,7 @@ public:
 
   /// Returns the projection onto the threads whose bits are set in `members`.
   ViewConfiguration projectedOnto(uint32_t members) const;
-  /// Returns a copy with one more thread, inserted at index `insertIndex`. Its relation to the other threads is left
+  /// Returns a copy with one more thread, inserted at index `place`. Its relation to the other threads is left
   /// unconstrained.
   ViewConfiguration withThreadInserted(unsigned place, int32_t row) const;
 

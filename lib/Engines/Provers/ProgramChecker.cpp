@@ -86,7 +86,7 @@ static Finding findingWithAnswer(const ProgramAnswer &answer, const Task &, cons
   ProgramEvidence claim;
   claim.verdict = answer.verdict;
   claim.reason = answer.reason;
-  claim.unconfirmed = answer.unconfirmedVerdict;
+  claim.unconfirmed = answer.unconfirmed;
   claim.notes = answer.engineProgressNotes;
   return {.result = std::move(claim), .resultForDependents = answer};
 }
@@ -112,7 +112,7 @@ ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOption
   if (finding.searchedSystem.programs)
     copyTermsInto(answer, *system.terms);
   answer.reason = finding.claim()->reason;
-  answer.unconfirmedVerdict = finding.claim()->unconfirmed;
+  answer.unconfirmed = finding.claim()->unconfirmed;
   answer.engineProgressNotes = finding.claim()->notes;
   return answer;
 }

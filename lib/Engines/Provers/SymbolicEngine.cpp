@@ -48,7 +48,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   result.reason = answer.reason;
   if (answer.verdict == Verdict::Unknown && answer.expansionFailure)
     result.reason = answer.expansionFailure->describe(sourceManagerOf(task), budget);
-  result.unconfirmed = answer.unconfirmedVerdict;
+  result.unconfirmed = answer.unconfirmed;
   result.statistics.states = answer.stateCount;
   result.statistics = answer.explicitStatistics.value_or(result.statistics);
   result.isSmallAndFullyExplored = answer.hasFewStates;

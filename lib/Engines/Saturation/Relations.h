@@ -99,7 +99,7 @@ public:
   /// are such IDs too.
   using Disjunction = uint32_t;
 
-  /// `levelOfVariable` has the level of each variable, and `valueCountOfLevel` the number of values of each level from
+  /// `levels` has the level of each variable, and `sizes` the number of values of each level from
   /// 0 on.
   Relations(std::vector<uint32_t> levels, std::vector<uint32_t> sizes, Meter &meter);
 
@@ -109,7 +109,7 @@ public:
   Disjunction unite(llvm::ArrayRef<Disjunction> singles, Disjunction rest = EmptyRelation);
   uint32_t topLevelOfDisjunction(Disjunction choice) const { return alternatives[choice].level; }
 
-  /// Returns the relation with the steps of `choice` from the states in which the condition `blockingCondition` does
+  /// Returns the relation with the steps of `choice` from the states in which the condition `unless` does
   /// not hold.
   RelationId relation(Disjunction choice, Disjunction unless = EmptyRelation, Mode mode = Mode::Forward);
 

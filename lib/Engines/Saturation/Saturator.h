@@ -54,7 +54,7 @@ public:
   std::vector<Node> gcRoots;
 
 protected:
-  /// Only stores the reference to `relationTable`, which need not be constructed yet.
+  /// Only stores the reference to `table`, which need not be constructed yet.
   Saturator(VariableOrder order, RelationTable &table, Meter &meter, size_t firstCollectionBytes);
 
   /// The arguments of computeImage(), which returns the least saturated set that contains `base` and the image of

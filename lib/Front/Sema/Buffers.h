@@ -26,7 +26,7 @@ struct MirrorPlace {
 ComponentModel withCopiesToMirrors(ComponentModel buffer, llvm::ArrayRef<MirrorPlace> places,
                                    DiagnosticEngine &diagnostics);
 
-/// Renames the columns of a component's shared variable `root`, so that they belong to copy number `copyNumber` of a
+/// Renames the columns of a component's shared variable `root`, so that they belong to copy number `copy` of a
 /// buffer's mirror variable.
 void renameMirrorColumns(ComponentModel &component, llvm::StringRef root, const ir::Variable &mirror, unsigned copy);
 

@@ -444,7 +444,7 @@ ExprRef ExprChecker::withElseValue(const QuantifierState &whole, const ExprRef &
   if (!e.otherwise)
     return operatorChecker().conditional(exists, value, ir::failingExpr(value->type, emptyDomainFailureText(e)),
                                          e.range);
-  // The result of `checkFirstQuantifier`, and the minimum or maximum of elements or members, keep their declared range.
+  // The result of `first`, and the minimum or maximum of elements or members, keep their declared range.
   bool hasRange = e.word == ast::QuantifierExpr::Word::First || isa<ast::PathExpr>(withinParentheses(*e.operand));
   ExprRef example =
       hasRange ? ir::variableExpr(ir::newVariable("found", storedType(*value), ir::Storage::Bound)) : value;
@@ -478,7 +478,7 @@ ExprRef ExprChecker::checkQuantifier(const ast::QuantifierExpr &e, ExpectedType 
   if (!operatorChecker().skipsRuledOutOperands)
     expandedInstanceCount = 0;
   QuantifierState whole{e, expected};
-  // If the index is expanded into instances, `checkFirstQuantifier` is computed as the minimum instead of by a search.
+  // If the index is expanded into instances, `first` is computed as the minimum instead of by a search.
   const ast::IndexSpec &index = e.indices.front();
   bool searches =
       e.word == ast::QuantifierExpr::Word::First && !(index.variable && indexOccursInNames(e, index.variable->name));

@@ -12,7 +12,7 @@ namespace tenon {
 using ir::ExprRef;
 using ir::StmtRef;
 
-/// Returns the values that the index of a `checkChoose` or `for` ranges over, or an empty vector after an error. There
+/// Returns the values that the index of a `choose` or `for` ranges over, or an empty vector after an error. There
 /// is one domain, except that a set such as `{1, 5}` gives a one-value domain for each number.
 std::vector<ir::IterationDomain> StatementChecker::domainsOf(const ast::IndexSpec &index, StringRef word) {
   auto refuse = [&](const Twine &message, const Twine &note) {
@@ -65,7 +65,7 @@ StatementChecker::CheckedStatement StatementChecker::checkChoose(const ast::Choo
   if (indices.empty())
     return checkInNewScope(*written.body);
   ExprChecker::ScopeGuard region(exprChecker);
-  // The values and the filter of a `checkChoose` are evaluated as a guard of the body's first step, so check them as
+  // The values and the filter of a `choose` are evaluated as a guard of the body's first step, so check them as
   // code within a step.
   bool isWithinStep = std::exchange(exprChecker.checkContext.isWithinStep, true);
   std::vector<ir::IterationDomain> domains = domainsOf(indices.front(), "choose");

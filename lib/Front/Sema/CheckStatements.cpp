@@ -65,7 +65,7 @@ ir::FunctionRef StatementChecker::checkFunctionBody(const ast::FunctionStatement
   head.mayReturn =
       flow.canFallThrough || contains(*head.body, [](const ir::Stmt &s) { return s.kind == Kind::Return; });
   if (resultType && flow.canFallThrough) {
-    // The end of the function may still be unreachable, depending on the values of a `checkChoose` or on constant
+    // The end of the function may still be unreachable, depending on the values of a `choose` or on constant
     // arguments in a condition. In these cases, a missing `return` fails only at run time.
     bool mayReturn =
         contains(*head.body, [&](const ir::Stmt &s) { return s.kind == (unit.ports() ? Kind::Choose : Kind::Return); });
@@ -241,7 +241,7 @@ StatementChecker::CheckedStatement StatementChecker::checkIf(ArrayRef<ast::IfSta
     checked.emplace_back(condition, checkInNewScope(*branch.body));
     defers = isRuledOut || alwaysEvaluatesTo(true, condition);
   }
-  // Look for variables of a `checkChoose` in the syntax tree, because the IR omits the body of a quantifier over an
+  // Look for variables of a `choose` in the syntax tree, because the IR omits the body of a quantifier over an
   // empty range.
   auto isChosen = [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
@@ -268,7 +268,7 @@ StatementChecker::CheckedStatement StatementChecker::checkIf(ArrayRef<ast::IfSta
   return rest;
 }
 
-/// Whether some path through a statement certainly takes no step. False for a `checkChoose` and for a call with
+/// Whether some path through a statement certainly takes no step. False for a `choose` and for a call with
 /// arguments, where that depends on values. So an endless loop around one of these is not reported, even if it spins.
 static bool canCompleteWithoutStep(const ir::Stmt &s) {
   using Kind = ir::Stmt::Kind;

@@ -18,7 +18,7 @@ static constexpr int64_t MaxScalarsPerValue = 1 << 16;
 bool Analyzer::isInSomeSet(StringRef name) const {
   LabelId label = LabelTable::Tau;
   return model->labels->lookup(name, label) &&
-         any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); });
+         any_of(sets, [&](const auto &set) { return is_contained(set.second.memberLabels, label); });
 }
 
 /// Returns the enumeration for a set of labels, if the set is nonempty and all its members are plain names.

@@ -483,24 +483,24 @@ template <typename OperandRule> const Expr *AstBuilder::operandWithoutPrefix(Ope
       result = containerExpr(where, ContainerExpr::Form::Tagged, rule->tag, exprs(rule->items));
     } else if (rule->counted) {
       result = context.create<UnaryExpr>(where, UnaryOperator::Size, operand(rule->counted));
-    } else if (rule->printExprList) {
+    } else if (rule->list) {
       result = context.create<ListExpr>(where, exprs(rule->items));
     }
   } else if (rule->name) {
     result = context.create<NameExpr>(identifier(rule->name));
-  } else if (rule->printMacro) {
-    auto *call = context.create<CallExpr>(where, identifier(rule->printMacro), nullptr, exprs(rule->args->items));
+  } else if (rule->macro) {
+    auto *call = context.create<CallExpr>(where, identifier(rule->macro), nullptr, exprs(rule->args->items));
     call->label = calleeLabel(call->callee, {});
     result = call;
   }
   if (result)
     ;
-  else if (rule->integerLiteral)
-    result = integerLiteral(rule->integerLiteral);
+  else if (rule->integer)
+    result = integerLiteral(rule->integer);
   else if (rule->inner)
     result = context.create<ParenExpr>(where, expr(rule->inner));
-  else if (rule->printConstant)
-    result = context.create<LabelConstantExpr>(where, label(rule->printConstant));
+  else if (rule->constant)
+    result = context.create<LabelConstantExpr>(where, label(rule->constant));
   else if (rule->sizeOf)
     result = context.create<SetSizeExpr>(where, set(rule->sizeOf));
   else
@@ -680,8 +680,8 @@ LabelPart AstBuilder::namePart(antlr4::Token *name, bool dotBefore) {
 }
 
 template <typename PartRule> static grammar::TenonParser::BracesContext *listedBracesOf(PartRule *rule) {
-  if constexpr (requires { rule->listedBracesOf; })
-    return rule->listedBracesOf;
+  if constexpr (requires { rule->listed; })
+    return rule->listed;
   else
     return nullptr;
 }

@@ -62,7 +62,7 @@ public:
   /// If a column of `e` holds the items of one list or sorted set, returns how many of its leading elements are in use.
   /// Otherwise returns null.
   ExprRef usedLengthOf(const ExprRef &e, uint32_t column);
-  /// Returns the array `array`, overwritten from position `offset` on with `count` elements of a column of `e`.
+  /// Returns the array `whole`, overwritten from position `first` on with `count` elements of a column of `e`.
   ExprRef withRangeOverwritten(const ExprRef &whole, const ExprRef &first, const ExprRef &count, const ExprRef &e,
                                uint32_t column);
   /// Returns a column that holds the items of a list, computed by copying only its usedLengthOf() elements in use.

@@ -52,7 +52,7 @@ enum class ValueUse {
 class PreludeBuilder {
 public:
   /// `range` is the source text that a trace shows for the prelude's steps. `values` are the statement's expressions.
-  /// The code of subexpressions that never run is appended to `unreachableCode`.
+  /// The code of subexpressions that never run is appended to `unreached`.
   PreludeBuilder(llvm::SMRange range, llvm::ArrayRef<ExprRef> values, ValueUse use, const StatementContext &around,
                  std::vector<StmtRef> &unreached);
 

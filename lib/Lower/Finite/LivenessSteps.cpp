@@ -141,7 +141,7 @@ StepPlan LivenessSteps::planReductions(const GraphOptions &view, const Budget *p
           monitor.events.push_back(system.visible(rule));
     llvm::sort(monitor.events);
   }
-  // A `weak` or `hasStrongFairness` obligation counts only steps that change the state. So keep the variables that such
+  // A `weak` or `strong` obligation counts only steps that change the state. So keep the variables that such
   // steps write, even if nobody reads them.
   if (any_of(leaves, [](const SystemLeaf &leaf) { return leaf.component && leaf.component->fairness.isValid(); }) &&
       assumesThreadFairness) {
@@ -185,7 +185,7 @@ StepPlan LivenessSteps::planReductions(const GraphOptions &view, const Budget *p
   return steps;
 }
 
-/// Adds to `role` the `weak` and `hasStrongFairness` fairness obligations that a step fulfills. A component with such
+/// Adds to `role` the `weak` and `strong` fairness obligations that a step fulfills. A component with such
 /// statements loses its default thread fairness, so its unmarked steps are never forced.
 void LivenessSteps::addFairnessObligations(const NamedStep &named, ThreadRoles::Role &role) const {
   BitVector served;

@@ -19,8 +19,8 @@ namespace tenon {
 
 class BeyondRuns {
 public:
-  /// The system must satisfy FiniteStates::canEnumerate(), and its variables are the `variablesWithRanges` ones without
-  /// their ranges. `isPassiveComponent` comes from passiveComponents(). The arguments must outlive this object.
+  /// The system must satisfy FiniteStates::canEnumerate(), and its variables are the `declared` ones without
+  /// their ranges. `isPassive` comes from passiveComponents(). The arguments must outlive this object.
   BeyondRuns(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared, llvm::ArrayRef<SystemLeaf> leaves,
              const llvm::BitVector &isPassive);
 

@@ -14,7 +14,7 @@ Term minimumTerm(Term a, Term b, TermContext &terms);
 /// Analyzes one iteration of a loop, in the states in which the loop's test holds.
 class LoopBounds {
 public:
-  /// `loopCondition` is the loop condition. The analysis assumes that `variables` are within their ranges.
+  /// `test` is the loop condition. The analysis assumes that `variables` are within their ranges.
   LoopBounds(Term test, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
   /// Returns the part of a carried value's guessed range that is invariant: each bound is kept if it holds initially

@@ -12,7 +12,7 @@ namespace tenon {
 /// read, write, assignment, constraint or event. Any other is executed symbolically, like an `atomic` block.
 class StepTransitions {
 public:
-  /// `variables` are those of the component's program, and outlive this. `stepError` gets the error of an invalid step.
+  /// `variables` are those of the component's program, and outlive this. `problem` gets the error of an invalid step.
   StepTransitions(const ComponentModel &component, const Model &model, llvm::ArrayRef<ProgramVariable> variables,
                   TermContext &terms, std::optional<Diagnostic> &problem);
 

@@ -15,7 +15,7 @@ using Footprint = std::map<std::string, bool>;
 
 bool areInConflict(const Footprint &one, const Footprint &other) {
   return any_of(one, [&](const auto &use) {
-    auto found = other.find(use.firstFootprint);
+    auto found = other.find(use.first);
     return found != other.end() && (use.second || found->second);
   });
 }

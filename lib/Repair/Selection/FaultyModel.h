@@ -43,7 +43,7 @@ public:
   FaultyModel(llvm::StringRef text, llvm::StringRef file, const RepairQuestion &goal, RepairSettings given,
               const Budget &budget, uint64_t &work, bool editsOtherSide = false);
 
-  /// Checks the goals of the unedited file, and records their verdicts. Must be called first. `provedCounterexamples`
+  /// Checks the goals of the unedited file, and records their verdicts. Must be called first. `known`
   /// may supply the answer for the goal under repair.
   llvm::Error checkOriginalGoals(const Answer *known = nullptr);
   /// Returns true if the faulty model has the goal `asked`, but `version` does not. The definitions that the goal names

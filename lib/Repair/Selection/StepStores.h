@@ -21,7 +21,7 @@ struct ObservedStore {
 /// last value counts.
 class StepStores {
 public:
-  /// `system` must outlive this object. With `reportsOnlyChanges`, a store that leaves the value unchanged is omitted,
+  /// `system` must outlive this object. With `onlyChanges`, a store that leaves the value unchanged is omitted,
   /// and the evaluator must know all old values.
   StepStores(const ProgramSystem &system, bool onlyChanges);
 

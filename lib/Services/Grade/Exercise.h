@@ -22,7 +22,7 @@ struct GradedSystem {
   bool isGradedLabel(LabelId label) const;
   /// Returns the graded labels in `all`, and the labels that have a graded one as a prefix, such as `put[1]` for `put`.
   Alphabet gradedSubsetOf(const Alphabet &all) const;
-  /// Returns a copy for comparison with the submitted version `gradedDefinition`. If `gradedDefinition` labels a step
+  /// Returns a copy for comparison with the submitted version `own`. If `own` labels a step
   /// in `stepsWithOptionalArguments` without arguments, the copy's reference does so too.
   GradedSystem forComparisonWith(const SystemVersion &own) const;
 

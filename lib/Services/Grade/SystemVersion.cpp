@@ -67,7 +67,7 @@ bool canPerformAnyOf(const EngineTable &engines, StringRef system, Lowering &low
   return whole && any_of(transitionLabelsOf(*whole, /*isProperty=*/false), matches);
 }
 
-/// Composes a network. Returns null, without a failure, if the product has more than `maxStates` states.
+/// Composes a network. Returns notLowered() if the product has more than `maxStates` states.
 static Lowered<LtsRef> productOf(const Network &network, uint64_t maxStates, Lowering &lowering) {
   Budget bounded;
   bounded.inherit(lowering.theBudget());

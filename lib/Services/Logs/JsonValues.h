@@ -37,7 +37,7 @@ std::string truncatedForMessage(llvm::StringRef text);
 /// Returns a name in lower case and without separators, so that `LOCK_HELD`, `lock held` and `lockHeld` are equal.
 std::string normalizedName(llvm::StringRef name);
 
-/// Returns `nil` or `nullMeaning` if `isName` says that the model uses that word as a name, or else an empty string.
+/// Returns `nil` or `null` if `isName` says that the model uses that word as a name, or else an empty string.
 /// Text and EDN logs cannot distinguish such a name from a null value. Fails if the model has both names.
 llvm::Expected<llvm::StringRef> modelNameForNull(llvm::function_ref<bool(llvm::StringRef)> isName);
 
@@ -62,7 +62,7 @@ public:
                         llvm::function_ref<bool(llvm::StringRef)> isIndex, std::optional<std::string> &part);
 
   /// The value that `--null` substitutes for a logged null. With `--null=null`, a null matches any value. Without the
-  /// option, it means `none` or an enumerator `nil` or `nullMeaning` where the type has one, and otherwise matches any
+  /// option, it means `none` or an enumerator `nil` or `null` where the type has one, and otherwise matches any
   /// value.
   std::optional<llvm::json::Value> nullMeaning;
   llvm::SmallPtrSet<const llvm::json::Value *, 4>

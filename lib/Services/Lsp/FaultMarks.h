@@ -32,7 +32,7 @@ FaultMark markFromJson(const llvm::json::Value &value);
 /// Returns an editor diagnostic (a mark) for each fault of an answer, with the fault's other locations and the goal as
 /// related information. The mark is at the goal if no line is at fault. If the fault is in another file, a model's goal
 /// gets a short extra mark. An answer with the expected verdict has no marks, except for a run that reaches a target.
-/// `goalReport` is the answer as text.
+/// `report` is the answer as text.
 std::vector<FaultMark> marksOf(const Snapshot &snapshot, const Answer &result, const GoalLocation &goal,
                                const std::string &report);
 

@@ -53,7 +53,7 @@ struct CheckOptions {
   bool checksEachDefinition = false;
   /// True if the report shows Answer::invariant(). An explicit-state search must revisit all states for that.
   bool showsInvariants = true;
-  /// The system sizes from --every, for the goals that have no `defaultSizes` clause of their own.
+  /// The system sizes from --every, for the goals that have no `every` clause of their own.
   std::optional<Sizes> defaultSizes = {};
 };
 

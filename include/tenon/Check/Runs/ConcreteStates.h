@@ -26,8 +26,8 @@ namespace tenon {
 /// variable that is not read before it is written does not distinguish states, unless the monitor reads it.
 class ConcreteStates {
 public:
-  /// The system must outlive this object. State numbers begin at `firstNumber`. Each step is tried with the sampler's
-  /// input values, and with those that the same step has in any of the `movesWithExtraInputs` moves.
+  /// The system must outlive this object. State numbers begin at `first`. Each step is tried with the sampler's
+  /// input values, and with those that the same step has in any of the `known` moves.
   ConcreteStates(const ProgramSystem &system, ValueSampler sampler, StateId first = 0,
                  std::vector<ConcreteMove> known = {});
 

@@ -55,7 +55,7 @@ public:
   CommandSystem(const ProgramSystem &system, StepPasses passes, bool stopsAtViolation, WorkCallback spend);
 
   /// Returns the run that starts at `state` (a value for each cell) and, for each entry of `changes`, takes a command
-  /// that makes exactly those writes. Such a command must exist. With `leadsToError`, a command to ERROR follows,
+  /// that makes exactly those writes. Such a command must exist. With `fails`, a command to ERROR follows,
   /// unless the last state is already a violation. The run is replayed. Returns nullopt if `spend` returns false.
   std::optional<ProgramRun> reconstructRun(std::vector<Term> state, llvm::ArrayRef<CellWrites> changes, bool fails,
                                            WorkCallback spend) const;

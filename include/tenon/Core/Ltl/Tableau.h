@@ -20,7 +20,7 @@ public:
     PendingId pendingSetId;
   };
 
-  /// The fluents in `callerSuppliedFluents` are not stored in states, because the caller supplies their values after
+  /// The fluents in `given` are not stored in states, because the caller supplies their values after
   /// each step. The pool and the budget must outlive this object.
   Tableau(const LtlPool &pool, LtlId formula, const Budget &budget, llvm::BitVector given = llvm::BitVector());
 
@@ -30,7 +30,7 @@ public:
   llvm::BitVector support(StateId state) const { return progression.support(states[state].clause); }
   /// Returns the values of the fluents in support() after a step.
   llvm::BitVector valuesAfter(StateId state, Letter letter) const;
-  /// Returns the edges from `state` for a step with this letter, after which the fluents have `fluentValues`. Returns
+  /// Returns the edges from `state` for a step with this letter, after which the fluents have `values`. Returns
   /// nullopt if the budget runs out.
   std::optional<std::vector<Edge>> edges(StateId state, Letter letter, const llvm::BitVector &values);
   /// Returns an edge to the state that accepts everything.

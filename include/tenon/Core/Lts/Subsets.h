@@ -43,7 +43,7 @@ public:
     size_t silentSteps = 0; ///< The number of silent steps, without those to ERROR.
   };
 
-  /// `lts` must outlive the sets. `silentActionFlags` has a flag for each action, and actions beyond its end are
+  /// `lts` must outlive the sets. `silent` has a flag for each action, and actions beyond its end are
   /// visible. By default only tau is silent. O(states).
   Subsets(const Lts &lts, OnError onError, llvm::BitVector silent = llvm::BitVector(1, true));
 

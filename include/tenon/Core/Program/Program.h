@@ -367,7 +367,7 @@ Term constantOf(TermContext &terms, const DataValue &value);
 /// A function that formats a value: textOf() or namedTextOf().
 using ValueWriter = std::string (*)(DataType, llvm::ArrayRef<Rational>);
 
-/// Like the plain printValue(), but prints enumerators by name and sets by their members, if `elementType` is such a
+/// Like the plain printValue(), but prints enumerators by name and sets by their members, if `item` is such a
 /// type.
 std::string printValue(const DataValue &value, DataType item);
 

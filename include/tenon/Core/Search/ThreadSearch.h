@@ -35,7 +35,7 @@ struct ThreadRoles {
   std::vector<std::string> names;
   llvm::DenseMap<LabelId, Role> roleOfRule; ///< A rule that is missing here belongs to no thread.
   /// The strongly fair threads, which must move if they are enabled infinitely often, and not only if they stay
-  /// enabled. Each fairness obligation of a `weak` or `stronglyFairThreads` statement counts as a thread here.
+  /// enabled. Each fairness obligation of a `weak` or `strong` statement counts as a thread here.
   llvm::BitVector stronglyFairThreads;
   /// Returns true if a thread has ended, is idle or need not progress for another reason, given each component's state.
   std::function<bool(uint32_t thread, llvm::ArrayRef<StateId> states)> mayRest;

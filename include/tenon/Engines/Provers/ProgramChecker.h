@@ -78,7 +78,7 @@ struct ProgramAnswer {
   bool isErrorAndDeadlockFree = false;
   bool hasFewStates = false; ///< True if the explicit search gave the verdict Holds, with few enough states to describe
                              ///< them in an invariant.
-  std::optional<UnconfirmedVerdict> unconfirmedVerdict = {}; ///< If set, the verdict that was found but not confirmed.
+  std::optional<UnconfirmedVerdict> unconfirmed = {}; ///< If set, the verdict that was found but not confirmed.
   /// If the verdict is Unknown, what kept the solver from accepting the system.
   std::optional<ExpansionFailure> expansionFailure = {};
   /// If one engine has stopped with Unknown while others may still decide, the limit that stopped it.

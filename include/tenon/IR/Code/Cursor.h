@@ -29,14 +29,14 @@ struct IterationDomain {
 /// Returns the body of a quantifier or aggregate, changed to skip the values for which `filter` is false: for Forall,
 /// `!filter || body`. The filter may be null.
 ExprRef filteredBody(Op binder, const ExprRef &filter, const ExprRef &body);
-/// Returns a quantifier or aggregate in which `variable`, of Storage::Bound, ranges over `domain`. The domain is
+/// Returns a quantifier or aggregate in which `variable`, of Storage::Bound, ranges over `values`. The domain is
 /// evaluated only once.
 ExprRef makeBinderOver(Op binder, const IterationDomain &values, const VariableRef &variable, const ExprRef &body,
                        llvm::SMRange range = {});
 /// Rewrites a quantifier or aggregate over a `set<T>` as one over the positions of the set's bits, filtered by
 /// membership.
 ExprRef asBinderOverPositions(const ExprRef &binder);
-/// Returns `finish(exists, first)`, where `first` is the first of `domain` that passes the filter, and `exists` the
+/// Returns `finish(exists, first)`, where `first` is the first of `values` that passes the filter, and `exists` the
 /// condition that there is one.
 ExprRef firstMatchOf(const IterationDomain &values, const VariableRef &variable, const ExprRef &filter,
                      llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);

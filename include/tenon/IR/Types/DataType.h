@@ -26,7 +26,7 @@ struct QueueTraits {
 /// pointer, compares in constant time, and is safe to create and use on any thread.
 ///
 /// A value is a sequence of *scalars*, in source order. A set has one bool (a *flag*) for each value of its member
-/// type. A queue has the members `length`, `sourceType` and, if it duplicates, `twice`.
+/// type. A queue has the members `length`, `item` and, if it duplicates, `twice`.
 ///
 /// A list, a sorted set, an option and a union have *variants*. Their first field selects the variant: the length,
 /// whether there is a value, or the tag. The variant determines which of the following *slots* are in use. Unused slots
@@ -59,7 +59,7 @@ public:
   static DataType array(DataType element, uint32_t size);
   /// Returns an array with one element for each value of a range or an enumeration.
   static DataType array(DataType element, DataType index);
-  /// A list and a sorted set have the fields `length` and `sourceType`. The items of the set are in ascending order.
+  /// A list and a sorted set have the fields `length` and `item`. The items of the set are in ascending order.
   static DataType list(DataType element, uint32_t capacity);
   static DataType sortedSet(DataType member, uint32_t capacity);
   /// Returns an option type, which has the fields `some` and `value`.

@@ -23,7 +23,7 @@ VisibleStepLabel visibleLabelOfStep(const ProgramSystem &system, const NamedStep
 /// Returns the set of components that are buffers, properties or providers of shared variables.
 llvm::BitVector passiveComponents(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const Model &model);
 
-/// Returns which threads take part in a step and which make progress in it, ignoring fairness. `isPassiveComponent`
+/// Returns which threads take part in a step and which make progress in it, ignoring fairness. `isPassive`
 /// comes from passiveComponents().
 ThreadRoles::Role threadRolesIgnoringFairness(const NamedStep &named, const ProgramSystem &system,
                                               llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &isPassive);
@@ -53,7 +53,7 @@ public:
   llvm::BitVector isPassiveComponent;                 ///< The result of passiveComponents().
   bool usesSymmetryReduction = false;
   std::vector<llvm::BitVector> conditionValuations;
-  /// One bit per leaf, then one per `weak` or `hasStrongFairness` obligation that threadRolesOf() has met. A bit is set
+  /// One bit per leaf, then one per `weak` or `strong` obligation that threadRolesOf() has met. A bit is set
   /// if the fairness is strong.
   mutable llvm::BitVector hasStrongFairness;
 

@@ -34,7 +34,7 @@ std::vector<Participant> participantsOf(llvm::StringRef system, Lowering &loweri
 /// Returns the labels on the transitions of an LTS. For a property, returns only those that it allows somewhere.
 llvm::DenseSet<LabelId> transitionLabelsOf(const Lts &lts, bool isProperty);
 
-/// Returns the channel in `channels` of which `labelInSystem` is a message (`c` for `c.3`), or else the label itself.
+/// Returns the channel in `channels` of which `label` is a message (`c` for `c.3`), or else the label itself.
 LabelId channelOfMessageLabel(LabelId label, const llvm::DenseSet<LabelId> &channels, const LabelTable &table);
 
 /// Returns where the participant's definition mentions this action, or else where the participant is named.

@@ -29,7 +29,7 @@ namespace tenon {
 /// Compares versions of a program with the passing runs of the faulty one.
 class FixJudge {
 public:
-  /// `faultyFacts` has one graph of the faulty program for each violated property, and at least one. `events` must
+  /// `faulty` has one graph of the faulty program for each violated property, and at least one. `events` must
   /// outlive the judge.
   FixJudge(std::vector<EventGraph> faulty, PassingCriteria end, RunEvents &events);
   ~FixJudge();

@@ -8,6 +8,9 @@
 
 namespace tenon {
 
+/// The size of the stacks of the threads that startThreads() starts, whatever `ulimit -s` says.
+constexpr size_t WorkerThreadStackBytes = 8 << 20;
+
 /// Returns the size of the calling thread's stack in bytes, if the host knows it. The result is cached for each thread.
 std::optional<size_t> stackSize();
 

@@ -20,24 +20,10 @@ unsigned processorCount() {
   return std::min(llvm::hardware_concurrency().compute_thread_count(), cgroupProcessors().value_or(UINT_MAX));
 }
 
-std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)> &work) {
-  std::vector<Thread> threads;
-  for (unsigned number = 1; number < jobs; ++number) {
-    try {
-      threads.push_back(std::make_shared<std::jthread>(work, number));
-    } catch (const std::system_error &) {
-      break;
-    }
-  }
-  return threads;
-}
-
-/// Creates a thread whose stack is an eighth of `room`, and at most 1 GiB. Only the used part of a stack takes memory,
-/// but `ulimit` counts all of it.
-static bool createWithLargeStack(pthread_t &thread, int detachState, size_t room, const std::function<void()> &work) {
+static bool createThread(pthread_t &thread, int detachState, size_t stackBytes, const std::function<void()> &work) {
   pthread_attr_t attributes;
   pthread_attr_init(&attributes);
-  pthread_attr_setstacksize(&attributes, std::min(size_t(1) << 30, room / 8));
+  pthread_attr_setstacksize(&attributes, stackBytes);
   pthread_attr_setdetachstate(&attributes, detachState);
   auto *handed = new std::function(work);
   auto run = [](void *argument) -> void * {
@@ -50,6 +36,38 @@ static bool createWithLargeStack(pthread_t &thread, int detachState, size_t room
   if (!isStarted)
     delete handed;
   return isStarted;
+}
+
+/// Starts a thread that is joined when its handle is destroyed. Returns null if the system cannot create it.
+static Thread joinableThread(size_t stackBytes, const std::function<void()> &work) {
+  struct JoiningThread {
+    pthread_t thread = {};
+    bool isStarted = false;
+    ~JoiningThread() {
+      if (isStarted)
+        pthread_join(thread, nullptr);
+    }
+  };
+  auto joined = std::make_shared<JoiningThread>();
+  joined->isStarted = createThread(joined->thread, PTHREAD_CREATE_JOINABLE, stackBytes, work);
+  return joined->isStarted ? joined : nullptr;
+}
+
+std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)> &work) {
+  std::vector<Thread> threads;
+  for (unsigned number = 1; number < jobs; ++number) {
+    Thread thread = joinableThread(WorkerThreadStackBytes, [work, number] { work(number); });
+    if (!thread)
+      break;
+    threads.push_back(std::move(thread));
+  }
+  return threads;
+}
+
+/// Returns an eighth of `room`, and at most 1 GiB. Only the used part of a stack takes memory, but `ulimit` counts all
+/// of it.
+static size_t largeStackBytes(size_t room) {
+  return std::min(size_t(1) << 30, room / 8);
 }
 
 std::optional<size_t> stackSize() {
@@ -67,25 +85,15 @@ std::optional<size_t> stackSize() {
 
 bool startWithLargeStack(const std::function<void()> &work) {
   pthread_t thread;
-  return createWithLargeStack(thread, PTHREAD_CREATE_DETACHED, systemLimits().reservationLimit(), work);
+  return createThread(thread, PTHREAD_CREATE_DETACHED, largeStackBytes(systemLimits().reservationLimit()), work);
 }
 
 Thread threadWithLargeStack(const std::function<void()> &work) {
-  struct JoiningThread {
-    pthread_t thread = {};
-    bool isStarted = false;
-    ~JoiningThread() {
-      if (isStarted)
-        pthread_join(thread, nullptr);
-    }
-  };
   const SystemLimits &limits = systemLimits();
   MemoryUse use = memoryUse();
   size_t room = std::min(limits.addressSpace - std::min(limits.addressSpace, use.addressSpace),
                          limits.data - std::min(limits.data, use.data));
-  auto joined = std::make_shared<JoiningThread>();
-  joined->isStarted = createWithLargeStack(joined->thread, PTHREAD_CREATE_JOINABLE, room, work);
-  return joined->isStarted ? joined : nullptr;
+  return joinableThread(largeStackBytes(room), work);
 }
 
 BudgetWatchdog::BudgetWatchdog(const std::function<void()> &interrupt, const Budget &budget) {
