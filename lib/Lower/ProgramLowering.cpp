@@ -184,7 +184,7 @@ std::optional<Program> Lowering::program(const ComponentModel &component, TermCo
 
 void tenon::reportLoweringErrors(const ComponentModel &component, Lowering &lowering) {
   TermContext terms;
-  lowerComponentWithinBudget(component, lowering, terms, {}, {.passesListsAsArrays = true});
+  std::ignore = lowerComponentWithinBudget(component, lowering, terms, {}, {.passesListsAsArrays = true});
 }
 
 Program tenon::programOf(const Lts &lts, const std::string &name) {

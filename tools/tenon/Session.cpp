@@ -219,7 +219,7 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
   };
   // A server has nothing to tell before its end, and its limits are those of each check.
   runSupervised({run, cancel, giveUp, fail, &session.budget(), options.timeout,
-                 /*isWatched=*/options.command != Command::Lsp,
+                 /*watchesLimitsAndSignals=*/options.command != Command::Lsp,
                  /*readsTerminal=*/options.command == Command::Animate, session.showActivity,
                  [&] { return hasFailed.load(); }});
 }

@@ -18,7 +18,7 @@ namespace tenon {
 /// When a step tests that its values fit their ranges.
 enum class RangeTests : uint8_t {
   AtOnce,
-  AfterBound, ///< Actions get ProgramAction::fits.
+  AfterBound, ///< Actions get ProgramAction::staysInRange.
   Never,      ///< The variables have no ranges, and the system has no restrictions. This is what lies beyond a bound.
 };
 

@@ -934,8 +934,8 @@ constexpr uint64_t MaxStatesBeforeOnTheFlyLtl = uint64_t(1) << 11;
 constexpr size_t MaxPredicatesInStutterTest = 6;
 /// The work units counted for one transition in the search for the fluent valuations that a network reaches.
 constexpr Work WorkPerValuationTransition = 150;
-/// After a search has run out of memory, another goal about the same states may store that number of states divided by
-/// this.
+/// After a search has run out of memory, the primary engine of another goal about the same states may store that number
+/// of states divided by this.
 constexpr uint64_t OutOfMemoryRetryDivisor = 8;
 /// Drawing a sample of very many initial states may take the work of the search from that sample divided by this.
 constexpr Work InitialSamplingWorkDivisor = 4;
@@ -1837,8 +1837,8 @@ constexpr size_t MaxOlderCounterexamples = 8;
 constexpr uint64_t RepairQuickCheckWork = 30'000;
 /// The work limit for comparing a proved repair with the faulty model, in the units of StateSpace::work.
 constexpr uint64_t RepairComparisonWork = 1'500'000;
-/// The seconds for a first attempt to prove a repair. The limit is a time because a solver does not count its work. Set
-/// with `./dev bench slips`.
+/// The base allowance, in seconds, for proving a repair. Its checks get from a quarter to four times as much, converted
+/// to work unless a solver may be needed. Set with `./dev bench slips`.
 constexpr double RepairProofSeconds = 2;
 /// The work units of a Budget that count as one unit of StateSpace::work when holes are filled.
 constexpr uint64_t BudgetWorkPerFillingUnit = 200;

@@ -44,7 +44,7 @@ public:
   /// be negative.
   void checkIsArray(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep = false);
 
-  // The translations of seq::Primitive's Allocate, Free and Extent.
+  // The translations of seq::Primitive's Allocate, Free and ObjectSize.
   Value allocate(Object &object, const ExprRef &count);
   void free(const Value &pointer);
   ExprRef scalarCountOfObject(const Value &pointer);

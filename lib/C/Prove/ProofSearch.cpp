@@ -70,9 +70,9 @@ std::optional<Answer> ProofSearch::runProvers(TranslationVariant &version, Work 
   share.inherit(budget);
   share.limitWork(work);
   ProgramAnswer found = checkProgram(system, how, share);
-  version.areProversExhausted = found.run || share.exceeded() == Budget::Limit::None ||
-                                (found.unconfirmed && found.unconfirmed->verdict == Verdict::Violated &&
-                                 &version != &translationVariants.back());
+  version.areProversExhausted =
+      found.run || share.exceeded() == Budget::Limit::None ||
+      (found.unconfirmed && found.unconfirmed->verdict == Verdict::Violated && &version != &translationVariants.back());
   version.mayGuessInvariant &= !found.run;
   if (found.verdict == Verdict::Holds)
     return answerFromProof(system, found);

@@ -10,8 +10,8 @@ namespace tenon::seq::threads {
 /// A scalar lives in memory if it is global, or if `scanf` gets its address. But `scanf` keeps no pointer, so an
 /// analysis can treat such a variable as a register, unless another thread can write it.
 struct PromotedVariables {
-  /// The bytecode, with a register Read or Write in place of each load or store of a promoted variable. It is only for
-  /// analysis, and cannot run.
+  /// The bytecode, with a ReadVariable or WriteVariable in place of each load or store of a promoted variable. It is
+  /// only for analysis, and cannot run.
   bytecode::Bytecode code;
   /// For each call, the registers of the promoted variables that the call may write.
   llvm::DenseMap<bytecode::Address, llvm::SmallVector<bytecode::Register, 2>> registersWrittenByCall;

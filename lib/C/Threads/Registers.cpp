@@ -67,8 +67,8 @@ RegisterFlow::RegisterFlow(const Bytecode &code, const Program &program)
   }
 }
 
-/// Returns true if a Read instruction may see an uninitialized register. That includes a parameter that an indirect
-/// call omits, and a byte or bit field that was copied while uninitialized.
+/// Returns true if a ReadVariable instruction may see an uninitialized register. That includes a parameter that an
+/// indirect call omits, and a byte or bit field that was copied while uninitialized.
 bool RegisterFlow::mayBeUnset(Address read) const {
   const Instruction &reader = code.instructions[read];
   Register variable = reader.operands.front();

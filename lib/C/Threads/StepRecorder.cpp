@@ -116,7 +116,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
   for (const ProgramStatement &statement : statements.all)
     graph.runs.statements.push_back(
         {statement.tokenText, std::format("`{}` at {}", shownCodeOf(statement), placeOf(sources, statement.range)),
-         /*isListed=*/!statement.prints});
+         /*isListedInSteps=*/!statement.prints});
   for (auto [address, values] : branchOutcomes) {
     uint32_t position = statements.indexContaining(machine.code.instructions[address]);
     // The literal condition of an endless loop, such as `while (1)`, does not count as a constant condition.

@@ -18,8 +18,8 @@ inline ThreadSet bitOfThread(ThreadId thread) {
 }
 
 /// Observes all steps of a machine, and ends each step after the first event whose order among threads matters
-/// (RunEvent::isOrdered). A recorder lasts for one attempt to explore a program, and updates the shared event table
-/// only if that attempt succeeds.
+/// (RunEvent::isOrderedAcrossThreads). A recorder lasts for one attempt to explore a program, and updates the shared
+/// event table only if that attempt succeeds.
 class StepRecorder final : public StepObserver {
 public:
   StepRecorder(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &common);
@@ -27,7 +27,7 @@ public:
   /// The indices of the EventGraph steps that represent one step of the machine. All of them lead to the same state.
   using GraphStepIds = llvm::SmallVector<uint32_t, 2>;
   GraphStepIds graphStepsOf(const Step &step) const { return latestGraphSteps.lookup({step.thread, step.variant}); }
-  /// Returns the index of a copy of the step `number` that has EventGraph::Step::isRacy set.
+  /// Returns the index of a copy of the step `number` that has EventGraph::Step::endsInRacyAccess set.
   uint32_t racyVariantOf(uint32_t number);
   /// Moves the recorded steps and statements into a graph.
   void finish(ProgramGraph &graph, const llvm::SourceMgr &sources, bool hasRaces);

@@ -24,8 +24,8 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// Builds an abstract thread ID (Handle) or an abstract thread argument (Argument). These values store their start
-/// routine in the bits where a pointer stores its object.
+/// Builds an abstract thread ID (SymmetricThreadId) or thread argument (SymmetricThreadArgument). These values store
+/// their start routine in the bits where a pointer stores its object.
 static Value abstractValueOfRoutine(FunctionId routine, int64_t offset, Value::Kind kind) {
   return {Value::pointer(routine, offset).bits, kind};
 }

@@ -44,7 +44,8 @@ void Agenda::add(const Question &question, std::optional<DefinitionRef> definiti
   if (question.goalKind || !model.hasData(question.system))
     return;
 
-  append({Question(mainChecker.options, question.system, Goal::Kind::DeadlockFree), definition, /*isPart=*/true});
+  append({Question(mainChecker.options, question.system, Goal::Kind::DeadlockFree), definition,
+          /*isPartOfDefaultChecks=*/true});
   for (const ObserverModel *invariant :
        invariantsOf(question.system, model, mainChecker.lowering.theDiagnostics().sourceManager()))
     append({Question(mainChecker.options, question.system, Goal::Kind::Satisfies, invariant->name), definition, true});

@@ -660,7 +660,7 @@ static void reviewFormulaWithoutSearch(Answer &result, const Question &asked, Re
   const AssertionModel &assertion = *lowering.theModel().findAssertion(asked.property);
   LivenessSystem system(std::move(*network));
   FormulaOverValues over(*assertion.formula, system.network, nullptr, lowering);
-  FormulaQuestion question{over.model, *over.formula, Choice::Fair, /*byPrefix=*/true, &system.threads};
+  FormulaQuestion question{over.model, *over.formula, Choice::Fair, /*checksOnlyPrefixes=*/true, &system.threads};
   CheckedFormula checked{asked, assertion, system, question, &over, over.visibleLabels, /*hasConditions=*/false};
   review.warnOfAbsentLabels(checked);
   // The finding has no engine if the alphabet alone settles the formula.
@@ -753,7 +753,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   Lowered<ProgramSystem> programs = notLowered();
   Lowered<Network> network = notLowered();
   if (shouldUsePrograms(question, lowering))
-    programs = lowerPrograms(question, lowering, /*isHasty=*/true);
+    programs = lowerPrograms(question, lowering, /*defersInitialStates=*/true);
   else
     network = isDeadlock ? networkOf(definition) : networkWithProperty(question, definition);
   if (!network && !programs) {
@@ -831,7 +831,7 @@ void Checker::runDefaultChecks(const Question &question, std::optional<Definitio
 
 void Checker::runDefaultChecksOnPrograms(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
-  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*isHasty=*/true);
+  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*defersInitialStates=*/true);
   if (!programs && !programs.error().isLimit())
     return;
   bool isUnsafe = false;

@@ -108,7 +108,7 @@ Lowered<LivenessSystem> FormulaGraphBuilder::searchOnTheFly(const TemporalFormul
     if (search.isFound)
       return std::move(search.runSubgraph);
     size_t words = steps.compiledSteps->fieldEndMask().size();
-    return StateGraph{words, std::vector<uint64_t>(words), {0, 0}, {}, Budget::Limit::None, /*isPart=*/true};
+    return StateGraph{words, std::vector<uint64_t>(words), {0, 0}, {}, Budget::Limit::None, /*isPartial=*/true};
   };
   return graphWithOptions(question, own, lowering);
 }

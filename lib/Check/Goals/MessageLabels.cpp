@@ -192,8 +192,9 @@ private:
     for (const Participant &participant : participantsOf(definition, lowering))
       if (!participant.leaf.component)
         for (const Participant::ParticipantAction &part : participant.actions)
-          for (LabelId label : labelsInSystem(part.labelInDefinition, participant.leaf,
-                                              *model.labels)) // `part.written` includes the value, as in `c.1`.
+          for (LabelId label :
+               labelsInSystem(part.labelInDefinition, participant.leaf,
+                              *model.labels)) // `part.labelInDefinition` includes the value, as in `c.1`.
             checkLabel(label, [&] { return sourceRangeOfAction(participant, part.labelInDefinition, model); });
   }
 

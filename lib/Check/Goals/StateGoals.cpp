@@ -120,7 +120,7 @@ void Checker::recheckIgnoringErrors(const Question &question, std::optional<Defi
     return;
   double seconds = results.back().seconds;
   results.pop_back();
-  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*isHasty=*/true);
+  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*defersInitialStates=*/true);
   if (!programs)
     return addLoweringLimitResult(question, CheckKind::Invariant, "", programs.error());
   blockStepsToError(*programs);

@@ -446,9 +446,8 @@ private:
   bool hasConditionalSteps =
       false; ///< True if a non-constant condition, like `a` in `a && f()`, has guarded code with steps.
   bool isInLeadingDeclarations =
-      false; ///< True until the component does anything but declare variables with constant values.
-  bool isInfeasible =
-      false; ///< True if this path is infeasible, and continues only to find `idle` and `accept` marks.
+      false;                 ///< True until the component does anything but declare variables with constant values.
+  bool isInfeasible = false; ///< True if this path is infeasible, and continues only to find `idle` and `accept` marks.
   bool isInOperation = false;    ///< True while the machine runs an operation.
   bool isInAtomicUpdate = false; ///< True while the machine runs `cas`, `exchange` or `fetchAdd`.
   /// True while the machine creates a reference, whose target need not exist until it is used.

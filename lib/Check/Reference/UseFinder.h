@@ -19,7 +19,7 @@ public:
 
   MentionedNames run(const ast::LabelSet *extension);
   /// Returns the values that the types allow for the variable of a quantifier or `choose`, or
-  /// Domain::variableWithUnknownValue() if there are too many.
+  /// Domain::unknown() if there are too many.
   Domain domainByTypes(const ast::IndexSpec &index);
 
 private:

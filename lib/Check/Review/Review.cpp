@@ -92,8 +92,8 @@ Review::ReviewedSystem &Review::reviewedSystemOf(StringRef system) {
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;
-    PropertyAlphabet &watcher =
-        subject->composedProperties.emplace_back(PropertyAlphabet{who.leaf.definition, {}, /*isComposed=*/true});
+    PropertyAlphabet &watcher = subject->composedProperties.emplace_back(
+        PropertyAlphabet{who.leaf.definition, {}, /*isComposedIntoSystem=*/true});
     for (const Participant::ParticipantAction &part : who.actions) {
       (part.hasTransition ? watcher.allowedActions : watcher.forbiddenActions).push_back(part.labelInSystem);
       if (!actions.usesOf(part.labelInSystem).empty())

@@ -84,7 +84,8 @@ bool VacuityCheck::hasNoRelevantRun() const {
     TemporalFormula passes{TemporalFormula::Op::Action, {*question.threads->beyondBoundLabel}, 0, nullptr, nullptr};
     never = {TemporalFormula::Op::Eventually, {}, 0, std::make_shared<const TemporalFormula>(passes), nullptr};
   }
-  return searchForViolation({question.model, never, question.fairness, /*byPrefix=*/false, question.threads}) == false;
+  return searchForViolation(
+             {question.model, never, question.fairness, /*checksOnlyPrefixes=*/false, question.threads}) == false;
 }
 
 } // namespace tenon

@@ -87,11 +87,11 @@ static std::optional<WrongNames> findWrongNames(ArrayRef<LabelId> decisive,
   if (!absent.empty())
     return WrongNames{"watches " + actions.describe(absent) + ", but the system " +
                           (table.isTagged(similar.front()) ? "hides " : "does ") + actions.describe(similar),
-                      /*isAbsent=*/true};
+                      /*areActionsAbsent=*/true};
   if (!inMain.empty())
     return WrongNames{"watches " + actions.describe(inMain) + ", but not " + actions.describe(inThreads) +
                           ", which spawned threads of " + actions.system + " do",
-                      /*isAbsent=*/false};
+                      /*areActionsAbsent=*/false};
   return std::nullopt;
 }
 

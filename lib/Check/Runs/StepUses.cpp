@@ -78,7 +78,7 @@ void StepAccessFinder::addAccessesOfStore(VariableId array, Term value) {
     addAccessesOfStore(array, value->operand(1));
     addAccessesOfStore(array, value->operand(2));
   } else {
-    accesses.insert({array, Run::MemoryAccess::All, /*isChange=*/true});
+    accesses.insert({array, Run::MemoryAccess::All, /*isWrite=*/true});
     addReadsOfTerm(value);
   }
 }
@@ -114,7 +114,7 @@ void StepAccessFinder::addChanges(const ConcreteState &after) {
       if (state.values[id].elements[element] != after.values[id].elements[element])
         changed.push_back(element);
     // A step that changes several elements counts as writing the whole array, because the trace may show all of it.
-    accesses.insert({id, changed.size() == 1 ? changed.front() : Run::MemoryAccess::All, /*isChange=*/true});
+    accesses.insert({id, changed.size() == 1 ? changed.front() : Run::MemoryAccess::All, /*isWrite=*/true});
     // The step also reads the variables of the model's `bound`, since another order of the steps could exceed that
     // bound.
     if (is_contained(bounded, id))

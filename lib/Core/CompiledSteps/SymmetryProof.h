@@ -45,7 +45,7 @@ public:
   /// The map must preserve the declared types.
   std::optional<GuessConstraint> refuteGuess(const StateMap &map, llvm::ArrayRef<Wire> guess,
                                              llvm::ArrayRef<Wire> unknowns);
-  /// Returns StepSymmetry::candidateCounterparts for the map that was proved last.
+  /// Returns StepSymmetry::counterparts for the map that was proved last.
   const StepSymmetry::Counterparts &counterpartsOfSteps() const { return counterpartsOfStep; }
   /// Returns the statement that the proof has examined last, such as the one at which it gave up.
   llvm::SMRange lastExaminedStatement() const { return groups[currentGroup].statement; }

@@ -27,8 +27,9 @@ static bool containsLabel(llvm::ArrayRef<LabelId> sorted, LabelId label) {
 }
 
 bool tenon::hasFailedComponent(const ProgramSystem &system, const Place &place) {
-  return llvm::any_of(llvm::zip(system.components, place),
-                      [](auto one) { return std::get<1>(one) == ErrorLocation && std::get<0>(one).sourceLtsName.empty(); });
+  return llvm::any_of(llvm::zip(system.components, place), [](auto one) {
+    return std::get<1>(one) == ErrorLocation && std::get<0>(one).sourceLtsName.empty();
+  });
 }
 
 bool tenon::isViolation(const ProgramSystem &system, const Place &place) {

@@ -118,7 +118,7 @@ void EnvironmentStepCollector::findUsedCells() {
   StepAccess all{BitVector(slots.size()), BitVector(slots.size())};
   for (unsigned own : belongsToThread.set_bits())
     for (const ProgramTransition &transition : system.components[own].transitions) {
-      StepAccess one = rules.accessOf({own, &transition, std::nullopt, {}, /*isWatched=*/false}, slots);
+      StepAccess one = rules.accessOf({own, &transition, std::nullopt, {}, /*dependsOnMonitor=*/false}, slots);
       all.reads |= one.reads;
       all.writes |= one.writes;
     }

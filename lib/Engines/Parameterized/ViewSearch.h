@@ -9,7 +9,7 @@ namespace tenon {
 
 struct ViewSearchResult {
   bool reachedFixpoint =
-      false; ///< True if the search has reached a fixpoint without a failure, and has filled in ViewProof::viewCount.
+      false; ///< True if the search has reached a fixpoint without a failure, and has filled in ViewProof::views.
   const FamilyRule *failingRule = nullptr; ///< A failure rule whose guard may hold in some state that the views cover.
   FieldId unboundedCounter = NoField;      ///< A counter to which a single thread's contribution seems unbounded.
   FieldId outOfBoundsField =

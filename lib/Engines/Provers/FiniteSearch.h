@@ -68,7 +68,7 @@ public:
   bool isErrorAndDeadlockFree() const;
 
   /// After Status::Violated, returns the counterexample, or nullopt if the budget runs out. If the task needs a short
-  /// run, the result is the canonical shortest one (ProgramAnswer::counterexample), unless a search without reductions
+  /// run, the result is the canonical shortest one (ProgramAnswer::run), unless a search without reductions
   /// would take too long to find it.
   std::optional<ProgramRun> counterexample(const Task &task);
 

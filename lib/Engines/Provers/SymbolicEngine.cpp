@@ -189,7 +189,7 @@ void addEnginesForData(EngineTable &table, Reductions reductions) {
                             .passes = passesOf(reductions),
                             .wantsSmallInvariant = task.safetyAim().showsInvariant};
     if (task.maxSymbolicStates != 0)
-      how.isEngineEnabled = {/*States=*/true, /*Search=*/true};
+      how.isEngineEnabled = {/*ExplicitSearch=*/true, /*SymbolicForwardSearch=*/true};
     return how;
   };
   addProverEngines(table, {optionsOf, findingOf, /*hasExplicitSearch=*/true});

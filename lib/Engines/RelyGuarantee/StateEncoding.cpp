@@ -145,7 +145,7 @@ std::optional<OrderPosition> StateEncoding::orderPositionOf(const ProgramVariabl
 static BddScalar paddingScalar(const Word &padding) {
   Bdd always = Bdd::constant(true);
   return {BddScalar::PaddingIndex, {padding, padding}, {always, always}, 0, padding, padding, always,
-          /*isShortened=*/true};
+          /*isTruncated=*/true};
 }
 
 void StateEncoding::createScalars(const ProgramVariable &variable, EncodedVariable &entry) {

@@ -76,7 +76,7 @@ std::vector<ContractCopy> instancesStartingAtLeaf(uint32_t first, const SystemMo
                    border->environment,
                    {},
                    {},
-                   /*isGroup=*/true,
+                   /*isCompositionOrParent=*/true,
                    /*isSpawned=*/false,
                    whole.operations.size()});
     for (uint32_t i = first; i < system.leaves.size() && is_contained(system.leaves[i].operations, border); ++i)
@@ -88,7 +88,7 @@ std::vector<ContractCopy> instancesStartingAtLeaf(uint32_t first, const SystemMo
                  leaf.component ? leaf.component->arguments : leaf.arguments,
                  {},
                  {},
-                 /*isGroup=*/descendants > 0,
+                 /*isCompositionOrParent=*/descendants > 0,
                  leaf.parentLeafIndex.has_value(),
                  leaf.operations.size()});
   append_range(all.back().leaves, seq_inclusive(first, first + descendants));

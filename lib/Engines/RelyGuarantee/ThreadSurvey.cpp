@@ -237,8 +237,9 @@ public:
     if (thread.arguments == isolatedArgumentsOf(*contract.contract))
       buildPremise(subjectOf(contract, isolatedArgumentsOf(*contract.contract), context.lowering));
     else
-      buildPremise(subjectOf({"", contract.subject.text.str(), thread.arguments, {&contract}, {}, /*isGroup=*/true},
-                             Subject(), context.lowering));
+      buildPremise(subjectOf(
+          {"", contract.subject.text.str(), thread.arguments, {&contract}, {}, /*isCompositionOrParent=*/true},
+          Subject(), context.lowering));
     if (premise)
       startStates = premise->declaredInitialStates();
   }

@@ -71,7 +71,7 @@ public:
   /// The definitions that cannot be reused, because they are new or call a new function.
   llvm::StringSet<> changedDefinitions;
 
-  llvm::StringSet<> stateChangingOperations; ///< The operations for which ir::Ports::changesState() is true.
+  llvm::StringSet<> stateChangingOperations; ///< The operations for which ir::Ports::operationChangesState() is true.
 
   using Entry = Declarations::Entry;
   using EntryTable = llvm::StringMap<Entry>;

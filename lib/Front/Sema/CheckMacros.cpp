@@ -42,7 +42,7 @@ ExprRef expandMacro(const Expression &body, ArrayRef<ExprRef> arguments, Diagnos
   std::vector<ExprRef> formals;
   for (const ExprRef &argument : arguments)
     formals.push_back(ir::variableExpr(ir::newVariable("argument", storedType(*argument), ir::Storage::Bound)));
-  ExprRef value = expandMacroPart(body, formals, {diagnostics, /*defersFailures=*/true});
+  ExprRef value = expandMacroPart(body, formals, {diagnostics, /*defersFailuresToRunTime=*/true});
   for (size_t i = formals.size(); value && i-- > 0;)
     value = let(formals[i]->variable, arguments[i], value);
   return value;

@@ -319,8 +319,8 @@ UnboundConstraint Analyzer::captureCondition(const ast::Expr &e, bool allowsOld)
           scope,
           environment,
           allowsOld,
-          /*isClause=*/false,
-          /*hasOwner=*/false,
+          /*isContractClause=*/false,
+          /*seesVariablesOfFirstLeaf=*/false,
           std::move(unit.sharedVariableUses)};
 }
 
@@ -339,8 +339,8 @@ UnboundConstraint Analyzer::captureContractClause(const ast::Expr &e, const Comp
           currentSourceOrder,
           scope,
           environment,
-          /*allowsOld=*/true,
-          /*isClause=*/true,
+          /*allowsOldCalls=*/true,
+          /*isContractClause=*/true,
           owner != nullptr,
           std::move(unit.sharedVariableUses)};
 }

@@ -31,7 +31,7 @@ struct OperatorChecker {
   /// and not at compile time.
   bool defersFailuresToRunTime = false;
   /// True inside a quantifier, where `&&`, `||` and `?:` ignore an operand that a constant makes unreachable
-  /// (ir::Expr::skipsRuledOutOperands).
+  /// (ir::Expr::foldsShortCircuit).
   bool skipsRuledOutOperands = false;
 
 private:

@@ -43,8 +43,7 @@ static bool mayBeReferencedByWords(const ast::Definition &definition, const Stri
       return member->parts.size() == 1 && words.contains(member->parts.front().name);
     });
   if (const auto *record = dyn_cast<ast::StructDefinition>(&definition))
-    return any_of(record->alternatives,
-                  [&](const auto &alternative) { return words.contains(alternative.tag.name); });
+    return any_of(record->alternatives, [&](const auto &alternative) { return words.contains(alternative.tag.name); });
   const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
   return component && any_of(component->items, [&](const ast::Statement *item) {
            const auto *function = dyn_cast<ast::FunctionStatement>(item);

@@ -116,7 +116,7 @@ private:
     bool isKnown = whole.is(DataType::Kind::Record) || (whole.isArray() && index && index->constantInteger() >= 0 &&
                                                         index->constantInteger() < int64_t(whole.size()));
     if (!outer.coversWholeRange || !isKnown)
-      return {outer.begin, outer.end, /*areExact=*/false};
+      return {outer.begin, outer.end, /*coversWholeRange=*/false};
     uint64_t begin = outer.begin + whole.offsetOf(index ? int64_t(index->constantInteger()) : place.field);
     return {static_cast<unsigned>(begin), static_cast<unsigned>(begin + place.type.scalarCount())};
   }

@@ -1,6 +1,6 @@
 //===- WordsOfData.cpp - Contextual keywords for containers and unions ----===//
 //
-// Words such as `list` and `hasTypeAmong` become keywords only where the grammar allows no name or label.
+// Words such as `list` and `is` become keywords only where the grammar allows no name or label.
 //
 //===----------------------------------------------------------------------===//
 

@@ -112,7 +112,7 @@ TemporalFormulaRef SpecLowering::internFluent(PlantFluent fluent) {
 TemporalFormulaRef SpecLowering::translateToPlantFluents(const TemporalFormula &formula, SMRange use) {
   if (formula.op == Op::Action) {
     warnAboutActionsNotInPlant(formula.labels, use, "");
-    return internFluent({formula.labels, {}, false, /*isInstant=*/true});
+    return internFluent({formula.labels, {}, false, /*endsAtAnyOtherAction=*/true});
   }
   if (formula.op == Op::Fluent) {
     const Fluent &fluent = model.fluents[formula.fluent];

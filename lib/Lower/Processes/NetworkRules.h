@@ -10,7 +10,7 @@ namespace tenon {
 
 /// Returns the RestProfile, with its internal labels and external offers, of each leaf of a *server*: a nested
 /// composite with hidden actions whose processes never end or idle. `processes` has the LTS of each leaf, or null for a
-/// component. `images` is SyncRules::byLeaf().
+/// component. `images` is SyncRules::ruleLabelsByLeaf().
 llvm::DenseMap<uint32_t, RestProfile> restProfilesOfServerLeaves(const SyncRules &rules, const SystemModel &system,
                                                                  llvm::ArrayRef<LtsRef> processes,
                                                                  llvm::ArrayRef<RuleLabelsByAction> images,

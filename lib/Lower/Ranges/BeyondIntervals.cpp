@@ -32,10 +32,10 @@ ArrayRef<IntervalEdge> BeyondIntervals::edgesFrom(Node &node) {
     IntervalEdge edge = IntervalEdge::fromStep(step, nodeOf(step.target));
     BitVector writtenSlots = slots.accessOf(step).writes;
     node.edges.push_back(edge);
-    node.stepOfEdge.push_back({step, writtenSlots, /*overwrites=*/false});
+    node.stepOfEdge.push_back({step, writtenSlots, /*assumesBlindWrite=*/false});
     if (step.overwrites) {
       node.edges.emplace_back(edge).guards.push_back(step.overwrites);
-      node.stepOfEdge.push_back({step, writtenSlots, /*overwrites=*/true});
+      node.stepOfEdge.push_back({step, writtenSlots, /*assumesBlindWrite=*/true});
     }
   }
   return node.edges;

@@ -74,7 +74,7 @@ public:
   std::vector<AtomicStep> executeStep(llvm::ArrayRef<StepPath::Piece> pieces);
 
   std::vector<SharedAccess> readsBeforeSync; ///< The shared variables that the step reads before it synchronizes, for
-                                             ///< ProgramLocation::sharedReadsBeforeSync.
+                                             ///< ProgramLocation::reads.
   bool leavesRange = false; ///< True if a value may leave its range, which rules out ProgramAction::halves.
   std::set<VariableId> temporarilyOutOfRangeVariables; ///< The shared variables that may leave their ranges and be
                                                        ///< assigned again within the step (see JointStep).

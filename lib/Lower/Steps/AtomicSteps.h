@@ -48,7 +48,7 @@ struct AtomicStep {
 /// What translateToAtomicSteps() finds out about a step's use of shared variables.
 struct SharedAccessSummary {
   std::vector<SharedAccess> sharedReadsBeforeSync; ///< The shared variables that the step reads before it synchronizes,
-                                                   ///< for ProgramLocation::sharedReadsBeforeSync.
+                                                   ///< for ProgramLocation::reads.
   JointStep::Obstacle splitObstacle = JointStep::Obstacle::None; ///< Why the step could not be split at its
                                                                  ///< synchronization (ProgramAction::halves), or None.
   std::vector<VariableId> temporarilyOutOfRangeVariables =

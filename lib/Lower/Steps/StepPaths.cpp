@@ -49,7 +49,7 @@ std::optional<StepLocation> StepFinder::stepsFrom(Point point) {
 
 void StepFinder::recordCurrentPath(std::optional<Point> to, bool isFailureOnly) {
   totalPathEdgeCount += currentPathPieces.size();
-  currentLocation.paths.push_back({currentPathPieces, to, isFailureOnly, /*awaitsPartner=*/false, isUnfair});
+  currentLocation.paths.push_back({currentPathPieces, to, isFailureOnly, /*mayWaitForPartnerLater=*/false, isUnfair});
 }
 
 bool StepFinder::addsIdleOrAccept(const ControlEdge &entry) const {

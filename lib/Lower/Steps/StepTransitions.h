@@ -23,7 +23,7 @@ public:
   StepLoweringOptions loweringOptions;
   std::vector<SharedAccess>
       sharedReadsBeforeSync; ///< The shared variables that the steps read before they synchronize, for
-                             ///< ProgramLocation::sharedReadsBeforeSync. transitionsOf() collects them.
+                             ///< ProgramLocation::reads. transitionsOf() collects them.
   std::vector<JointStep>
       jointSteps; ///< The shared-variable uses of each synchronizing step, which transitionsOf() collects.
 

@@ -48,13 +48,13 @@ public:
         if (!onlyAsserts(statement) && !callsOnlyAssertions(*statement))
           continue;
         StringRef text = spellingOf(statement->range);
-        protectedChecks.push_back({text, /*mayBeEnclosed=*/true});
+        protectedChecks.push_back({text, /*mayBeMadeAtomic=*/true});
         // An assertion without variables or calls, like `assert(false)`, marks a place that must not be reached.
         CodeContents contents(statement);
         bool forbidsPlace = isAssertion(statement) && contents.freeNames().empty() && contents.calls.empty();
         auto [condition, branchBody] = innermostCondition(text, all);
         if (condition && (forbidsPlace || branchBody == statement))
-          protectedChecks.push_back({spellingOf(condition->range), /*mayBeEnclosed=*/true});
+          protectedChecks.push_back({spellingOf(condition->range), /*mayBeMadeAtomic=*/true});
         if (condition && forbidsPlace)
           protectCallees(CodeContents(condition));
       }

@@ -27,7 +27,7 @@ public:
 
 private:
   /// Whether the counterexample avoids a source location, as found by inserting a marker action (a probe, see
-  /// ModelEdit::probes) there.
+  /// ModelEdit::reachabilityProbes) there.
   struct ProbeResult {
     bool isAvoidedByFailingRun = false;
     /// The cost of testing the probe. It is charged when the result is first used, so that parallel prefetching does
@@ -41,8 +41,8 @@ private:
 
   /// Selects the model version whose edits are tried next. Returns false if it cannot be edited.
   bool selectBaseVersion(LoadedModel &loaded, DefinitionGraph &known);
-  /// Adds the synchronization edits, classifies each edit (ModelEdit::claim), and drops the implausible or forbidden
-  /// ones.
+  /// Adds the synchronization edits, classifies each edit (ModelEdit::claimedKind), and drops the implausible or
+  /// forbidden ones.
   std::vector<ModelEdit> filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words);
   ProbeResult tryProbe(const SourceEdit &probe);
   bool isAvoidedByFailingRun(const SourceEdit &probe);

@@ -27,7 +27,7 @@ struct CodeItem {
     StoreMessageOrCall,   ///< A store, a message or a call.
   };
   Kind kind = Kind::StoreMessageOrCall;
-  std::string code;    ///< The item's source text, normalized by codeOf().
+  std::string code;    ///< The item's source text, normalized by codeWithoutLayout().
   llvm::SMRange range; ///< The source range. For a CompoundHead, it excludes the bodies.
   const ast::Definition *definition = nullptr;
   const ast::Statement *statement = nullptr; ///< Null for the DefinitionStart item of a component.

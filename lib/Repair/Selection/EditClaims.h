@@ -23,7 +23,7 @@ struct ActionFacts {
 llvm::StringSet<> actionsOfProcessLocks(llvm::StringRef system, const llvm::StringSet<> &jointActions,
                                         Lowering &lowering);
 
-/// Updates each edit's ModelEdit::claim (synchronization, condition, slip or guess) with facts about the composed
+/// Updates each edit's ModelEdit::claimedKind (synchronization, condition, slip or guess) with facts about the composed
 /// system that the syntax does not show. Also removes the edits that copy a thread for any purpose but changing its
 /// lock order.
 void assignClaims(std::vector<ModelEdit> &edits, const EditContext &words, const ActionFacts &facts,

@@ -66,7 +66,7 @@ Verdict FillingJudge::expectedVerdictOf(const RepairQuestion &question) const {
 bool FillingJudge::hasBadRun(TrackedGoal &aim, Lowering &version) {
   std::unique_ptr<StateSpace> space =
       stateSpaceOf(aim.question.system, version,
-                   {aim.question.property, /*showsHidden=*/true, settings.check.semantics.constraintSemantics,
+                   {aim.question.property, /*showsHiddenActions=*/true, settings.check.semantics.constraintSemantics,
                     aim.sampleInputValues});
   if (!space)
     return false;
@@ -114,8 +114,12 @@ bool FillingJudge::violatesOtherGoal(Lowering &version) {
 }
 
 SpaceOptions FillingJudge::optionsFor(const std::string &system, bool showsStores) const {
-  return {"",      /*showsHidden=*/true, settings.check.semantics.constraintSemantics, sampleValuesBySystem.at(system),
-          nullptr, showsStores};
+  return {"",
+          /*showsHiddenActions=*/true,
+          settings.check.semantics.constraintSemantics,
+          sampleValuesBySystem.at(system),
+          nullptr,
+          showsStores};
 }
 
 std::vector<std::unique_ptr<StateSpace>> FillingJudge::spacesOf(Lowering &version, bool showsStores) const {

@@ -100,7 +100,7 @@ std::unique_ptr<StateSpace> RegressionChecker::spaceFor(StringRef system, String
 }
 
 SpaceOptions RegressionChecker::optionsFor(StringRef property, bool showsStores) const {
-  return {property,          /*showsHidden=*/true,        settings.check.semantics.constraintSemantics,
+  return {property,          /*showsHiddenActions=*/true, settings.check.semantics.constraintSemantics,
           sampleInputValues, propertyProcessOf(property), showsStores};
 }
 

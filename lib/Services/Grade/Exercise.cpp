@@ -575,7 +575,7 @@ static Mark compareRefusals(const Lts &own, const Lts &reference) {
           found.trace,
           {},
           found.leftHas ? "it can " + refused + ", which it should not" : "it should be able to " + refused,
-          /*isAboutState=*/true};
+          /*reasonDescribesFinalState=*/true};
 }
 
 Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
@@ -585,7 +585,7 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
             runs.trace,
             {},
             runs.leftHas ? "it is in ERROR" : "this should lead to ERROR",
-            /*isAboutState=*/runs.leftHas};
+            /*reasonDescribesFinalState=*/runs.leftHas};
   if (!runs.equivalent)
     return {Mark::Verdict::Violated, runs.trace, {}, runs.leftHas ? ExtraStepReason : MissingStepReason};
   auto stuck = [&](const Lts &lts) {
@@ -602,7 +602,7 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
             stuck(own).trace,
             {},
             "it can go on for ever with ungraded actions, and never do a graded one again",
-            /*isAboutState=*/true};
+            /*reasonDescribesFinalState=*/true};
   if (relation == Relation::Failures)
     return compareRefusals(own, settled(reference));
   if (relation == Relation::Weak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
@@ -615,7 +615,7 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
             *trace,
             {},
             "it can end or stay idle, although it should go on",
-            /*isAboutState=*/true};
+            /*reasonDescribesFinalState=*/true};
   return {Mark::Verdict::Holds};
 }
 

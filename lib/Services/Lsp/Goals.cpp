@@ -400,7 +400,7 @@ static std::vector<RepairTask> tasksForOpenDefaultChecks(Workspace &workspace, S
   std::vector<RepairTask> tasks;
   for (const Answer &answer : workspace.ask(workspace.question(system)))
     if (answer.verdict != Verdict::Holds)
-      tasks.push_back({questionOf(answer), std::nullopt, /*isDefault=*/true});
+      tasks.push_back({questionOf(answer), std::nullopt, /*isDefaultCheck=*/true});
   return tasks;
 }
 

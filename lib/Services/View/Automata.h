@@ -24,14 +24,15 @@ std::vector<LabelId> alphabetOf(const Program &program);
 ///
 ///   states, transitions   how many; ERROR is no state
 ///   labels                of its actions; the first is tau
-///   rows, actions, targets  for each state the number of its transitions, and these, packed: see packed().
+///   rows, actions, targets  for each state the number of its transitions, and these, packed: see
+///   encodeNumbersAsBase64().
 ///                         The target ERROR is the number of states
 ///   ends, rejecting       states of successful termination; that do not accept
 ///   names                 of the states, where the source has some
 ///   components, vectors   of a composition: the names, and for each the states that it is in, packed
 ///   locals, part_locals   what the text calls the states of a process, and those of each component
 ///   alphabet              of a program, whose labels are statements: its channels and actions
-///   source                of a C-like component: see sourceOf()
+///   source                of a C-like component: see sourcePositionsJson()
 ///   files, lines          where each transition is written: see writeLines()
 ///   minimal               of an LTS: the number of its quotient by weak bisimilarity, unless that takes too long
 ///   drawing               of a small LTS: see Report/Drawing.h

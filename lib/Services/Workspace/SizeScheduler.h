@@ -18,7 +18,7 @@ public:
   SizeScheduler(Workspace &workspace, std::vector<SizeSeries *> questions);
 
   /// Runs until everything is decided or the work is used up, and reports errors and warnings to the workspace.
-  /// Afterwards, each SizeTrack::maxProofWork of the questions points into this scheduler, which must outlive its use.
+  /// Afterwards, each SizeTrack::proof of the questions points into this scheduler, which must outlive its use.
   void run(SizeEffort aim);
 
 private:

@@ -17,8 +17,8 @@ std::string everyClauseFor(const Question &question, const Sizes &sizes);
 /// N=2..`.
 std::string everyClauseAbove(const Question &question, const Sizes &sizes, int64_t size);
 
-/// The workspace's model, analyzed again with another value of the constant N. SizeReport::store points to such an
-/// object.
+/// The workspace's model, analyzed again with another value of the constant N. SizeReport::counterexampleOwner points
+/// to such an object.
 struct SizedModel {
   SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t value);
 

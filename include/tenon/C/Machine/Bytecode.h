@@ -89,8 +89,8 @@ struct Instruction {
   bool mayHavePadding = false;   ///< For Load: some of the bytes may be uninitialized.
   bool isResultUnused = false;   ///< For calls: the callee need not return a value.
   bool isOutputOnly = false;     ///< True if the result affects only printed output. Only a search computes this flag.
-  /// For ThreadPrimitive::Begin, the memory order of the atomic access that follows. For a call, Relaxed if the call
-  /// may pass a weak order to libstdc++.
+  /// For ThreadPrimitive::BeginAtomic, the memory order of the atomic access that follows. For a call, Relaxed if the
+  /// call may pass a weak order to libstdc++.
   MemoryOrder order = MemoryOrder::Sequential;
   Register destination = None;
   Address target = None;

@@ -129,7 +129,7 @@ protected:
   virtual Value declare(const Instruction &now, int64_t bytes) = 0;
   virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t allocationForm) = 0;
   virtual void destroy(Value pointer) = 0;
-  /// Destroys the local objects of all frames beyond the first `callStack`. Only a search runs programs that unwind.
+  /// Destroys the local objects of all frames beyond the first `calls`. Only a search runs programs that unwind.
   virtual void destroyLocalsAbove(size_t /*calls*/) {}
   /// Records that the program uses the pointer as a pointer to this type, so that reports can name the members of a
   /// heap block.

@@ -94,8 +94,8 @@ public:
   Runner(const Runner &) = delete;
   Runner &operator=(const Runner &) = delete;
 
-  /// Runs the entry function. `mutants`: sites that are replaced; `unknowns`: the values of Op::Unknown, by number.
-  /// Linear in the steps made and, when the mutants change, in the size of their functions.
+  /// Runs the entry function. `mutants`: sites that are replaced; `unknowns`: the values of Op::UnknownConstant, by
+  /// number. Linear in the steps made and, when the mutants change, in the size of their functions.
   Outcome run(const InputValues &inputs, const RunOptions &options, const Substitution &mutants = Substitution(),
               llvm::ArrayRef<Number> unknowns = {}, RunObserver *observer = nullptr);
 

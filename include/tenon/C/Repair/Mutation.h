@@ -10,7 +10,8 @@
 //   level 1: < and <=; > and >=; && and ||; + and -; / and %; &, | and ^; << and >>
 //   level 2: also each of < <= > >= to the three others; == and !=; + to *, - to *, * to + and -;
 //            a constant c to c+1, c-1, 0 (unless c is -1, 0 or 1) and -c
-//   level 3: also each comparison to the five others; a constant to any other (Op::Unknown); variables, arrays and
+//   level 3: also each comparison to the five others; a constant to any other (Op::UnknownConstant); variables, arrays
+//   and
 //            constants to variables of the type in scope; operands of - / % << >> and of ?: swapped; truth values
 //            negated; operands of && and || dropped; conditions of the program added with && and ||, also negated;
 //            calls of functions without effects to each other, and variables and arithmetic to calls
@@ -60,9 +61,9 @@ struct Mutation {
   ExprId added = None;      ///< Conjunct, Disjunct: the condition, without the negation.
   bool isNegated = false;   ///< Whether `added` is negated.
   bool isStatement = false; ///< The site, or the assignment around it, is a statement: nothing reads its value.
-  uint32_t unknown = None;  ///< Unknown: the number of Op::Unknown.
+  uint32_t unknown = None;  ///< Unknown: the number of Op::UnknownConstant.
   /// There are calls in the replacement that are not in the site, or the site's are not evaluated any more: the
-  /// formula must know it (UnwindOptions::alternatives).
+  /// formula must know it (FormulaRun::isAlternative()).
   bool isAlternative = false;
 };
 

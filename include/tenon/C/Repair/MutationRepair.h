@@ -43,7 +43,7 @@ struct WrittenRepair {
 
 struct ProgramRepair {
   Patch patch;
-  /// By number of Op::Unknown; what the patch does not use is 0. Each is as near to the original constant as is
+  /// By number of Op::UnknownConstant; what the patch does not use is 0. Each is as near to the original constant as is
   /// possible, the first before the others.
   std::vector<Number> constants;
   /// Of `runs` error-free runs of the original, `keptRunCount` make the same decisions and assign and return the same

@@ -114,9 +114,9 @@ public:
   /// None, or why the formula is incomplete: Time, Memory, or States for maxSteps.
   Budget::Limit limit() const;
 
-  /// Returns the value of a definition in a mutant. Op::Unknown number k is `unknown(k, type)`.
+  /// Returns the value of a definition in a mutant. Op::UnknownConstant number k is `unknown(k, type)`.
   Term valueOf(const Definition &definition, const Substitution &mutants) const;
-  /// The variable that stands for Op::Unknown number k.
+  /// The variable that stands for Op::UnknownConstant number k.
   Term unknown(size_t number, ScalarType type) const;
   /// A constant of a type, as the terms have it.
   Term constant(ScalarType type, int64_t value) const;

@@ -293,8 +293,8 @@ struct Answer {
       false; ///< True if the engines got the system as programs with variables, and not as a network of LTSs.
   bool hitLoweringLimit = false;  ///< True if the verdict is Unknown because lowering reached a limit.
   bool isDefaultProperty = false; ///< True if the default checks chose `property`, which is not part of `system`.
-  std::string fairness; ///< For a formula, the fairness to show in reports: `weak`, `on` or `off`. Empty if
-                        ///< none is shown.
+  std::string fairness;           ///< For a formula, the fairness to show in reports: `weak`, `on` or `off`. Empty if
+                                  ///< none is shown.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
   std::string reason;                ///< The reason for Unknown, or an optional remark on Violated.

@@ -40,7 +40,7 @@ public:
     /// argument is the question's results so far, of which the last may lack its run. Each call supersedes the previous
     /// one, and onAnswers supersedes all. If this callback is set, a result may lack its run when the budget ends.
     llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onViolation = {};
-    /// How much of each counterexample is stored. Run::Detail::Ends omits the middle of a long run, and reading the
+    /// How much of each counterexample is stored. Run::Detail::EndsOnly omits the middle of a long run, and reading the
     /// omitted steps then needs the source text.
     Run::Detail runDetail = Run::Detail::AllSteps;
   };

@@ -75,9 +75,8 @@ struct Step {
   /// computing and reading (docs/goals.md).
   llvm::SmallVector<uint32_t, 2> movingThreads, actingThreads;
   bool isCrash = false;
-  llvm::SmallVector<uint32_t, 2>
-      unfairLeaves;                          ///< The leaves for which the step belongs to an `unfair` statement.
-  std::vector<llvm::SMRange> executedRanges; ///< With `recordsStatements`, the statements and actions that have run.
+  llvm::SmallVector<uint32_t, 2> unfairLeaves; ///< The leaves for which the step belongs to an `unfair` statement.
+  std::vector<llvm::SMRange> executedRanges;   ///< With `recordsStatements`, the statements and actions that have run.
   /// `explicitlyFairLeaves` are the participants that have `weak` or `strong` statements, and so no default fairness.
   /// `fairnessConstraints` are those that the step satisfies, but they count only if `changesState` is set.
   llvm::SmallVector<uint32_t, 2> explicitlyFairLeaves;

@@ -5,7 +5,7 @@
 // (`x && true`), so that a term is simple when it is made; nothing else changes what was written.
 //
 // Meaning: Int and Real are mathematical. `/` and `%` truncate, as in C; with divisor zero the value is that of
-// `totalDivision` (0 and the dividend), and it is the step that must exclude it. Bits(N) are unsigned and
+// total division (0 and the dividend), and it is the step that must exclude it. Bits(N) are unsigned and
 // wrap around.
 //
 // A binder is a loop within a term. Its first operand is its index, which it hides from any binder further out. No

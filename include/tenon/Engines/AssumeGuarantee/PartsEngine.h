@@ -16,8 +16,8 @@ namespace tenon {
 /// engines.
 ///
 /// If that takes long, the engine also tries circular assumptions and a learned assumption about the rest, under
-/// growing work limits. These use Question::sides, if it is set. A deadlock is ruled out by a subset that can always
-/// move on its own.
+/// growing work limits. These use Question::componentPartition, if it is set. A deadlock is ruled out by a subset that
+/// can always move on its own.
 ///
 /// Priority only removes runs, so proofs ignore it. If a counterexample does not respect priority, or no small subset
 /// rules out a deadlock, the engine fails with an obstacle. If the user named this method, it checks the whole system

@@ -17,8 +17,8 @@ std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options);
 /// buffers do not count as parts.
 bool hasSinglePart(llvm::StringRef system, const Model &model);
 
-/// Sets Question::sides to the split in the options, if there is one and assume-guarantee rules apply to the question.
-/// Returns false after reporting an error, such as a name that the system does not have.
+/// Sets Question::componentPartition to the split in the options, if there is one and assume-guarantee rules apply to
+/// the question. Returns false after reporting an error, such as a name that the system does not have.
 bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options);
 
 /// Returns a copy of `given` that uses the label table `table` and has no transitions to ERROR.

@@ -82,7 +82,7 @@ struct ProgramAnswer {
   /// If the verdict is Unknown, what kept the solver from accepting the system.
   std::optional<ExpansionFailure> expansionFailure = {};
   /// If one engine has stopped with Unknown while others may still decide, the limit that stopped it.
-  /// Limit::ExplicitSearch means that the engine gave up.
+  /// Limit::States means that the engine gave up.
   Budget::Limit limit = Budget::Limit::None;
 };
 

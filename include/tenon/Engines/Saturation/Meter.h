@@ -8,7 +8,7 @@
 namespace tenon::diagram {
 
 /// A WorkMeter that also reports the search's progress to the budget. Once the meter has stopped, all operations on
-/// diagrams return at once, with meaningless results that are not cached. Its owner must call settle() at the end.
+/// diagrams return at once, with meaningless results that are not cached. The owner must call chargeRemainder() last.
 class Meter final : public WorkMeter {
 public:
   /// Creates a meter that stops with Limit::States after `most` work.

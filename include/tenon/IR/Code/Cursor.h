@@ -62,7 +62,7 @@ struct LoopTraits {
 /// Returns nested loops that run the body for each combination of values. Outside an atomic step, reads of shared
 /// variables in the loop head take steps as usual. A `break` in the body leaves all the loops.
 ///
-/// Each While has the range of its positions as its `valueType`, and visits each position at most once. If the body can
+/// Each While has the range of its positions as its `type`, and visits each position at most once. If the body can
 /// make nondeterministic choices, the While's operand bounds the number of iterations. The `order` pass keeps that
 /// operand only for a loop within an atomic step, and gives such a loop temporaries in which Lower tracks the choices.
 StmtRef forEach(llvm::ArrayRef<LoopIndex> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);

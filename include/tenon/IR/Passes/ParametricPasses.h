@@ -44,7 +44,7 @@ struct PerThreadChannels {
 
 /// The state that the passes for a symbolic N share across all units of one system.
 struct ParametricContext {
-  /// Reports an unsupported construct, as an error whose message becomes ParametricObstacle::clause.
+  /// Reports an unsupported construct, as an error whose message becomes ParametricObstacle::reasonText.
   std::function<void(llvm::SMRange, const llvm::Twine &)> reportUnsupported;
   std::string sizeConstantName;
   int64_t minSize = 1;

@@ -100,7 +100,7 @@ struct ModelEdit {
   /// any run, for example by changing an alphabet.
   std::vector<SourceEdit> reachabilityProbes;
   /// The number of steps that the edit puts in an order that contradicts the rest of the model. See
-  /// Preferences::misplacedStepCount.
+  /// Preferences::misplacedSteps.
   unsigned misplacedStepCount = 0;
   size_t statementSpan = 0;   ///< The number of statements that come under a lock, or that a moved statement passes.
   bool addsLock = false;      ///< True if the edit holds a lock where none was held.

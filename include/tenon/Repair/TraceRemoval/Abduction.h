@@ -18,7 +18,7 @@ namespace tenon {
 /// A condition that blocks the trace where it is assumed.
 struct AbducedConstraint {
   size_t step = 0;          ///< The number of steps of the trace that come before the condition.
-  Term condition = nullptr; ///< Over the component's variables, readable(). Never `false`.
+  Term condition = nullptr; ///< Over the component's variables, simplifiedForDisplay(). Never `false`.
   /// The condition guards only the component's next step on the trace, and leaves its other branches as they are.
   bool isForNext = false;
   /// The condition blocks the trace whatever values the others had when the component last read something, so it

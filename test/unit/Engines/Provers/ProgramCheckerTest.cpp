@@ -77,7 +77,7 @@ TEST(ProgramCheckerTest, StatesAgreeWithTryingAllValues) {
 }
 
 TEST(ProgramCheckerTest, SolversAgreeWithTryingAllValues) {
-  compareRandomSystems({.jobs = 2, .isEngineEnabled = {/*States=*/false, true, true, true, true}}, 60, 600'000);
+  compareRandomSystems({.jobs = 2, .isEngineEnabled = {/*ExplicitSearch=*/false, true, true, true, true}}, 60, 600'000);
 }
 
 /// The canonical run is one, whoever finds it.
