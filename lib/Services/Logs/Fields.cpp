@@ -347,8 +347,8 @@ void Fields::visitUnread(const EventKind *kind, function_ref<void(const UnreadFi
 
 static bool hasKey(const json::Value &value, StringRef key) {
   if (const json::Object *object = value.getAsObject())
-    return any_of(
-        *object, [&](const auto &field) { return StringRef(field.firstVariable) == key || hasKey(field.second, key); });
+    return any_of(*object,
+                  [&](const auto &field) { return StringRef(field.first) == key || hasKey(field.second, key); });
   return value.getAsArray() && any_of(*value.getAsArray(), [&](const json::Value &one) { return hasKey(one, key); });
 }
 

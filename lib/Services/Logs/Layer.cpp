@@ -149,7 +149,7 @@ bool Layer::hasSubsumingState(const StateKey &key) const {
     return false;
   return any_of(ArrayRef(candidates->second).take_front(tuning::MaxLogSubsumptionCandidates),
                 [&](const auto &candidate) {
-                  return (candidate.firstVariable & ~key.endedComponentMask) == 0 && candidate.second != &key &&
+                  return (candidate.first & ~key.endedComponentMask) == 0 && candidate.second != &key &&
                          isSubsumedBy(key, *candidate.second);
                 });
 }
