@@ -37,12 +37,21 @@ static bool isUtf16(FileEncoding encoding) {
   return withoutUtf16(encoding) != encoding;
 }
 
+/// Returns the character of a byte in Windows-1252, which differs from Latin-1 only from 0x80 to 0x9F. The five unused
+/// bytes keep their numbers, as in the Encoding Standard of WHATWG.
+static UTF32 characterInWindows1252(unsigned char byte) {
+  constexpr std::u32string_view From0x80 = U"€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8DŽ\x8F\x90‘’“”•–—˜™š›œ\x9DžŸ";
+  static_assert(From0x80.size() == 0x20);
+  return byte >= 0x80 && byte < 0xA0 ? From0x80[byte - 0x80] : byte;
+}
+
 std::string toValidUtf8(StringRef text) {
   std::string result;
   for (size_t valid = 0; !json::isUTF8(text, &valid); text = text.substr(valid + 1)) {
-    auto byte = static_cast<unsigned char>(text[valid]);
+    char encoded[UNI_MAX_UTF8_BYTES_PER_CODE_POINT], *end = encoded;
+    ConvertCodePointToUTF8(characterInWindows1252(text[valid]), end);
     result += text.take_front(valid);
-    result += {static_cast<char>(0xc0 | byte >> 6), static_cast<char>(0x80 | (byte & 0x3f))};
+    result.append(encoded, end);
   }
   return result += text;
 }

@@ -67,7 +67,7 @@ std::string encodedText(llvm::StringRef text, FileEncoding encoding);
 /// Returns the encoding to use where UTF-16 is impossible, as in a diff. It differs from the given one only for UTF-16.
 FileEncoding withoutUtf16(FileEncoding encoding);
 
-/// Converts to valid UTF-8 by reading invalid bytes as Latin-1. That may show wrong letters, but keeps different names
+/// Converts to valid UTF-8 by reading invalid bytes as Windows-1252. That may show wrong letters, but keeps names
 /// distinct, which replacement characters would not.
 std::string toValidUtf8(llvm::StringRef text);
 

@@ -70,7 +70,7 @@ private:
   FiniteStates::UnstoredState currentState{initialPlace(system), {}}, nextState;
   std::vector<FiniteStates::CandidateStep> enabledSteps;
   std::vector<uint32_t> rulesOfEnabledSteps{InitializationRule}; ///< The rule of each entry of `enabledSteps`.
-  std::vector<DataValue> inputs;                          ///< The inputs of the last step.
+  std::vector<DataValue> inputs;                                 ///< The inputs of the last step.
 };
 
 } // namespace detail

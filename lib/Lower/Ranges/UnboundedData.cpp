@@ -67,9 +67,11 @@ static std::string whyUnboundedBySearch(const ProgramSystem &programs, const Bud
   std::optional<GrowingVariable> found = findGrowingVariable(programs, budget);
   if (!found)
     return {};
-  return tooManyValuesMessage(programs.variables[found->variable]) +
-         (found->overflows ? "; a search has met a number beyond 32 bits"
-                           : "; a search keeps finding new ones, so bound it, or give it its range if it has one");
+  const ProgramVariable &variable = programs.variables[found->variable];
+  if (found->overflows)
+    return tooManyValuesMessage(variable) + "; a search has met a number beyond 32 bits";
+  return tooManyValuesMessage(variable) + "; a search keeps finding new ones, so bound it, or give it " +
+         (variable.low ? "a range of at most 65,536 values" : "its range if it has one");
 }
 
 std::string whyUnbounded(const SystemModel &system, Lowering &lowering) {

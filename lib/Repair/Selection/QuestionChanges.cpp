@@ -1,6 +1,7 @@
 //===- QuestionChanges.cpp - Changes of the goals and of the environment --===//
 
 #include "QuestionChanges.h"
+
 #include "GhostCode.h"
 
 #include "tenon/Front/Syntax/Tokens.h"

@@ -46,7 +46,7 @@ bool hasFspExtension(llvm::StringRef path);
 bool hasPossibleModelExtension(llvm::StringRef path);
 bool isArchiveName(llvm::StringRef path);
 
-/// Reads a regular file in UTF-8, UTF-16 or Latin-1 with any line endings, and returns it as UTF-8 with line feeds.
+/// Reads a regular file in UTF-8, UTF-16 or Windows-1252 with any line endings, and returns it as UTF-8 with LF.
 llvm::Expected<std::string> readSavedText(llvm::StringRef path);
 /// Converts the bytes of a file as readSavedText() does.
 llvm::Expected<std::string> decodeSavedText(llvm::StringRef bytes);

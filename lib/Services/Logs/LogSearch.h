@@ -70,7 +70,7 @@ private:
   void resumeDeferredSteps();
   std::optional<uint64_t> unexplainableRankAfter(const StubbornSuccessors::Successor &successor, uint64_t rank);
   void applyLookahead(Node &node);
-  void expand(Node &node, bool mayPutOff);
+  void expand(Node &node, bool maySkipFirstEvent);
   void expandInLayer(size_t layer);
   size_t mostPromisingLayer() const;
   void expandNext();
