@@ -193,8 +193,8 @@ TEST_F(FormatsTest, WritesJson) {
   builder.addLabel(table->intern("idle"));
   Lts lts = builder.build("P");
   std::string text = written([&](llvm::raw_ostream &os) { writeJson(lts, os); });
-  EXPECT_EQ(text, "{\"name\":\"P\",\"states\":2,\"initial\":0,\"end\":1,\"alphabet\":[\"a\\\"\xef\xbf\xbd\",\"idle\"],"
-                  "\"transitions\":[[0,\"tau\",-1],[0,\"a\\\"\xef\xbf\xbd\",1]]}\n");
+  EXPECT_EQ(text, "{\"name\":\"P\",\"states\":2,\"initial\":0,\"end\":1,\"alphabet\":[\"a\\\"ÿ\",\"idle\"],"
+                  "\"transitions\":[[0,\"tau\",-1],[0,\"a\\\"ÿ\",1]]}\n");
   llvm::Expected<llvm::json::Value> value = llvm::json::parse(text);
   ASSERT_TRUE(static_cast<bool>(value));
   EXPECT_EQ(value->getAsObject()->getArray("transitions")->size(), 2u);
