@@ -1,8 +1,8 @@
 tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program Solver
-  COLD Asymmetry CodeWriter Conjugates CopiedPlans DataSymmetries DeclaredData ElementLinks FactoredGuards FusedRules
-       ListLengths PackedScans PlaceProof PrivateCalls ReachedValues RunReconstructor RoutineArrays RoutineConditions
-       RoutineLoops ShortLoops StateMap StepAccess StepPlan StepSymmetries Symmetries SymmetryProof SystemRules
-       ValueMatching)
+  COLD Asymmetry ChoiceSuccessors CodeWriter Conjugates CopiedPlans DataSymmetries DeclaredData ElementLinks
+       FactoredGuards FusedRules ListLengths PackedScans PlaceProof PrivateCalls ReachedValues RunReconstructor
+       RoutineArrays RoutineConditions RoutineLoops ShortLoops StateMap StepAccess StepPlan StepSymmetries Symmetries
+       SymmetryProof SystemRules ValueMatching)
 
 tenon_add_to_host(tenonPlainHost NoMachineCode NoMachineCode tenonCompiledSteps)
 if(TARGET tenon::asmjit)

@@ -49,7 +49,7 @@ static uint32_t addJointScan(ArrayRef<const PackedStep *> steps, ArrayRef<Term> 
 }
 
 /// Compiles the rules of `part` into one routine. Leaves `part.code` null if the steps choose among many values, and no
-/// CandidateScan can skip any of them.
+/// CandidateScan can skip any of them, or if they differ in the successor of a choice.
 void StepRunner::compileFusedPart(RuleGroup::FusedPart &part, const uint64_t *state) {
   Activity activity("compiling");
   for (uint32_t rule : part.rules)
@@ -70,9 +70,16 @@ void StepRunner::compileFusedPart(RuleGroup::FusedPart &part, const uint64_t *st
   ArrayRef<StepInput> inputs = part.steps.empty() ? ArrayRef<StepInput>() : ArrayRef(part.steps.front()->source.inputs);
   auto code = std::make_shared<PackedCode>(table.layout, inputs);
   if (!inputs.empty()) {
-    for (auto [number, choice] : enumerate(part.steps.front()->choices))
-      part.choices.push_back({addJointScan(part.steps, filters, number, *code), choice.values});
-    if (any_of(part.choices, [](PackedStep::Choice one) { return one.candidateScan == 0; }) &&
+    for (auto [number, choice] : enumerate(part.steps.front()->choices)) {
+      Term successor = choice.successor.term;
+      if (any_of(part.steps, [&](const PackedStep *step) { return step->choices[number].successor.term != successor; }))
+        return;
+      if (successor)
+        part.choices.push_back({0, choice.values, code->compileTerm(successor)});
+      else
+        part.choices.push_back({addJointScan(part.steps, filters, number, *code), choice.values});
+    }
+    if (any_of(part.choices, [](PackedStep::Choice one) { return one.candidateScan == 0 && !one.successor.term; }) &&
         countValues(inputs) > tuning::MaxFusedChoiceCombinations)
       return;
     for (Term guard : guards)

@@ -2,6 +2,8 @@
 
 #include "RoutineBuilder.h"
 
+#include "tenon/Core/Program/DecisionNumbers.h"
+
 #include "llvm/ADT/bit.h"
 
 using namespace llvm;
@@ -75,13 +77,18 @@ RoutineBuilder::Register RoutineBuilder::emitClampedBound(Term bound, TermOp op,
 void RoutineBuilder::computeBinder(Term binder, Register to) {
   BinderParts parts(binder);
   TermOp op = binder->op();
-  Instruction next{.code = Opcode::IfNextIteration,
-                   .bits = changeClockOf(parts.index),
-                   .to = emitValue(parts.index),
-                   .a = emitClampedBound(parts.low, TermOp::Maximum, parts.index->range().least),
-                   .b = emitClampedBound(parts.high, TermOp::Minimum, parts.index->range().most),
-                   .x = code.candidateScanOfLoop(binder),
-                   .y = 1};
+  Instruction next{
+      .code = Opcode::IfNextIteration, .bits = changeClockOf(parts.index), .to = emitValue(parts.index), .y = 1};
+  // The loop over a decision number has one value at a time, which each iteration replaces by its successor.
+  Term successor = findSuccessorOfIndex(binder);
+  if (successor) {
+    next.a = emitConstant(0, newRegister());
+    next.b = emitConstant(0, newRegister());
+  } else {
+    next.a = emitClampedBound(parts.low, TermOp::Maximum, parts.index->range().least);
+    next.b = emitClampedBound(parts.high, TermOp::Minimum, parts.index->range().most);
+    next.x = code.candidateScanOfLoop(binder);
+  }
   emitConstant(0, to);
   Register hasValue = op == TermOp::Exists || op == TermOp::Sum ? to : emitConstant(0, newRegister());
   auto width = static_cast<uint8_t>(binder->sort().kind == SortKind::Bits ? binder->sort().width : 0);
@@ -112,6 +119,11 @@ void RoutineBuilder::computeBinder(Term binder, Register to) {
       done = out.detachEdges();
     }
     out.attachEdges(std::move(skipping));
+    if (successor && out.isReachable()) {
+      emitValueInto(successor, next.b);
+      emitCopy(next.b, next.a);
+      CodeWriter::appendEdges(done, out.writeTest({.code = Opcode::IfEqualConstant, .a = next.a}, false));
+    }
   };
   emitInIndexScope(parts.index, [&] {
     emitLoop(next, emitIteration);

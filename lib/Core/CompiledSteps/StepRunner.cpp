@@ -36,6 +36,26 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
   return *stepCache[node];
 }
 
+/// Backtracks over the decisions of a loop, and returns the numbers of its paths in ascending order. `input` is the
+/// number's place in `inputValues`. Returns nothing if the numbers are too many or too large.
+std::optional<SmallVector<int64_t>> StepRunner::listDecisionNumbers(PackedCode::CompiledTerm successor,
+                                                                    int64_t &input) {
+  constexpr SmallDomain Supported{0, PackedMachine::MaxIndex - 1};
+  SmallVector<int64_t> numbers;
+  input = 0;
+  do {
+    numbers.push_back(input);
+    machine.replaceInputs(inputValues.data());
+    std::optional<int64_t> fast = machine.evaluateFast(successor);
+    Rational next = fast ? Rational(DynamicAPInt(*fast)) : machine.evaluateExactly(successor.term).scalar();
+    if (!Supported.contains(next) || numbers.size() > tuning::MaxInputCombinationsPerStep)
+      return std::nullopt;
+    input = static_cast<int64_t>(next.numerator);
+  } while (input != 0);
+  sort(numbers);
+  return numbers;
+}
+
 /// Appends to `rows` all candidate values of the remaining choices, given the values of the first `settled` choices in
 /// `inputValues`. Returns false if the values are too many or too large.
 bool StepRunner::addChoiceRows(ArrayRef<PackedStep::Choice> choices, size_t settled, ChoiceRows &rows,
@@ -46,15 +66,21 @@ bool StepRunner::addChoiceRows(ArrayRef<PackedStep::Choice> choices, size_t sett
     ++rows.count;
     return true;
   }
-  auto [scan, values] = choices[settled];
-  for (int64_t value = machine.nextCandidateValue(scan, values.low, values.high); value <= values.high;
-       value = machine.nextCandidateValue(scan, value + 1, values.high)) {
+  auto addRowsWith = [&](int64_t value) {
     row[settled] = value;
     machine.replaceInputs(inputValues.data());
-    if (++tries > tuning::MaxInputCombinationsPerStep || std::abs(value) == PackedMachine::MaxIndex ||
-        !addChoiceRows(choices, settled + 1, rows, tries))
-      return false;
+    return ++tries <= tuning::MaxInputCombinationsPerStep && std::abs(value) != PackedMachine::MaxIndex &&
+           addChoiceRows(choices, settled + 1, rows, tries);
+  };
+  auto [scan, values, successor] = choices[settled];
+  if (successor.term) {
+    std::optional<SmallVector<int64_t>> numbers = listDecisionNumbers(successor, row[settled]);
+    return numbers && all_of(*numbers, addRowsWith);
   }
+  for (int64_t value = machine.nextCandidateValue(scan, values.low, values.high); value <= values.high;
+       value = machine.nextCandidateValue(scan, value + 1, values.high))
+    if (!addRowsWith(value))
+      return false;
   return true;
 }
 

@@ -2,6 +2,7 @@
 
 #include "StepTable.h"
 
+#include "ChoiceSuccessors.h"
 #include "StepReductions.h"
 #include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/Program/Choices.h"
@@ -301,7 +302,10 @@ void StepTable::compile(PackedStep &step) const {
     if (condition->term)
       condition->routine = step.code.compileTerm(condition->term).routine;
   for (auto [number, choice] : enumerate(step.choices))
-    choice.candidateScan = step.addCandidateScan(number, step.code);
+    if (choice.successor.term)
+      choice.successor = step.code.compileTerm(choice.successor.term);
+    else
+      choice.candidateScan = step.addCandidateScan(number, step.code);
   for (auto &[variable, value] : step.updates)
     value.routine = step.code.compileAssignment(variable, value.term).routine;
   if (!plan.namesSteps || step.source.movers.empty())
@@ -329,11 +333,14 @@ void StepTable::compile(PackedStep &step) const {
 
 /// Builds a PackedStep without compiling its code. `from` is null for the step to the initial states.
 PackedStep StepTable::prepareStep(SystemStep source, const Place *from, bool isInBundle) {
+  SmallVector<Term, 1> successors = takeChoiceSuccessors(source, system);
   source.guard = factorizer.factored(source.guard);
   unroller.unroll(source);
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
   splitGuard(step, isInBundle);
+  for (auto [choice, successor] : zip_equal(step.choices, successors))
+    choice.successor.term = successor;
   step.inputCombinationCount = countValues(step.receivedInputs());
   step.bitsToClear.resize(layout.words());
   step.bitsToSet.resize(layout.words());

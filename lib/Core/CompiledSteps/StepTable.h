@@ -62,6 +62,8 @@ struct PackedStep {
   struct Choice {
     uint32_t candidateScan;
     SmallDomain values;
+    /// For a decision number, its successor (Program/DecisionNumbers.h), which replaces the scan of `values`.
+    PackedCode::CompiledTerm successor = {};
   };
   llvm::SmallVector<Choice, 1> choices;
   uint64_t inputCombinationCount = 1; ///< The number of combinations of values that the environment can send.

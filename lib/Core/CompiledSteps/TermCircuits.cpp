@@ -1,6 +1,7 @@
 //===- TermCircuits.cpp - Translating terms to circuits -------------------===//
 
 #include "TermCircuits.h"
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Core/Program/OrderMarks.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -147,6 +148,8 @@ Circuit::Number TermCircuits::minOrMax(Circuit::ValueCases offered, bool isMaxim
 Circuit::Number TermCircuits::translateBinder(Term binder) {
   if (isMark(binder, OrderMark::SortsMembers))
     return memberOrder == SetMemberOrder::Sorted;
+  if (Term number = numberOfSuccessorMark(binder))
+    return circuitOf(number);
   BinderParts parts(binder);
   TermOp op = binder->op();
   // A Boolean TermOp::First states that a quantifier gets its result before an iteration fails. In the worst order of a

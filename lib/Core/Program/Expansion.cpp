@@ -4,6 +4,7 @@
 
 #include "TermExpander.h"
 #include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Support/Tuning.h"
 
@@ -254,7 +255,7 @@ struct ExpansionCounter {
   /// Counts the instances in a term. A nested binder is expanded once for each combination of values of its free
   /// indices.
   void add(Term term) {
-    if (!term->hasBinders() || !seen.insert(term).second)
+    if (!term->hasBinders() || numberOfSuccessorMark(term) || !seen.insert(term).second)
       return;
     size.binderInstances += countInstances(term) * countFreeIndexValues(term);
     for (Term operand : term->operands())

@@ -147,25 +147,24 @@ private:
 
   LabelId labelFor(uint32_t number) const { return number == monitorNumber() ? system.visible(label) : label; }
 
-  /// Returns true if the action is an event that accepts the label and the message of the current move.
+  /// Returns true if the action is an event that accepts the label and the message of the current move, for some values
+  /// of its choices.
   bool eventAcceptsMove(uint32_t number, const ProgramAction &action) const {
-    return action.kind == ActionKind::Event && action.label == labelFor(number) && isReady(action) &&
-           (isMessageComplete ? holds(action.guardAfter, message) : action.acceptsUndefined);
-  }
-  bool acceptsMoveForSomeChoice(uint32_t number, const ProgramAction &action) const {
-    if (action.choices.empty() || action.label != labelFor(number))
-      return eventAcceptsMove(number, action);
-    llvm::DynamicAPInt high = valueOf(action.choices.front().high).scalar().numerator;
-    for (Rational value = valueOf(action.choices.front().low).scalar(); value.numerator <= high; ++value.numerator)
-      if (acceptsMoveForSomeChoice(
-              number, withFirstChoice(action, system.terms->number(Sort::integer(), value), *system.terms)))
-        return true;
-    return false;
+    if (action.kind != ActionKind::Event || action.label != labelFor(number) ||
+        !(isMessageComplete || action.acceptsUndefined))
+      return false;
+    Term messageTest = isMessageComplete ? action.guardAfter : nullptr;
+    if (action.choices.empty())
+      return isReady(action) && holds(messageTest, message);
+    TermContext &terms = *system.terms;
+    auto orTrue = [&](Term condition) { return condition ? condition : terms.boolean(true); };
+    Term accepts = terms.andOf({terms.implies(orTrue(action.defined), orTrue(action.guard)), orTrue(messageTest)});
+    return holds(forSomeChoice(action, accepts, terms), message);
   }
 
   bool canJoin(uint32_t number) const {
     return llvm::any_of(programOf(number).transitions, [&](const ProgramTransition &t) {
-      return t.from == state.place[number] && acceptsMoveForSomeChoice(number, t.action);
+      return t.from == state.place[number] && eventAcceptsMove(number, t.action);
     });
   }
 

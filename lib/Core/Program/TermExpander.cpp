@@ -3,6 +3,7 @@
 #include "TermExpander.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Support/Numbers.h"
 #include "tenon/Support/Tuning.h"
 
@@ -158,6 +159,8 @@ Term TermExpander::expandOperator(Term term) {
   }
   if (term->op() == TermOp::Tabulate)
     return expandTabulate(term);
+  if (Term number = numberOfSuccessorMark(term))
+    return expanded(number);
   if (isBinder(term->op()))
     return expandBinder(term, /*isNegated=*/false);
   if (term->op() == TermOp::Not && term->operand(0)->op() == TermOp::Exists)

@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Program/TermInterpreter.h"
 
+#include "tenon/Core/Program/DecisionNumbers.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -72,6 +74,19 @@ void TermInterpreter::forEach(Term index, Integer low, Integer high, function_re
 Rational TermInterpreter::runBinder(Term binder) {
   BinderParts parts(binder);
   TermOp op = binder->op();
+  if (Term successor = findSuccessorOfIndex(binder)) {
+    bool isFound = false;
+    Integer number(0);
+    do {
+      Integer current = std::exchange(number, Integer(0));
+      forEach(parts.index, current, current, [&] {
+        isFound = holds(parts.filter) && holds(parts.body);
+        number = numberOf(successor).numerator;
+        return false;
+      });
+    } while (!isFound && number != 0 && !gaveUp);
+    return truth(isFound);
+  }
   std::optional<Rational> result;
   forEach(parts.index, numberOf(parts.low).numerator, numberOf(parts.high).numerator, [&] {
     if (!holds(parts.filter))

@@ -2,6 +2,7 @@
 
 #include "TermEncoder.h"
 
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Support/Tuning.h"
 
@@ -209,6 +210,8 @@ Word TermEncoder::encodePowerOrShift(Term term) {
 }
 
 Word TermEncoder::encodeQuantifier(Term term) {
+  if (Term number = numberOfSuccessorMark(term))
+    return encode(number).front();
   BinderParts parts(term);
   const Word &low = encode(parts.low).front(), &high = encode(parts.high).front();
   const IndexRange &range = parts.index->range();

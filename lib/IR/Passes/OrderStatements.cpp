@@ -263,10 +263,8 @@ private:
       ordered.operands.clear();
     else if (s->effects.has(Effects::MayWaitOrChoose) ||
              contains(*s, [](const Stmt &part) { return part.kind == Kind::ConfinedSelect; }))
-      ordered.target = make({Op::Tuple,
-                             {},
-                             {newTemporaryExpr("later", {}, s->range), newTemporaryExpr("digit", {}, s->range),
-                              newTemporaryExpr("unused", {}, s->range)}});
+      ordered.target =
+          make({Op::Tuple, {}, {newTemporaryExpr("digits", {}, s->range), newTemporaryExpr("weight", {}, s->range)}});
     StmtRef result = make(std::move(ordered));
     return s->kind == Kind::While && result->child(0).isConstantTest(false)
                ? compoundStmt(Kind::Unreached, s->range, {result})

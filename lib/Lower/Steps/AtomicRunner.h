@@ -195,19 +195,12 @@ private:
     unsigned statementCount;
     std::vector<SharedAccess> readsBeforeSync;
     size_t partialStepCount;
+    Term decisionSuccessor;
   };
 
-  /// The translation of a loop with several paths through its body, in a form whose size is independent of the number
-  /// of iterations.
-  struct CompactLoop {
-    Paths exitPaths = {};
-    bool costScalesWithMemberCount =
-        false; ///< True if the cost depends on how many members the container has in a state, and not on its capacity.
-    int64_t maxBranchingIterations =
-        0; ///< The maximum number of iterations in any state, if each one multiplies the paths.
-  };
-
-  Checkpoint makeCheckpoint() const { return {statementCount, readsBeforeSync, partialSteps.size()}; }
+  Checkpoint makeCheckpoint() const {
+    return {statementCount, readsBeforeSync, partialSteps.size(), decisions.successor};
+  }
   void rollBack(const Checkpoint &mark);
   void addChoiceUpTo(Term index, Term high, const llvm::DynamicAPInt &most, PathState &path);
   bool hasFinalFailure(const PathState &path) const;
@@ -219,11 +212,9 @@ private:
   void exitFailedPaths(const ir::Stmt &loop, Paths &paths, Paths &exited);
   std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths paths,
                                       llvm::function_ref<bool(size_t paths)> givesUp = {});
-  std::optional<Paths> unrollIfItFits(const ir::Stmt &loop, const PathState &path, unsigned most, int64_t capacity = 0);
+  std::optional<Paths> unrollIfSmall(const ir::Stmt &loop, const PathState &path);
   bool dependsOnContainer(Term iterationBound) const;
-  bool iteratesOverContainer(const ir::Stmt &loop, const PathState &path);
-  std::optional<CompactLoop> buildCompactLoop(const ir::Stmt &loop, const PathState &path);
-  std::optional<Paths> encodeShortLoopDecisions(const ir::Stmt &loop, const PathState &path);
+  std::optional<Paths> buildCompactLoop(const ir::Stmt &loop, const PathState &path);
   std::optional<Paths> runBranchingLoop(const ir::Stmt &loop, const PathState &path);
   Paths runLoop(const ir::Stmt &loop, PathState path);
 
@@ -238,8 +229,11 @@ private:
     Term maxOutcomeCount = nullptr; ///< The maximum of PathState::decisionOutcomeCount after any decision.
     std::optional<std::vector<Term>> commonGuard = {}; ///< The guard conjuncts that hold at every decision.
     bool coversAllInnerLoops = true;                   ///< True if the decisions of every inner loop have been counted.
-    bool costScalesWithMemberCount =
-        true; ///< False if a `choose` has a fixed or filtered range, so that many counted outcomes are impossible.
+  };
+
+  /// Numbers the loop-carried values that are not variables. The flags of loopCarriedFlagsOf() come first.
+  struct HiddenValue {
+    static constexpr size_t FlagCount = 5, IterationCounter = FlagCount, DecisionSuccessor = FlagCount + 1;
   };
 
   /// One symbolic iteration of a loop. It starts with a placeholder (an Index term) for each value that it may change.
@@ -249,7 +243,7 @@ private:
     /// change.
     std::map<VariableId, Term> candidatePlaceholders = {};
     bool countsDecisions = false;
-    std::array<Term, 5> flagPlaceholders = {};
+    std::array<Term, HiddenValue::FlagCount> flagPlaceholders = {};
     std::vector<OutOfRangePlace> outOfRangePlaces = {};
 
     Term continueCondition = nullptr;
@@ -269,10 +263,13 @@ private:
                               continuingPathAccesses = {}; ///< The shared reads of all paths before they synchronize,
                                                            ///< and the shared accesses of the continuing path.
     DecisionCount decisions = {};
+    /// While the successor of a decision number is computed, the loop-carried value for it. Otherwise all null.
+    CarriedValue decisionSuccessor = {};
   };
 
-  static std::array<Term *, 5> loopCarriedFlagsOf(PathState &path);
+  static std::array<Term *, HiddenValue::FlagCount> loopCarriedFlagsOf(PathState &path);
   Term makeCarriedPlaceholder(size_t number, const Sort &sort, const IndexRange &range);
+  Term makeHiddenPlaceholder(size_t value, const Sort &sort, const IndexRange &range);
   std::map<VariableId, Term> placeholdersForAssigned(const ir::Stmt &loop);
   PathState pathAtIterationStart(const SymbolicIteration &iteration, PathState path) const;
   bool executeLoopBody(const ir::Stmt &loop, PathState &before, SymbolicIteration &iteration);
@@ -288,9 +285,10 @@ private:
                                               const PathState &before);
   void substitutePlaceholders(llvm::ArrayRef<Term *> places, const SymbolicIteration &iteration,
                               llvm::ArrayRef<Term> values);
+  void finishDecisionSuccessor(const SymbolicIteration &iteration, int64_t iterationBound, const PathState &before);
   Paths pathsAfterLoop(SymbolicIteration iteration, int64_t iterationBound, const PathState &before);
   bool preventAssumeHoisting(const ir::Stmt &loop, PathState &path);
-  bool hasSinglePathBody(const ir::Stmt &loop) const;
+  bool hasSinglePathBody(const ir::Stmt &loop, const PathState &path) const;
   void guessCounterRanges(const ir::Stmt &loop, const PathState &before, SymbolicIteration &iteration);
   std::optional<Paths> buildLoopTerm(const ir::Stmt &loop, PathState path);
   std::optional<int64_t> findMainPathIteration(const ir::Stmt &loop, PathState &path, SymbolicIteration &iteration);
@@ -299,38 +297,40 @@ private:
   Term chooseDeviatingIteration(const SymbolicIteration &iteration, int64_t iterationBound, PathState &path);
   Paths runMainPathIterations(const ir::Stmt &loop, SymbolicIteration iteration, int64_t iterationBound, PathState path,
                               Paths &exited);
-  std::optional<CompactLoop> buildMainPathLoops(const ir::Stmt &loop, const PathState &start,
-                                                MainPathBranch mainBranch);
+  std::optional<Paths> buildMainPathLoops(const ir::Stmt &loop, const PathState &start, MainPathBranch mainBranch);
 
   // Loops whose decisions are one choice (LoopChoices.cpp)
 
-  /// The temporaries that hold the digits of a loop's decision number: one nondeterministic integer that encodes the
-  /// outcomes of all `select` and `choose` statements in the loop.
-  struct DecisionDigitVariables {
-    VariableId laterIterationDigits, currentIterationDigit;
-    VariableId unusedDigitSum; ///< The sum of the digits that earlier iterations have left unused.
+  /// The decision number (Program/DecisionNumbers.h) of the enclosing loop.
+  struct DecisionNumber {
+    const ir::Stmt *loop = nullptr; ///< Null if no enclosing loop has a decision number.
+    unsigned mergeGroup = 0;        ///< The group of the paths whose decisions the number determines.
+    Term index = nullptr;
+    Term successor = nullptr; ///< While the successor is computed, its value after the decisions so far, or else null.
   };
 
-  /// Upper bounds on the outcomes of a loop's `select` and `choose` statements, as terms over the state.
-  /// `totalOutcomes` is `outcomesPerIteration` to the power of `iterationCount`.
-  struct LoopOutcomeCounts {
-    Term outcomesPerIteration = nullptr, iterationCount = nullptr, totalOutcomes = nullptr;
-    bool costScalesWithMemberCount = true; ///< Copied from the DecisionCount of one iteration.
+  /// The temporaries of a decision number.
+  struct DecisionVariables {
+    VariableId rest;   ///< The digits that no decision has taken yet.
+    VariableId weight; ///< The place value of the next digit. It is needed only for the successor.
   };
 
   static bool containsSelectOrChoose(const ir::Stmt &code);
   bool hasUnmergeablePaths(const ir::Stmt &code) const;
-  DecisionDigitVariables decisionDigitVariables() const;
-  Term popLowestDigit(PathState &path, VariableId from, Term base);
-  void popDigitForIteration(PathState &path);
+  bool followsDecisionNumber(const PathState &path) const {
+    return decisions.loop && path.mergeGroup == decisions.mergeGroup;
+  }
+  DecisionVariables decisionVariables() const;
+  Term takeDecisionDigit(PathState &path, Term base);
   Paths runSelectByDecisionDigit(const ir::Stmt &select, PathState path);
   Paths runChooseByDecisionDigit(const ir::Stmt &pick, PathState path);
   void countDecisionOutcomes(PathState &path, Term outcomes);
   Paths countInnerLoopOutcomes(const ir::Stmt &loop, PathState path);
-  std::optional<LoopOutcomeCounts> countLoopOutcomes(const ir::Stmt &loop, PathState path);
-  Term chooseDecisionNumber(const LoopOutcomeCounts &numbers, const llvm::DynamicAPInt &most, PathState &path);
-  std::optional<Paths> runLoopByDecisionNumber(const ir::Stmt &loop, Term number, PathState path, Paths &exited);
-  std::optional<CompactLoop> encodeDecisionsAsNumber(const ir::Stmt &loop, PathState path);
+  Term countLoopOutcomes(const ir::Stmt &loop, PathState path);
+  void startDecisionNumber(Term index, PathState &path);
+  std::optional<Paths> runLoopByDecisionNumber(const ir::Stmt &loop, PathState path, Paths &exited);
+  Term computeDecisionSuccessor(const ir::Stmt &loop, Term index, PathState path);
+  std::optional<Paths> encodeDecisionsAsNumber(const ir::Stmt &loop, PathState path);
 
   // Loops with `weak` or `strong` (LoopDuties.cpp)
 
@@ -350,7 +350,7 @@ private:
   Term chooseFairnessMarkExecution(Term passes, PathState &path);
   void addDeferredFairnessDuties(PathState &path);
   Paths splitByExecutedFairnessMarks(Paths paths);
-  std::optional<CompactLoop> buildLoopDeferringFairness(const ir::Stmt &loop, const PathState &path);
+  std::optional<Paths> buildLoopDeferringFairness(const ir::Stmt &loop, const PathState &path);
 
   // Statements
   Term matchesNoBranch(const ir::Stmt &select, const PathState &path);
@@ -399,9 +399,7 @@ private:
   size_t termCountAtLastPoll = terms.size();
   unsigned lastMergeGroup = 0, statementCount = 0, loopDepth = 0;
   uint64_t totalStatementCount = 0; ///< The number of statements executed, including those rolled back.
-  uint64_t totalStatementLimit =
-      UINT64_MAX;            ///< The value of `totalStatementCount` at which unrolling a loop is abandoned.
-  bool needsPartner = false; ///< True if some path through the step has a communication, a call or an action.
+  bool needsPartner = false;        ///< True if some path through the step has a communication, a call or an action.
   enum class RangeCheckTiming {
     FailAtOnce,
     FailUnlessBoundCuts,
@@ -415,12 +413,7 @@ private:
   std::optional<BoundSlice> boundSlice; ///< The statements that can affect whether the `bound` cuts the step. Built on
                                         ///< demand, since few steps need it.
   EnclosingCode enclosing;
-  const ir::Stmt *decisionNumberLoop = nullptr; ///< The enclosing loop whose `select` and `choose` statements are
-                                                ///< decided by the digits of one chosen number, or null.
-  const ir::Stmt *communicationBeforeLoop =
-      nullptr; ///< The communication that the path had on entering `decisionNumberLoop`.
-  Term iterationDigitBase =
-      nullptr; ///< If set, each iteration of `decisionNumberLoop` consumes one digit in this base.
+  DecisionNumber decisions;
   DecisionCount *decisionCount = nullptr; ///< Collects the outcomes of the current iteration's `select` and `choose`
                                           ///< statements. Null unless they are being counted.
   FairnessCounterByStatement fairnessCounters;

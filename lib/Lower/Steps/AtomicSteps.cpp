@@ -222,10 +222,10 @@ Term AtomicRunner::matchesNoBranch(const ir::Stmt &select, const PathState &path
 }
 
 AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState path) {
-  // If every branch has a label or the like, the paths cannot be merged anyway, so the `select` takes no digit of the
-  // loop's decision number.
-  if (decisionNumberLoop &&
-      !all_of(select.children, [&](const ir::StmtRef &child) { return hasUnmergeablePaths(*child); }))
+  // If every branch has a label or the like, the paths cannot be merged anyway. The `select` then takes no digit of the
+  // loop's decision number, and all its paths leave the group that follows that number.
+  bool followsNumber = followsDecisionNumber(path);
+  if (followsNumber && !all_of(select.children, [&](const ir::StmtRef &child) { return hasUnmergeablePaths(*child); }))
     return runSelectByDecisionDigit(select, std::move(path));
   Paths paths;
   if (Term isLost = matchesNoBranch(select, path); isLost != falseTerm) {
@@ -240,7 +240,7 @@ AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState pa
   for (const ir::StmtRef &child : select.children) {
     bool isMainPath = (mainPathBranch == MainPathBranch::First && &child == &select.children.front()) ||
                       (mainPathBranch == MainPathBranch::Last && &child == &select.children.back());
-    path.mergeGroup = isMainPath ? reachedOn : ++lastMergeGroup;
+    path.mergeGroup = isMainPath && !followsNumber ? reachedOn : ++lastMergeGroup;
     llvm::move(run(*child, path), std::back_inserter(paths));
   }
   return withoutBlockedPaths(std::move(paths));
@@ -257,8 +257,7 @@ AtomicRunner::Paths AtomicRunner::withoutBlockedPaths(Paths paths) const {
 
 /// Counts an executed statement against the limits. Returns false if translating the step must stop.
 bool AtomicRunner::countStatement(const ir::Stmt &statement) {
-  if (++totalStatementCount > totalStatementLimit && !stepError)
-    rejectStep(currentStatement, "the loop is not worth writing out"); // unrollIfItFits() discards this error.
+  ++totalStatementCount;
   if (++statementCount > MaxStatements && !stepError)
     rejectStep(statement.range.isValid() ? statement.range : currentStatement,
                "with its loops and choices written out, this step has more than " + Twine(MaxStatements) +
@@ -298,11 +297,6 @@ AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState path)
   SaveAndRestore leaves(enclosing.canBeLeftEarly,
                         enclosing.canBeLeftEarly || statement.isLoop() ||
                             is_contained({Kind::Breakable, Kind::FunctionBody}, statement.kind));
-  // Once a path has synchronized inside `decisionNumberLoop`, its decisions are separate choices instead of digits of
-  // that loop's number.
-  bool followsNumber = path.step.communication == communicationBeforeLoop;
-  SaveAndRestore deciding(decisionNumberLoop, followsNumber ? decisionNumberLoop : nullptr);
-  SaveAndRestore counting(decisionCount, followsNumber ? decisionCount : nullptr);
   switch (statement.kind) {
   case Kind::Block:
   case Kind::Atomic:
@@ -333,8 +327,8 @@ AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState path)
   case Kind::ConfinedSelect:
     return runSelect(statement, std::move(path));
   case Kind::Pick:
-    return decisionNumberLoop ? runChooseByDecisionDigit(statement, std::move(path))
-                              : runChoose(statement, std::move(path));
+    return followsDecisionNumber(path) ? runChooseByDecisionDigit(statement, std::move(path))
+                                       : runChoose(statement, std::move(path));
   case Kind::LockedBlock:
     return runLocked(statement, std::move(path));
   default:

@@ -26,7 +26,7 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 /// Returns the conditions that a path tracks besides its variables, and that a loop may have to carry too.
-std::array<Term *, 5> AtomicRunner::loopCarriedFlagsOf(PathState &path) {
+std::array<Term *, AtomicRunner::HiddenValue::FlagCount> AtomicRunner::loopCarriedFlagsOf(PathState &path) {
   return {&path.current.failureCondition, &path.hasOutOfRangeValue, &path.deferredRangeFailure, &path.hasReadShared,
           &path.hasWrittenSharedBlindly};
 }
@@ -35,6 +35,12 @@ std::array<Term *, 5> AtomicRunner::loopCarriedFlagsOf(PathState &path) {
 /// function has more variables than its caller.
 Term AtomicRunner::makeCarriedPlaceholder(size_t number, const Sort &sort, const IndexRange &range) {
   return terms.index(FirstPlaceholderIndexId + number * MaxLoopTermDepth + loopDepth, sort, range);
+}
+
+/// Returns the placeholder of a loop-carried value that is not a variable. These take the odd numbers, and the
+/// variables the even ones.
+Term AtomicRunner::makeHiddenPlaceholder(size_t value, const Sort &sort, const IndexRange &range) {
+  return makeCarriedPlaceholder(2 * (variables.size() * HiddenValue::FlagCount + value) + 1, sort, range);
 }
 
 /// Returns a placeholder with the declared range for each variable that a loop assigns.
@@ -59,8 +65,8 @@ std::map<VariableId, Term> AtomicRunner::placeholdersForAssigned(const ir::Stmt 
     }
     return false;
   });
-  if (decisionNumberLoop && containsSelectOrChoose(loop))
-    add(decisionNumberLoop->target);
+  if (decisions.loop && containsSelectOrChoose(loop))
+    add(decisions.loop->target);
   return indices;
 }
 
@@ -77,6 +83,10 @@ AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const SymbolicIterati
 /// Executes one symbolic iteration, and stores the results in `iteration`. Returns false unless exactly one path in the
 /// merge group of `before` continues the loop.
 bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, SymbolicIteration &iteration) {
+  CarriedValue &successor = iteration.decisionSuccessor = {};
+  if (decisions.successor && followsDecisionNumber(before) && containsSelectOrChoose(loop))
+    successor = {makeHiddenPlaceholder(HiddenValue::DecisionSuccessor, Sort::integer(), {}), decisions.successor,
+                 nullptr};
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
   DenseMap<Term, Term> done;
   Term firstTest = withCurrentValues(translator.lower(*loop.test().value()).value, before, done);
@@ -85,11 +95,15 @@ bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Symb
   SaveAndRestore counting(decisionCount, iteration.countsDecisions ? &iteration.decisions : nullptr);
   Checkpoint start = makeCheckpoint();
   readsBeforeSync.clear();
+  if (successor.index)
+    decisions.successor = successor.index;
   PathState first = pathAtIterationStart(iteration, before);
   first.step.action.accesses.clear();
   first.hasTakenSelect = false;
   Paths &exited = iteration.exitingAndContinuingPaths = {}, paths = runIteration(loop, std::move(first), exited);
   bool isValid = !stepError;
+  if (successor.index)
+    successor.next = decisions.successor;
   // After the synchronization, each shared read ends a separate partial step for race detection.
   iteration.hasPartialSteps = partialSteps.size() != start.partialStepCount && before.step.communication;
   iteration.sharedReadsBeforeSync = std::move(readsBeforeSync);
@@ -116,6 +130,8 @@ bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Symb
        zip(iteration.flagPlaceholders, loopCarriedFlagsOf(before), loopCarriedFlagsOf(continuing)))
     if (index)
       iteration.carriedValues.push_back({index, falseIfNull(*atFirst), falseIfNull(*next)});
+  if (successor.index)
+    iteration.carriedValues.push_back(successor);
   return true;
 }
 
@@ -149,8 +165,7 @@ bool AtomicRunner::weakenLoopInvariantGuesses(PathState &before, SymbolicIterati
   for (auto [number, index, first, next] :
        enumerate(iteration.flagPlaceholders, loopCarriedFlagsOf(before), loopCarriedFlagsOf(after)))
     if (!index && falseIfNull(*first) != falseIfNull(*next)) {
-      index = makeCarriedPlaceholder(2 * (variables.size() * iteration.flagPlaceholders.size() + number) + 1,
-                                     Sort::boolean(), {});
+      index = makeHiddenPlaceholder(number, Sort::boolean(), {});
       hasChanged = true;
     }
   for (OutOfRangePlace place : after.outOfRangePlaces) {
@@ -220,6 +235,11 @@ bool AtomicRunner::isWorthUnrolling(const SymbolicIteration &iteration, int64_t 
   return iterationBound <= (endsByState ? tuning::MaxUnrolledStateDependentIterations : MaxUnrolledIterations);
 }
 
+static std::vector<Term> placeholdersOf(ArrayRef<CarriedValue> values) {
+  auto indices = map_range(values, std::mem_fn(&CarriedValue::index));
+  return {indices.begin(), indices.end()};
+}
+
 /// Builds a Loop term that carries only the `wanted` values, plus those that they or the test depend on. Stores their
 /// final values in `results`.
 void AtomicRunner::buildLoopForValues(const SymbolicIteration &iteration, Term test, int64_t iterationBound,
@@ -243,12 +263,12 @@ void AtomicRunner::buildLoopForValues(const SymbolicIteration &iteration, Term t
 /// and `strong` get a separate Loop term, because no other term may mention chosenExecutionPlaceholder().
 std::vector<Term> AtomicRunner::finalCarriedValues(const SymbolicIteration &iteration, Term test,
                                                    int64_t iterationBound) {
-  std::vector<Term> records, others, results(iteration.carriedValues.size());
+  std::vector<Term> records, others, results = placeholdersOf(iteration.carriedValues);
   for (auto [id, index] : iteration.placeholderOfVariable)
     if (isFairnessTemporary(id))
       records.push_back(index);
   for (const CarriedValue &one : iteration.carriedValues)
-    if (!is_contained(records, one.index))
+    if (!is_contained(records, one.index) && one.index != iteration.decisionSuccessor.index)
       others.push_back(one.index);
   if (!records.empty())
     buildLoopForValues(iteration, test, iterationBound, records, results);
@@ -272,20 +292,31 @@ std::vector<Term> AtomicRunner::finalValuesWithSlicedLoop(const SymbolicIteratio
 /// Substitutes `values` for the placeholders of an iteration, in each of the terms that `places` point to.
 void AtomicRunner::substitutePlaceholders(ArrayRef<Term *> places, const SymbolicIteration &iteration,
                                           ArrayRef<Term> values) {
-  std::vector<Term> indices, all;
-  for (const CarriedValue &value : iteration.carriedValues)
-    indices.push_back(value.index);
+  std::vector<Term> all;
   for (Term *place : places)
     all.push_back(falseIfNull(*place));
-  terms.instantiate(all, indices, values);
+  terms.instantiate(all, placeholdersOf(iteration.carriedValues), values);
   for (auto [place, term] : zip(places, all))
     *place = *place ? term : nullptr;
+}
+
+/// Advances the successor of the decision number past all decisions of a loop, including those of its last iteration.
+void AtomicRunner::finishDecisionSuccessor(const SymbolicIteration &iteration, int64_t iterationBound,
+                                           const PathState &before) {
+  std::vector<Term> results = placeholdersOf(iteration.carriedValues);
+  Term after = iteration.decisionSuccessor.next;
+  buildLoopForValues(iteration, iteration.continueCondition, iterationBound, iteration.decisionSuccessor.index,
+                     results);
+  substitutePlaceholders(&after, iteration, results);
+  decisions.successor = terms.ifThenElse(terms.andOf(before.current.guardConjuncts), after, decisions.successor);
 }
 
 /// Returns the paths after a loop, which are those that leave its last iteration. The cause of a failure is taken from
 /// the first iteration that fails.
 AtomicRunner::Paths AtomicRunner::pathsAfterLoop(SymbolicIteration iteration, int64_t iterationBound,
                                                  const PathState &before) {
+  if (iteration.decisionSuccessor.index)
+    finishDecisionSuccessor(iteration, iterationBound, before);
   size_t earlierCauses = before.step.action.failureCauses.causes.size();
   std::vector<Term> isSound{iteration.continueCondition};
   for (const Cause &cause :
@@ -340,8 +371,8 @@ bool AtomicRunner::preventAssumeHoisting(const ir::Stmt &loop, PathState &path) 
 //===----------------------------------------------------------------------===//
 
 /// Returns true if an iteration never splits into paths that cannot be merged.
-bool AtomicRunner::hasSinglePathBody(const ir::Stmt &loop) const {
-  return !hasUnmergeablePaths(loop) && (decisionNumberLoop || !containsSelectOrChoose(loop));
+bool AtomicRunner::hasSinglePathBody(const ir::Stmt &loop, const PathState &path) const {
+  return !hasUnmergeablePaths(loop) && (followsDecisionNumber(path) || !containsSelectOrChoose(loop));
 }
 
 /// Guesses that each `int` in the loop's test stays between its initial value and the first value that fails the test.
@@ -380,9 +411,8 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &l
   if (!findLoopFixpoint(loop, path, iteration))
     return std::nullopt;
   std::optional<int64_t> iterationBound = maxIterationsOf(loop, iteration, path);
-  // Never unroll `decisionNumberLoop` for speed, since its `select` and `choose` statements would still depend on the
-  // chosen number.
-  if (!iterationBound || (&loop != decisionNumberLoop && isWorthUnrolling(iteration, *iterationBound)))
+  // Never unroll the loop of a decision number for speed, since its decisions would still depend on that number.
+  if (!iterationBound || (&loop != decisions.loop && isWorthUnrolling(iteration, *iterationBound)))
     return std::nullopt;
   if (!iteration.hasSharedAccesses)
     return pathsAfterLoop(std::move(iteration), *iterationBound, path);
@@ -457,8 +487,8 @@ AtomicRunner::Paths AtomicRunner::runMainPathIterations(const ir::Stmt &loop, Sy
     Paths ignored;
     runMainPathIterations(loop, std::move(stopping), iterationBound, path, ignored);
   }
-  Term counter = makeCarriedPlaceholder(2 * (variables.size() + 1) * iteration.flagPlaceholders.size() + 1,
-                                        Sort::integer(), {DynamicAPInt(0), DynamicAPInt(iterationBound)});
+  Term counter = makeHiddenPlaceholder(HiddenValue::IterationCounter, Sort::integer(),
+                                       {DynamicAPInt(0), DynamicAPInt(iterationBound)});
   Term position =
       iteration.hasNondeterministicBranch ? chooseDeviatingIteration(iteration, iterationBound, path) : nullptr;
   Term isMainPath = position ? terms.less(counter, position) : terms.boolean(true);
@@ -502,17 +532,18 @@ AtomicRunner::Paths AtomicRunner::runMainPathIterations(const ir::Stmt &loop, Sy
 }
 
 /// Translates a branching loop to Loop terms over its main path, with the deviating iterations executed separately
-/// between them. Returns nothing if a path deviates too often.
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildMainPathLoops(const ir::Stmt &loop, const PathState &start,
-                                                                          MainPathBranch mainBranch) {
+/// between them. Returns nothing if a path deviates too often, or if the main path is so short that all its decisions
+/// could deviate, which would give as many paths as unrolling.
+std::optional<AtomicRunner::Paths> AtomicRunner::buildMainPathLoops(const ir::Stmt &loop, const PathState &start,
+                                                                    MainPathBranch mainBranch) {
   auto isInnerLoopWithDecisions = [&](const ir::Stmt &s) {
     return &s != &loop && s.isLoop() && containsSelectOrChoose(s);
   };
-  if (strategy.loops == Loops::Unrolled || (!decisionNumberLoop && contains(loop, isInnerLoopWithDecisions)))
+  bool hasOpenDecisions = !followsDecisionNumber(start) && containsSelectOrChoose(loop);
+  if (strategy.loops == Loops::Unrolled || (hasOpenDecisions && contains(loop, isInnerLoopWithDecisions)))
     return std::nullopt;
 
   SaveAndRestore branches(mainPathBranch, mainBranch);
-  CompactLoop result;
   Paths exited;
   SmallVector<std::pair<PathState, unsigned>, 0> pending{{start, 0}};
   for (unsigned loops = 0; !pending.empty(); ++loops) {
@@ -521,10 +552,9 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildMainPathLoops(const 
       return std::nullopt;
     SymbolicIteration iteration;
     std::optional<int64_t> iterationBound = findMainPathIteration(loop, path, iteration);
-    if (Term inState = iterationBound ? LoopBounds(iteration.continueCondition, variablesWithTrustedRanges(), terms)
-                                            .symbolicIterationBound(iteration.carriedValues)
-                                      : nullptr)
-      result.costScalesWithMemberCount |= dependsOnContainer(inState);
+    if (hasOpenDecisions && deviations == 0 && strategy.loops == Loops::Compact &&
+        iterationBound.value_or(0) <= tuning::MaxLoopMainPathDeviations + 1)
+      return std::nullopt;
     for (PathState &next :
          iterationBound ? runMainPathIterations(loop, std::move(iteration), *iterationBound, std::move(path), exited)
                         : runIteration(loop, std::move(path), exited)) {
@@ -533,16 +563,13 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildMainPathLoops(const 
         continue;
       }
       // After its synchronization, a path may need another form for the rest of the loop.
-      std::optional<CompactLoop> rest = buildCompactLoop(loop, next);
+      std::optional<Paths> rest = buildCompactLoop(loop, next);
       if (!rest)
         return std::nullopt;
-      result.costScalesWithMemberCount |= rest->costScalesWithMemberCount;
-      result.maxBranchingIterations = std::max(result.maxBranchingIterations, rest->maxBranchingIterations);
-      llvm::move(rest->exitPaths, std::back_inserter(exited));
+      llvm::move(*rest, std::back_inserter(exited));
     }
   }
-  result.exitPaths = mergePaths(std::move(exited), Kind::Break);
-  return result;
+  return mergePaths(std::move(exited), Kind::Break);
 }
 
 } // namespace tenon

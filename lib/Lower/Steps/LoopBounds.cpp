@@ -87,12 +87,19 @@ bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) 
   if (most && most->numerator <= limit)
     return true;
   auto isAtMostInBranch = [&](unsigned branch) {
+    // A condition can occur again within a branch, and then has the same value.
+    auto [known, isNew] = branchOfCondition.try_emplace(condition, branch);
+    if (known->second != branch)
+      return true;
     LinearForm inCase{{}, sum.constant};
     for (const auto &[term, factor] : make_second_range(sum.parts))
       inCase.add(
           linearForm(term->op() == TermOp::IfThenElse && term->operand(0) == condition ? term->operand(branch) : term),
           factor);
-    return isAtMost(inCase, limit, cases - 1);
+    bool holds = isAtMost(inCase, limit, cases - 1);
+    if (isNew)
+      branchOfCondition.erase(condition);
+    return holds;
   };
   return condition && cases > 0 && isAtMostInBranch(1) && isAtMostInBranch(2);
 }
@@ -107,8 +114,6 @@ static Term substituteCarriedValues(Term number, ArrayRef<CarriedValue> values, 
 
 /// Returns true if each iteration that passes the test decreases a number by at least `amount`.
 bool LoopBounds::decreasesBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
-  if (unconstrainedPlaceholder && number->mentionsIndex(unconstrainedPlaceholder))
-    return false;
   Term next = rangesInBody.simplified(substituteCarriedValues(number, values, &CarriedValue::next, terms));
   LinearForm change = linearForm(terms.subtract(next, rangesInBody.simplified(number)));
   return isBodyUnreachable || isAtMost(change, -amount, tuning::MaxLoopBoundCaseSplits);
@@ -138,31 +143,6 @@ Term LoopBounds::rankingTermOf(Term comparison, ArrayRef<CarriedValue> values) {
         isNotNegative(substituteCarriedValues(distance, values, &CarriedValue::first, terms)))
       return distance;
   }
-  return nullptr;
-}
-
-/// Returns a sum with each conditional replaced by its first branch.
-static Term withFirstBranches(Term number, TermContext &terms) {
-  if (number->op() == TermOp::IfThenElse)
-    return withFirstBranches(number->operand(1), terms);
-  if (number->op() != TermOp::Add && number->op() != TermOp::Negate)
-    return number;
-  SmallVector<Term, 4> parts;
-  for (Term operand : number->operands())
-    parts.push_back(withFirstBranches(operand, terms));
-  return terms.make(number->op(), parts, number->sort());
-}
-
-/// Returns an upper bound on a number that does not mention `unconstrainedPlaceholder`, and is valid where the loop
-/// condition holds. Returns null if it finds none.
-Term LoopBounds::upperBoundWithoutUnconstrained(Term number) {
-  if (!number || !unconstrainedPlaceholder || !number->mentionsIndex(unconstrainedPlaceholder))
-    return number;
-  Term sample = terms.instantiate(withFirstBranches(number, terms), unconstrainedPlaceholder, terms.integer(0));
-  LinearForm excess = linearForm(terms.subtract(number, sample));
-  for (int64_t slack = 0; slack <= tuning::MaxLoopBoundSlack; ++slack)
-    if (isAtMost(excess, slack, tuning::MaxLoopBoundCaseSplits))
-      return terms.add(sample, terms.integer(slack));
   return nullptr;
 }
 
@@ -220,13 +200,12 @@ Term LoopBounds::iterationBoundForReaching(ArrayRef<CarriedValue> values, Term r
   Term least = nullptr;
   Conjuncts ofTest(loopCondition, terms), ofReached(reached, terms);
   for (Term comparison : ofTest.conjuncts) {
-    Term distance = upperBoundWithoutUnconstrained(rankingTermOf(comparison, values));
+    Term distance = rankingTermOf(comparison, values);
     if (!distance || !decreasesBy(distance, 1, values))
       continue;
     Term iterationBound =
         maximumTerm(substituteCarriedValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);
-    if (!is_contained(ofReached.conjuncts, comparison) ||
-        (unconstrainedPlaceholder && comparison->mentionsIndex(unconstrainedPlaceholder)))
+    if (!is_contained(ofReached.conjuncts, comparison))
       iterationBound = terms.add(iterationBound, terms.integer(1));
     least = least ? minimumTerm(least, iterationBound, terms) : iterationBound;
   }

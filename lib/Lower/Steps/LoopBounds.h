@@ -6,6 +6,8 @@
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/LinearForm.h"
 
+#include "llvm/ADT/DenseMap.h"
+
 namespace tenon {
 
 Term maximumTerm(Term a, Term b, TermContext &terms);
@@ -41,14 +43,9 @@ public:
     return boundOverIterations(number, /*isGreatest=*/true, values);
   }
 
-  /// If set, this placeholder may have any value in each iteration, regardless of its CarriedValue's `first` and
-  /// `next`.
-  Term unconstrainedPlaceholder = nullptr;
-
 private:
   std::optional<llvm::DynamicAPInt> iterationsByCounter(const CarriedValue &value);
   Term rankingTermOf(Term comparison, llvm::ArrayRef<CarriedValue> values);
-  Term upperBoundWithoutUnconstrained(Term number);
   bool isAtMost(const LinearForm &sum, int64_t limit, unsigned cases);
   bool decreasesBy(Term number, int64_t amount, llvm::ArrayRef<CarriedValue> values);
   bool isNotNegative(Term number);
@@ -58,6 +55,7 @@ private:
   TermContext &terms;
   RangeSimplifier rangesBeforeLoop, rangesInBody;
   bool isBodyUnreachable;
+  llvm::DenseMap<Term, unsigned> branchOfCondition; ///< The cases that isAtMost() has currently assumed.
 };
 
 } // namespace tenon

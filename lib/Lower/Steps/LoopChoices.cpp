@@ -1,20 +1,19 @@
 //===- LoopChoices.cpp - The decisions of a loop as one choice ------------===//
 //
 // Unrolled, `for [m:net] if (any(bool)) net -= m;` has one path for each subset of the set's slots. So such a loop
-// instead chooses one number, whose digits encode its decisions. Each iteration consumes one digit, starting with the
-// lowest, and each `select` or `choose` in it consumes a smaller digit of that. Unused digits must be 0, so each path
-// has exactly one number. A copy of the step for one number has constant decisions, but still tests where the loop
-// ends.
+// instead chooses one decision number (Program/DecisionNumbers.h), and each `select` or `choose` in it takes a digit of
+// that. The loop then has one path. It is executed three times: to bound the number, to compute the number's successor,
+// and for the step itself.
 //
-// One large choice slows down saturation and the solver. So this form is preferred only for a loop over a list, a
-// buffer or a `set<T, N>`. Any other loop is unrolled if it fits into a step. If each iteration has its own
-// fairness obligation, the step has one transition per such iteration, and all of them lead to the same state.
+// The number determines the decisions of a path as long as that stays in one merge group, where the guards exclude each
+// other. After a label, for example, the rest of the loop needs choices of its own.
 //
 //===----------------------------------------------------------------------===//
 
 #include "AtomicRunner.h"
 #include "LoopBounds.h"
 
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/IR/Code/Walk.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -41,32 +40,35 @@ bool AtomicRunner::hasUnmergeablePaths(const ir::Stmt &code) const {
 // Digits
 //===----------------------------------------------------------------------===//
 
-AtomicRunner::DecisionDigitVariables AtomicRunner::decisionDigitVariables() const {
-  ArrayRef<ir::ExprRef> parts = tupleElementsOf(decisionNumberLoop->target);
+AtomicRunner::DecisionVariables AtomicRunner::decisionVariables() const {
+  ArrayRef<ir::ExprRef> parts = tupleElementsOf(decisions.loop->target);
   auto idOf = [&](size_t position) { return translator.idOf(*rootVariableOf(*parts[position])); };
-  return {idOf(0), idOf(1), idOf(2)};
+  return {idOf(0), idOf(1)};
 }
 
-/// Removes the lowest digit, in the given base, from the number in a temporary, and returns that digit.
-Term AtomicRunner::popLowestDigit(PathState &path, VariableId from, Term base) {
-  Term number = currentValue(path, from);
-  path.values[from] = terms.make(TermOp::Divide, {number, base}, Sort::integer());
-  return terms.make(TermOp::Remainder, {number, base}, Sort::integer());
-}
+/// Returns the outcome of a decision with `base` outcomes, which is the lowest digit that the path has not taken yet.
+Term AtomicRunner::takeDecisionDigit(PathState &path, Term base) {
+  countDecisionOutcomes(path, base);
+  DecisionVariables ids = decisionVariables();
+  Term rest = currentValue(path, ids.rest), digit = terms.make(TermOp::Remainder, {rest, base}, Sort::integer());
+  path.values[ids.rest] = terms.make(TermOp::Divide, {rest, base}, Sort::integer());
+  if (!decisions.successor)
+    return digit;
 
-void AtomicRunner::popDigitForIteration(PathState &path) {
-  auto [ofLaterIterations, ofIteration, unused] = decisionDigitVariables();
-  path.values[unused] = terms.add(currentValue(path, unused), currentValue(path, ofIteration));
-  Term digit = popLowestDigit(path, ofLaterIterations, iterationDigitBase);
-  path.values[ofIteration] = digit;
+  // The successor belongs to no path, since the decisions of a path that blocks later have other outcomes too.
+  Term weight = currentValue(path, ids.weight), nextDigit = terms.add(digit, terms.integer(1));
+  Term earlierDigits = terms.subtract(decisions.index, terms.multiply(rest, weight));
+  Term hasOtherOutcome = terms.andOf({terms.andOf(path.current.guardConjuncts), terms.less(nextDigit, base)});
+  decisions.successor = terms.ifThenElse(hasOtherOutcome, terms.add(earlierDigits, terms.multiply(nextDigit, weight)),
+                                         decisions.successor);
+  path.values[ids.weight] = terms.multiply(weight, base);
+  return digit;
 }
 
 /// Runs a `select` whose branch is determined by a digit of the enclosing loop's decision number. The branches are then
 /// mutually exclusive, and are merged like those of an `if`.
 AtomicRunner::Paths AtomicRunner::runSelectByDecisionDigit(const ir::Stmt &select, PathState path) {
-  Term branches = terms.integer(std::max<int64_t>(std::ssize(select.children), 1));
-  countDecisionOutcomes(path, branches);
-  Term digit = popLowestDigit(path, decisionDigitVariables().currentIterationDigit, branches);
+  Term digit = takeDecisionDigit(path, terms.integer(std::max<int64_t>(std::ssize(select.children), 1)));
   Paths paths;
   for (auto [number, child] : enumerate(select.children)) {
     PathState taking = path;
@@ -84,13 +86,7 @@ AtomicRunner::Paths AtomicRunner::runChooseByDecisionDigit(const ir::Stmt &pick,
   const ir::Expr &span = *pick.value();
   Term one = terms.integer(1), low = valueOf(span.low(), path), high = valueOf(span.high(), path);
   Term values = maximumTerm(terms.add(terms.subtract(high, low), one), one, terms);
-  countDecisionOutcomes(path, values);
-  // With a fixed or filtered range, many digit values are impossible. A separate choice would skip those, but a digit
-  // of the decision number cannot.
-  if (decisionCount && (isConstant(values) || !isConstant(translator.lower(span.filter()).value)))
-    decisionCount->costScalesWithMemberCount = false;
-  store(path, pick.target, terms.add(low, popLowestDigit(path, decisionDigitVariables().currentIterationDigit, values)),
-        /*checks=*/false);
+  store(path, pick.target, terms.add(low, takeDecisionDigit(path, values)), /*checks=*/false);
   blockPathUntil(path, terms.lessEqual(low, high));
   blockPathUntil(path, valueOf(span.filter(), path));
   return withoutBlockedPaths(singlePath(std::move(path)));
@@ -114,79 +110,65 @@ void AtomicRunner::countDecisionOutcomes(PathState &path, Term outcomes) {
 
 /// Runs an inner loop, and counts all its `select` and `choose` statements as one decision of the enclosing iteration.
 AtomicRunner::Paths AtomicRunner::countInnerLoopOutcomes(const ir::Stmt &loop, PathState path) {
-  if (std::optional<LoopOutcomeCounts> numbers = countLoopOutcomes(loop, path)) {
-    countDecisionOutcomes(path, numbers->totalOutcomes);
-    decisionCount->costScalesWithMemberCount &= numbers->costScalesWithMemberCount;
-  } else {
+  if (Term outcomes = countLoopOutcomes(loop, path))
+    countDecisionOutcomes(path, outcomes);
+  else
     decisionCount->coversAllInnerLoops = false;
-  }
   SaveAndRestore<DecisionCount *> uncounted(decisionCount, nullptr);
   return runLoop(loop, std::move(path));
 }
 
-/// Bounds the combined outcomes of a loop's `select` and `choose` statements. Returns nothing if the state before the
-/// loop does not bound its iterations or their outcomes.
-std::optional<AtomicRunner::LoopOutcomeCounts> AtomicRunner::countLoopOutcomes(const ir::Stmt &loop, PathState path) {
-  // While outcomes are counted, the iteration takes all its digits from one placeholder, which may have any value.
-  SaveAndRestore<Term> oneIndex(iterationDigitBase, nullptr);
+/// Returns an upper bound on the combined outcomes of a loop's decisions, as a term over the values before the loop.
+/// Returns null if these do not bound the iterations or their outcomes.
+Term AtomicRunner::countLoopOutcomes(const ir::Stmt &loop, PathState path) {
   path.decisionOutcomeCount = terms.integer(1);
   SymbolicIteration iteration{.candidatePlaceholders = placeholdersForAssigned(loop), .countsDecisions = true};
-  iteration.placeholderOfVariable.emplace(
-      decisionDigitVariables().currentIterationDigit,
-      iteration.candidatePlaceholders.at(decisionDigitVariables().currentIterationDigit));
   if (loopDepth == MaxLoopTermDepth || !findLoopFixpoint(loop, path, iteration) ||
       !iteration.decisions.coversAllInnerLoops)
-    return std::nullopt;
-  // Give up on an inner loop that continues after a synchronization. Only `decisionNumberLoop` itself supports that.
-  if (iteration.hasOtherContinuingPaths && &loop != decisionNumberLoop)
-    return std::nullopt;
+    return nullptr;
+  // The bound on the number cannot depend on the number itself.
+  auto independent = [&](Term bound) -> Term {
+    if (!bound || !bound->mentionsIndex(decisions.index))
+      return bound;
+    std::optional<Rational> most = trustedRanges.bounds(bound).high;
+    return most ? terms.number(Sort::integer(), *most) : nullptr;
+  };
   LoopBounds bounds(iteration.continueCondition, variablesWithTrustedRanges(), terms);
-  bounds.unconstrainedPlaceholder = iteration.placeholderOfVariable.at(decisionDigitVariables().currentIterationDigit);
-  LoopOutcomeCounts numbers{.outcomesPerIteration =
-                                bounds.upperBoundOf(iteration.decisions.maxOutcomeCount, iteration.carriedValues)};
+  Term perIteration = independent(bounds.upperBoundOf(iteration.decisions.maxOutcomeCount, iteration.carriedValues));
   // A loop over a set that is stored as one flag per value makes decisions only for the members. The loop's operand is
   // their count.
   Term tested = terms.andOf(iteration.decisions.commonGuard.value_or(std::vector<Term>()));
-  numbers.iterationCount = loop.operands.empty() ? bounds.iterationBoundForReaching(iteration.carriedValues, tested)
-                                                 : maximumTerm(valueOf(*loop.value(), path), terms.integer(0), terms);
-  if (!numbers.outcomesPerIteration || !numbers.iterationCount)
-    return std::nullopt;
+  Term iterationCount =
+      independent(loop.operands.empty() ? bounds.iterationBoundForReaching(iteration.carriedValues, tested)
+                                        : maximumTerm(valueOf(*loop.value(), path), terms.integer(0), terms));
   // A message's length has no range, so cap it by the maximum iteration count, plus one iteration that fails the test.
-  if (std::optional<int64_t> most =
-          trustedRanges.bounds(numbers.iterationCount).high ? std::nullopt : maxIterationsOf(loop, iteration, path))
-    numbers.iterationCount = minimumTerm(numbers.iterationCount, terms.integer(*most + 1), terms);
-  numbers.iterationCount = simplified(numbers.iterationCount);
-  numbers.totalOutcomes =
-      terms.make(TermOp::Power, {numbers.outcomesPerIteration, numbers.iterationCount}, Sort::integer());
-  numbers.costScalesWithMemberCount = iteration.decisions.costScalesWithMemberCount;
-  return numbers;
+  if (!iterationCount || !trustedRanges.bounds(iterationCount).high)
+    if (std::optional<int64_t> most = maxIterationsOf(loop, iteration, path)) {
+      Term cap = terms.integer(*most + 1);
+      iterationCount = iterationCount ? minimumTerm(iterationCount, cap, terms) : cap;
+    }
+  if (!perIteration || !iterationCount)
+    return nullptr;
+  return terms.make(TermOp::Power, {perIteration, simplified(iterationCount)}, Sort::integer());
 }
 
 //===----------------------------------------------------------------------===//
 // The choice
 //===----------------------------------------------------------------------===//
 
-/// Adds to a path the choice of the number whose digits decide the loop's `select` and `choose` statements, and returns
-/// its Index term. The number is at most `most` in any state.
-Term AtomicRunner::chooseDecisionNumber(const LoopOutcomeCounts &numbers, const DynamicAPInt &most, PathState &path) {
-  size_t id = path.step.action.choices.size() * variables.size() + decisionDigitVariables().currentIterationDigit;
-  // Give the index an upper bound only if that is not huge. Some engines use it to make one copy per number.
-  Term index = terms.index(FirstGeneratedIndexId + 1 + id, DynamicAPInt(0),
-                           most < INT32_MAX ? std::optional(most) : std::nullopt);
-  addChoiceUpTo(index, terms.subtract(numbers.totalOutcomes, terms.integer(1)), most, path);
-  return index;
+/// Lets `index` determine the decisions of a path from here on.
+void AtomicRunner::startDecisionNumber(Term index, PathState &path) {
+  decisions.index = index;
+  decisions.mergeGroup = path.mergeGroup;
+  path.values[decisionVariables().rest] = index;
+  path.values[decisionVariables().weight] = terms.integer(1);
 }
 
-/// Runs the loop with its decisions taken from the digits of `number`, and adds the paths after it to `exited`. Returns
-/// the paths that have synchronized and continue the loop, which `number` no longer decides. Returns nothing if this
-/// form does not fit the loop.
-std::optional<AtomicRunner::Paths> AtomicRunner::runLoopByDecisionNumber(const ir::Stmt &loop, Term number,
-                                                                         PathState path, Paths &exited) {
-  auto [ofLaterIterations, ofIteration, unused] = decisionDigitVariables();
-  Term zero = terms.integer(0);
-  path.values[ofLaterIterations] = iterationDigitBase ? number : zero;
-  path.values[ofIteration] = iterationDigitBase ? zero : number;
-  path.values[unused] = zero;
+/// Runs the loop with its decisions taken from the decision number, and adds the paths after it to `exited`. Returns
+/// the paths that continue the loop but no longer follow the number. Returns nothing if this form does not fit the
+/// loop.
+std::optional<AtomicRunner::Paths> AtomicRunner::runLoopByDecisionNumber(const ir::Stmt &loop, PathState path,
+                                                                         Paths &exited) {
   Paths others;
   if (hasUnmergeablePaths(loop)) {
     SymbolicIteration iteration;
@@ -203,51 +185,68 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runLoopByDecisionNumber(const i
     // Require all unused digits to be 0, so that each path has one number. A failed path is exempt, since it must not
     // block (see blockPathUntil()).
     Term hasFailed = awaitsSyncPartner(one) ? one.current.failureCondition : falseTerm;
-    for (VariableId id : {ofLaterIterations, ofIteration, unused})
-      one.current.guardConjuncts.push_back(terms.orOf({terms.equal(currentValue(one, id), zero), hasFailed}));
+    Term isLeastNumber = terms.equal(currentValue(one, decisionVariables().rest), terms.integer(0));
+    one.current.guardConjuncts.push_back(terms.orOf({isLeastNumber, hasFailed}));
   }
   return others;
 }
 
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::encodeDecisionsAsNumber(const ir::Stmt &loop, PathState path) {
-  if (!loop.target || decisionNumberLoop || !containsSelectOrChoose(loop) || !preventAssumeHoisting(loop, path))
+/// Returns the successor of the decision number `index`, or null if the loop cannot take its decisions from it.
+Term AtomicRunner::computeDecisionSuccessor(const ir::Stmt &loop, Term index, PathState path) {
+  Checkpoint start = makeCheckpoint();
+  SaveAndRestore noRaces(options.generatesPartialSteps, false);
+  // The guard before the loop does not affect the successor. One conjunct remains, as preventAssumeHoisting() requires.
+  path.current.guardConjuncts = {terms.boolean(true)};
+  startDecisionNumber(index, path);
+  decisions.successor = terms.integer(0);
+  Paths exited;
+  bool fits = runLoopByDecisionNumber(loop, std::move(path), exited) && !stepError;
+  Term successor = fits ? decisions.successor : nullptr;
+  rollBack(start);
+  return successor;
+}
+
+std::optional<AtomicRunner::Paths> AtomicRunner::encodeDecisionsAsNumber(const ir::Stmt &loop, PathState path) {
+  if (!loop.target || followsDecisionNumber(path) || !containsSelectOrChoose(loop) ||
+      !preventAssumeHoisting(loop, path))
     return std::nullopt;
-  SaveAndRestore deciding(decisionNumberLoop, &loop);
-  SaveAndRestore label(communicationBeforeLoop, path.step.communication);
-  std::optional<LoopOutcomeCounts> numbers = countLoopOutcomes(loop, path);
-  if (!numbers)
+  SaveAndRestore deciding(decisions, DecisionNumber{&loop});
+  SaveAndRestore<DecisionCount *> uncounted(decisionCount, nullptr);
+  unsigned serial = ++lastMergeGroup;
+  startDecisionNumber(makeDecisionNumber(serial, std::nullopt, terms), path);
+  Term outcomes = countLoopOutcomes(loop, path);
+  if (!outcomes)
     return std::nullopt;
-  std::optional<Rational> iterationBound = trustedRanges.bounds(numbers->iterationCount).high,
-                          count = trustedRanges.bounds(numbers->totalOutcomes).high;
-  if (!count && mentionsInputs(numbers->totalOutcomes))
+  Term high = terms.subtract(outcomes, terms.integer(1));
+  std::optional<Rational> most = trustedRanges.bounds(high).high;
+  if (!most && mentionsInputs(high))
     return std::nullopt;
-  // If the iteration count is constant, all outcomes occur in every state, so apply the step's size limit to their
-  // number.
-  DynamicAPInt most = count ? count->numerator - 1 : DynamicAPInt(INT32_MAX);
-  if (isConstant(numbers->iterationCount) && most >= MaxStatements)
+  // Give the index an upper bound only if that is not huge. Some engines use it to make one copy per number.
+  bool isSmall = most && most->numerator < INT32_MAX;
+  Term index = makeDecisionNumber(serial, isSmall ? std::optional(most->numerator) : std::nullopt, terms);
+  Term successor = computeDecisionSuccessor(loop, index, path);
+  if (!successor)
     return std::nullopt;
 
-  bool isOverFlags = !loop.operands.empty();
-  CompactLoop result{.costScalesWithMemberCount = dependsOnContainer(numbers->iterationCount) &&
-                                                  numbers->costScalesWithMemberCount && !isOverFlags};
-  if (iterationBound)
-    result.maxBranchingIterations = static_cast<int64_t>(std::min(iterationBound->numerator, DynamicAPInt(INT32_MAX)));
-
-  // Two kinds of loop take their digits directly from the whole number, without one digit per iteration: a loop over a
-  // set of flags, which skips iterations, and a loop whose test makes decisions before the iteration begins.
-  bool hasDigitPerIteration = !isOverFlags && !containsSelectOrChoose(loop.test());
-  SaveAndRestore base(iterationDigitBase, hasDigitPerIteration ? numbers->outcomesPerIteration : nullptr);
-  Term number = chooseDecisionNumber(*numbers, most, path);
-  std::optional<Paths> others = runLoopByDecisionNumber(loop, number, path, result.exitPaths);
+  // A bound that depends on the message is unknown when the choice is made.
+  if (mentionsInputs(high))
+    high = terms.number(Sort::integer(), *most);
+  path.step.action.choices.push_back({index, terms.integer(0), high});
+  path.mergeGroup = serial;
+  Term mark = markSuccessor(index, successor, terms);
+  path.current.guardConjuncts.push_back(mark);
+  path.current.failureCondition = terms.andOf({mark, path.current.failureCondition});
+  startDecisionNumber(index, path);
+  Paths exited;
+  std::optional<Paths> others = runLoopByDecisionNumber(loop, path, exited);
   // A path synchronizes at most once, so the recursion below terminates.
   auto hasGotLabel = [&](const PathState &one) { return one.step.communication != path.step.communication; };
   if (!others || !all_of(*others, hasGotLabel))
     return std::nullopt;
-  decisionNumberLoop = nullptr;
-  iterationDigitBase = nullptr;
+  decisions = {};
   for (PathState &other : *others)
-    llvm::move(runLoop(loop, std::move(other)), std::back_inserter(result.exitPaths));
-  return result;
+    llvm::move(runLoop(loop, std::move(other)), std::back_inserter(exited));
+  return exited;
 }
 
 } // namespace tenon

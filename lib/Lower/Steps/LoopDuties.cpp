@@ -157,8 +157,8 @@ AtomicRunner::Paths AtomicRunner::splitByExecutedFairnessMarks(Paths paths) {
 
 /// Translates a loop without unrolling it, by deferring its `weak` and `strong` statements to its end. Returns nothing
 /// if all are deferred already, or if the loop still has no compact form.
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildLoopDeferringFairness(const ir::Stmt &loop,
-                                                                                  const PathState &path) {
+std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopDeferringFairness(const ir::Stmt &loop,
+                                                                            const PathState &path) {
   std::map<VariableId, Term> stored = placeholdersForAssigned(loop);
   auto changes = [&](const ir::ExprRef &value) {
     return any_of(variablesOf(translator.lower(*value).value), [&](VariableId id) { return stored.contains(id); });
@@ -177,10 +177,10 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildLoopDeferringFairnes
     return std::nullopt;
   assert(deferredFairnessMarks.empty() && "a loop also defers the duties of its inner loops");
   SaveAndRestore deferring(deferredFairnessMarks, std::move(duties));
-  std::optional<CompactLoop> form = buildCompactLoop(loop, path);
-  if (form)
-    form->exitPaths = splitByExecutedFairnessMarks(std::move(form->exitPaths));
-  return form;
+  std::optional<Paths> paths = buildCompactLoop(loop, path);
+  if (!paths)
+    return std::nullopt;
+  return splitByExecutedFairnessMarks(std::move(*paths));
 }
 
 } // namespace tenon

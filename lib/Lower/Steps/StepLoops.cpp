@@ -1,8 +1,9 @@
 //===- StepLoops.cpp - Choosing the translation of a loop within a step ---===//
 //
-// A loop is either unrolled, or gets a compact form whose size does not depend on the number of iterations
-// (KeptLoops.cpp, LoopChoices.cpp, LoopDuties.cpp). If an iteration has several paths, a loop over the members of a
-// container gets a compact form at every capacity if it has one, since unrolling would multiply these paths.
+// A loop is either unrolled, or becomes a Loop term, whose size does not depend on the number of iterations
+// (KeptLoops.cpp). Its decisions are then inputs of that term (LoopChoices.cpp), and its `weak` and `strong` statements
+// are recorded in it (LoopDuties.cpp). Unrolling multiplies the paths of a branching loop, so that is unrolled only
+// while the step stays small.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,54 +16,9 @@
 
 #include "llvm/Support/SaveAndRestore.h"
 
-#include <cmath>
-
 using namespace llvm;
 
 namespace tenon {
-
-namespace {
-
-/// Predicts the unrolled size of a loop from its first iterations.
-class UnrolledSizeEstimator {
-public:
-  /// `capacity` is the maximum number of iterations.
-  explicit UnrolledSizeEstimator(int64_t capacity) : iterationsLeft(static_cast<double>(capacity)) {}
-
-  /// Records an iteration: the number of paths that continue, and the statements executed on all paths.
-  void recordIteration(size_t paths, unsigned statements) {
-    double previous = pathGrowthFactor;
-    pathGrowthFactor = static_cast<double>(paths) / static_cast<double>(std::max<size_t>(lastPathCount, 1));
-    growthNeverSlowed = growthNeverSlowed && pathGrowthFactor >= previous;
-    lastPathCount = paths;
-    lastStatementCount = statements;
-    ++iterationCount;
-    --iterationsLeft;
-  }
-
-  /// Estimates the remaining statements, or 0 while there are few paths. Assumes exponential growth only if the growth
-  /// factor has never decreased.
-  double estimateRemainingStatements() const {
-    // Wait a few iterations, since a counter that limits decisions, as in `if (faults < 3)`, slows the growth only
-    // later.
-    if (lastPathCount <= tuning::MaxPathsWithoutGrowthEstimate ||
-        iterationCount <= tuning::IterationsBeforeGrowthEstimate || iterationsLeft <= 0)
-      return 0;
-    if (!growthNeverSlowed || pathGrowthFactor <= 1)
-      return lastStatementCount * iterationsLeft;
-    return lastStatementCount * pathGrowthFactor * (std::pow(pathGrowthFactor, iterationsLeft) - 1) /
-           (pathGrowthFactor - 1);
-  }
-
-private:
-  double iterationsLeft;
-  unsigned iterationCount = 0, lastStatementCount = 0;
-  size_t lastPathCount = 1;
-  double pathGrowthFactor = 0; ///< The factor by which the last iteration has multiplied the paths.
-  bool growthNeverSlowed = true;
-};
-
-} // namespace
 
 /// Returns true if a path has certainly failed, and further iterations can change neither its synchronization partner
 /// nor whether the `bound` cuts it off.
@@ -72,9 +28,6 @@ bool AtomicRunner::hasFinalFailure(const PathState &path) const {
 
 /// Runs a loop's body and its increment. Returns the paths that reach the next test, and adds the others to `exited`.
 AtomicRunner::Paths AtomicRunner::runBody(const ir::Stmt &loop, Paths paths, Paths &exited) {
-  if (&loop == decisionNumberLoop && iterationDigitBase)
-    for (PathState &path : paths)
-      popDigitForIteration(path);
   for (PathState &path : mergePaths(runOnActivePaths(*loop.loopBody(), std::exchange(paths, {})), Kind::Continue))
     (path.step.exitKind == Kind::Block ? paths : exited).push_back(std::move(path));
   // A path that has definitely failed leaves the loop, so a counter's range bounds the iterations.
@@ -167,7 +120,7 @@ void AtomicRunner::exitFailedPaths(const ir::Stmt &loop, Paths &paths, Paths &ex
   }
 }
 
-/// Unrolls a loop. After each iteration, calls `givesUp` with the number of continuing paths, and returns nothing if it
+/// Unrolls a loop. After each iteration, calls `givesUp` with the number of paths so far, and returns nothing if it
 /// returns true.
 std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &loop, Paths paths,
                                                                 function_ref<bool(size_t paths)> givesUp) {
@@ -204,7 +157,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
         options.rangeTests != RangeTests::Never && none_of(paths, std::mem_fn(&PathState::hasOutOfRangeValue));
     if (++positions; loop.type.isFinite() && positions > loop.type.valueCount() && keepsRanges)
       llvm::move(std::exchange(paths, {}), std::back_inserter(exited));
-    if (givesUp && givesUp(paths.size()))
+    if (givesUp && givesUp(paths.size() + exited.size()))
       return std::nullopt;
   }
   return stepError ? Paths() : mergePaths(std::move(exited), Kind::Break);
@@ -229,26 +182,18 @@ void AtomicRunner::rollBack(const Checkpoint &mark) {
   statementCount = mark.statementCount;
   readsBeforeSync = mark.readsBeforeSync;
   partialSteps.truncate(mark.partialStepCount);
+  decisions.successor = mark.decisionSuccessor;
 }
 
-/// Unrolls a loop, or returns nothing once the step is expected to exceed `most` statements. Growth is predicted only
-/// if `capacity` gives the maximum number of iterations.
-std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &loop, const PathState &path,
-                                                                unsigned most, int64_t capacity) {
+/// Unrolls a branching loop, whose decisions then become constants or separate choices. That suits the solver and the
+/// reductions best. Returns nothing if the loop has several paths, and the step has spent its allowance of statements.
+/// Statements that were rolled back count too, so all trials of a step together take little time.
+std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfSmall(const ir::Stmt &loop, const PathState &path) {
   Checkpoint start = makeCheckpoint();
-  UnrolledSizeEstimator growth(capacity);
-  // If `most` is below the step's limit, it limits translation time rather than size, so rolled-back trials of inner
-  // loops count too.
-  SaveAndRestore limited(totalStatementLimit,
-                         most < MaxStatements
-                             ? std::min(totalStatementLimit, totalStatementCount + (most - statementCount))
-                             : totalStatementLimit);
-  std::optional<Paths> paths =
-      unrollStepLoop(loop, singlePath(path), [&, before = statementCount](size_t continuingCount) mutable {
-        growth.recordIteration(continuingCount, statementCount - std::exchange(before, statementCount));
-        return statementCount + growth.estimateRemainingStatements() > most ||
-               totalStatementCount > totalStatementLimit;
-      });
+  std::optional<Paths> paths = unrollStepLoop(loop, singlePath(path), [&](size_t pathCount) {
+    return strategy.loops == Loops::Compact && pathCount > 1 &&
+           totalStatementCount > tuning::MaxEagerlyUnrolledStatements;
+  });
   if (paths && !stepError)
     return paths;
   rollBack(start);
@@ -267,82 +212,37 @@ bool AtomicRunner::dependsOnContainer(Term iterationBound) const {
   });
 }
 
-/// Guesses whether a loop iterates over a container's members, from its first non-constant test. A `for` over an index
-/// has that test at the start of its body.
-bool AtomicRunner::iteratesOverContainer(const ir::Stmt &loop, const PathState &path) {
-  const ir::Expr *first = nullptr;
-  contains(loop, [&](const ir::Stmt &s) {
-    if (s.kind == Kind::Test && !s.value()->constant)
-      first = s.value().get();
-    return first != nullptr;
-  });
-  DenseMap<Term, Term> done;
-  return first && dependsOnContainer(withCurrentValues(translator.lower(*first).value, path, done));
-}
-
-/// Returns the first form that translates the loop without unrolling it. Loop terms over the main path (KeptLoops.cpp)
-/// are tried before a decision number (LoopChoices.cpp), since some values of that number may encode no path.
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::buildCompactLoop(const ir::Stmt &loop, const PathState &path) {
+/// Translates a branching loop without unrolling it, or returns nothing. If its paths deviate from a main path only a
+/// few times, the step chooses where they do (KeptLoops.cpp). A decision number (LoopChoices.cpp) fits any decisions,
+/// but needs a digit for each of them.
+std::optional<AtomicRunner::Paths> AtomicRunner::buildCompactLoop(const ir::Stmt &loop, const PathState &path) {
   Checkpoint start = makeCheckpoint();
   for (MainPathBranch mainBranch : {MainPathBranch::First, MainPathBranch::Last}) {
-    if (std::optional<CompactLoop> form = buildMainPathLoops(loop, path, mainBranch); form && !stepError)
-      return form;
+    if (std::optional<Paths> paths = buildMainPathLoops(loop, path, mainBranch); paths && !stepError)
+      return paths;
     rollBack(start);
   }
-  if (std::optional<CompactLoop> form = encodeDecisionsAsNumber(loop, path); form && !stepError)
-    return form;
+  if (std::optional<Paths> paths = encodeDecisionsAsNumber(loop, path); paths && !stepError)
+    return paths;
   rollBack(start);
-  if (std::optional<CompactLoop> form = buildLoopDeferringFairness(loop, path); form && !stepError)
-    return form;
-  rollBack(start);
-  return std::nullopt;
-}
-
-/// Encodes a loop's `select` and `choose` outcomes as one number, if its container is so small that every iteration
-/// could deviate from the main path. buildCompactLoop() would then choose the position of each deviation, which gives
-/// as many paths as unrolling.
-std::optional<AtomicRunner::Paths> AtomicRunner::encodeShortLoopDecisions(const ir::Stmt &loop, const PathState &path) {
-  if (hasUnmergeablePaths(loop) || !deferredFairnessMarks.empty())
-    return std::nullopt;
-  Checkpoint start = makeCheckpoint();
-  std::optional<CompactLoop> form = encodeDecisionsAsNumber(loop, path);
-  if (form && !stepError && form->costScalesWithMemberCount && form->maxBranchingIterations != 0 &&
-      form->maxBranchingIterations <= tuning::MaxLoopMainPathDeviations + 1)
-    return std::move(form->exitPaths);
+  if (std::optional<Paths> paths = buildLoopDeferringFairness(loop, path); paths && !stepError)
+    return paths;
   rollBack(start);
   return std::nullopt;
 }
 
 /// Runs a loop whose iterations have several paths. Returns nothing if it must be unrolled regardless of its size.
 std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const PathState &path) {
-  bool mayStayCompact = strategy.loops == Loops::Compact;
-  std::optional<Paths> paths = mayStayCompact && iteratesOverContainer(loop, path)
-                                   ? encodeShortLoopDecisions(loop, path)
-                                   : unrollIfItFits(loop, path, statementCount + tuning::MaxEagerlyUnrolledStatements);
-  if (paths)
-    return paths;
-
-  Checkpoint start = makeCheckpoint();
-  std::optional<CompactLoop> form = buildCompactLoop(loop, path);
-  if (!form)
-    return std::nullopt;
-  if (mayStayCompact && form->costScalesWithMemberCount)
-    return std::move(form->exitPaths);
-
-  // Unrolled paths have constant decisions, which makes them faster and may bound a later loop.
-  rollBack(start);
-  if (std::optional<Paths> unrolled = unrollIfItFits(loop, path, MaxStatements, form->maxBranchingIterations))
-    return unrolled;
-  form = buildCompactLoop(loop, path);
-  return form ? std::optional(std::move(form->exitPaths)) : std::nullopt;
+  std::optional<Paths> unrolled = unrollIfSmall(loop, path);
+  return unrolled ? std::move(unrolled) : buildCompactLoop(loop, path);
 }
 
 AtomicRunner::Paths AtomicRunner::runLoop(const ir::Stmt &loop, PathState path) {
-  if (decisionCount && containsSelectOrChoose(loop))
+  if (decisionCount && followsDecisionNumber(path) && containsSelectOrChoose(loop))
     return countInnerLoopOutcomes(loop, std::move(path));
   std::optional<Paths> paths;
   if (loopDepth < MaxLoopTermDepth && !hasFinalFailure(path)) {
-    if (hasSinglePathBody(loop))
+    if (hasSinglePathBody(loop, path))
       paths = buildLoopTerm(loop, path);
     else if (!enclosing.isRetest && strategy.choices == Strategy::Choices::Symbolic)
       paths = runBranchingLoop(loop, path);
