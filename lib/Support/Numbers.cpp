@@ -27,10 +27,10 @@ llvm::SmallVector<int64_t, 4> limbsOf(Integer value) {
 }
 
 Integer fromLimbs(llvm::ArrayRef<int64_t> limbs) {
-  Integer result(0);
-  for (size_t i = limbs.size(); i-- > 0;)
-    result = result * LimbBase + limbs[i];
-  return result;
+  llvm::APInt bits(LimbBits * limbs.size() + 1, 0);
+  for (size_t i = 0; i < limbs.size(); ++i)
+    bits.insertBits(limbs[i], LimbBits * i, LimbBits);
+  return Integer(bits);
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "StepReductions.h"
 #include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Support/Tuning.h"
 
@@ -20,6 +21,12 @@ static bool hasSameSizedComponents(const ProgramSystem &system) {
   });
 }
 
+static bool hasDecisionNumber(const Program &program) {
+  return any_of(program.transitions, [](const ProgramTransition &transition) {
+    return any_of(transition.action.choices, [](const StepChoice &choice) { return isDecisionNumber(choice.index); });
+  });
+}
+
 /// Estimates the extra work of planWithExpansion() over planSteps(). Returns 0 if it would not expand anything.
 static Work workOfPlanExpansion(const ProgramSystem &system, StepPasses passes) {
   if (!(passes.mergeLocal || passes.persistentSets || passes.symmetry))
@@ -33,6 +40,9 @@ static Work workOfPlanExpansion(const ProgramSystem &system, StepPasses passes) 
   // Do not expand long lists: that would give a term for each element up to the capacity, though most are usually
   // unused.
   if (hasLongLists(system.variables))
+    return 0;
+  // Do not expand decision numbers: each copy would have the whole loop, and most would never be enabled.
+  if (any_of(system.components, hasDecisionNumber))
     return 0;
   // Allow twice the limit on steps, because many expanded steps often turn out to be never enabled.
   size_t most = 2 * (passes.symmetry && hasSameSizedComponents(system) ? tuning::MaxStepsListedForReductions

@@ -46,6 +46,7 @@ public:
   void expand(MutableArrayRef<ProgramVariable> variables);
 
 private:
+  void widenDecisionBounds(ProgramAction &action);
   void expandTerms(ProgramAction &action, bool isCopy);
   void addCopies(const ProgramTransition &transition, ProgramAction action, std::vector<ProgramTransition> &list);
   void expandChoices(Program &program);
@@ -64,11 +65,23 @@ private:
 
 } // namespace
 
+/// Replaces the bound of each decision number by its maximum over all states. The bound is a power, which would expand
+/// to many cases, and the guard rejects the numbers above it anyway.
+void ProgramExpander::widenDecisionBounds(ProgramAction &action) {
+  for (StepChoice &choice : action.choices)
+    if (std::optional<Rational> most = isDecisionNumber(choice.index) ? ranges.bounds(choice.high).high : std::nullopt)
+      choice.high = terms.number(Sort::integer(), *most);
+  for (ProgramAction &half : action.halves)
+    widenDecisionBounds(half);
+}
+
 /// Expands and simplifies the terms of an action. ProgramAction::failureCauses keep their binders, because they are
 /// only evaluated on concrete states.
 void ProgramExpander::expandTerms(ProgramAction &action, bool isCopy) {
   if (!isCopy && none_of(action.terms(), [&](Term term) { return isToBeExpanded(term, options); }))
     return;
+  if (options.expandsArithmetic)
+    widenDecisionBounds(action);
   FailureCauses causes = std::exchange(action.failureCauses, {});
   action.rewrite([&](Term term) {
     Term result = expanded(term);

@@ -3,6 +3,7 @@
 #include "tenon/Core/Program/Replay.h"
 
 #include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TermRows.h"
 #include "tenon/Support/Numbers.h"
@@ -192,9 +193,14 @@ private:
       for (; !actionOf(mover).choices.empty(); ++position) {
         if (!hasSortAndRange(ProgramVariable(), false, move.inputs[position]))
           return "only integers can be chosen";
-        instantiatedActions.insert_or_assign(
-            mover.first,
-            withFirstChoice(actionOf(mover), constantOf(*system.terms, move.inputs[position]), *system.terms));
+        ProgramAction action = actionOf(mover);
+        Term value = constantOf(*system.terms, move.inputs[position]);
+        // The bound of a decision number may be too large to compute. The guard rejects any number above it anyway.
+        if (isDecisionNumber(action.choices.front().index))
+          for (ProgramAction &part : llvm::concat<ProgramAction>(llvm::MutableArrayRef(action), action.halves))
+            if (!part.choices.empty())
+              part.choices.front().high = value;
+        instantiatedActions.insert_or_assign(mover.first, withFirstChoice(std::move(action), value, *system.terms));
       }
     move.inputs.resize(move.inputs.size() - count);
     return {};

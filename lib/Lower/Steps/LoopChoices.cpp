@@ -126,9 +126,9 @@ Term AtomicRunner::countLoopOutcomes(const ir::Stmt &loop, PathState path) {
   if (loopDepth == MaxLoopTermDepth || !findLoopFixpoint(loop, path, iteration) ||
       !iteration.decisions.coversAllInnerLoops)
     return nullptr;
-  // The bound on the number cannot depend on the number itself.
+  // The bound is needed when the number is chosen, so it can depend neither on that nor on the step's message.
   auto independent = [&](Term bound) -> Term {
-    if (!bound || !bound->mentionsIndex(decisions.index))
+    if (!bound || !(bound->mentionsIndex(decisions.index) || mentionsInputs(bound)))
       return bound;
     std::optional<Rational> most = trustedRanges.bounds(bound).high;
     return most ? terms.number(Sort::integer(), *most) : nullptr;
@@ -138,15 +138,15 @@ Term AtomicRunner::countLoopOutcomes(const ir::Stmt &loop, PathState path) {
   // A loop over a set that is stored as one flag per value makes decisions only for the members. The loop's operand is
   // their count.
   Term tested = terms.andOf(iteration.decisions.commonGuard.value_or(std::vector<Term>()));
-  Term iterationCount =
-      independent(loop.operands.empty() ? bounds.iterationBoundForReaching(iteration.carriedValues, tested)
-                                        : maximumTerm(valueOf(*loop.value(), path), terms.integer(0), terms));
+  Term iterationCount = loop.operands.empty() ? bounds.iterationBoundForReaching(iteration.carriedValues, tested)
+                                              : maximumTerm(valueOf(*loop.value(), path), terms.integer(0), terms);
   // A message's length has no range, so cap it by the maximum iteration count, plus one iteration that fails the test.
   if (!iterationCount || !trustedRanges.bounds(iterationCount).high)
     if (std::optional<int64_t> most = maxIterationsOf(loop, iteration, path)) {
       Term cap = terms.integer(*most + 1);
       iterationCount = iterationCount ? minimumTerm(iterationCount, cap, terms) : cap;
     }
+  iterationCount = independent(iterationCount);
   if (!perIteration || !iterationCount)
     return nullptr;
   return terms.make(TermOp::Power, {perIteration, simplified(iterationCount)}, Sort::integer());
@@ -219,8 +219,6 @@ std::optional<AtomicRunner::Paths> AtomicRunner::encodeDecisionsAsNumber(const i
     return std::nullopt;
   Term high = terms.subtract(outcomes, terms.integer(1));
   std::optional<Rational> most = trustedRanges.bounds(high).high;
-  if (!most && mentionsInputs(high))
-    return std::nullopt;
   // Give the index an upper bound only if that is not huge. Some engines use it to make one copy per number.
   bool isSmall = most && most->numerator < INT32_MAX;
   Term index = makeDecisionNumber(serial, isSmall ? std::optional(most->numerator) : std::nullopt, terms);
@@ -228,9 +226,6 @@ std::optional<AtomicRunner::Paths> AtomicRunner::encodeDecisionsAsNumber(const i
   if (!successor)
     return std::nullopt;
 
-  // A bound that depends on the message is unknown when the choice is made.
-  if (mentionsInputs(high))
-    high = terms.number(Sort::integer(), *most);
   path.step.action.choices.push_back({index, terms.integer(0), high});
   path.mergeGroup = serial;
   Term mark = markSuccessor(index, successor, terms);

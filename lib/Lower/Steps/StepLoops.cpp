@@ -120,10 +120,11 @@ void AtomicRunner::exitFailedPaths(const ir::Stmt &loop, Paths &paths, Paths &ex
   }
 }
 
-/// Unrolls a loop. After each iteration, calls `givesUp` with the number of paths so far, and returns nothing if it
-/// returns true.
-std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &loop, Paths paths,
-                                                                function_ref<bool(size_t paths)> givesUp) {
+/// Unrolls a loop. After each iteration, calls `givesUp` with the continuing and the exited paths, and returns
+/// nothing if it returns true.
+std::optional<AtomicRunner::Paths>
+AtomicRunner::unrollStepLoop(const ir::Stmt &loop, Paths paths,
+                             function_ref<bool(const Paths &, const Paths &)> givesUp) {
   Paths exited;
   if (loop.kind == Kind::While)
     paths = splitOnTest(loop, std::move(paths), exited);
@@ -157,7 +158,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
         options.rangeTests != RangeTests::Never && none_of(paths, std::mem_fn(&PathState::hasOutOfRangeValue));
     if (++positions; loop.type.isFinite() && positions > loop.type.valueCount() && keepsRanges)
       llvm::move(std::exchange(paths, {}), std::back_inserter(exited));
-    if (givesUp && givesUp(paths.size() + exited.size()))
+    if (givesUp && givesUp(paths, exited))
       return std::nullopt;
   }
   return stepError ? Paths() : mergePaths(std::move(exited), Kind::Break);
@@ -185,15 +186,31 @@ void AtomicRunner::rollBack(const Checkpoint &mark) {
   decisions.successor = mark.decisionSuccessor;
 }
 
+/// Returns the number of combinations of values of these choices. An unbounded choice counts as one value.
+static DynamicAPInt countCombinations(ArrayRef<StepChoice> choices) {
+  DynamicAPInt count(1);
+  for (const StepChoice &choice : choices)
+    if (const auto &[least, most] = choice.index->range(); least && most)
+      count *= *most - *least + 1;
+  return count;
+}
+
 /// Unrolls a branching loop, whose decisions then become constants or separate choices. That suits the solver and the
-/// reductions best. Returns nothing if the loop has several paths, and the step has spent its allowance of statements.
-/// Statements that were rolled back count too, so all trials of a step together take little time.
+/// reductions best, but the rest of the step is repeated for each path. So this returns nothing if the loop has several
+/// paths, and these have many outcomes or the step has spent its allowance of statements. Statements that were rolled
+/// back count too, so all trials of a step together take little time.
 std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfSmall(const ir::Stmt &loop, const PathState &path) {
-  Checkpoint start = makeCheckpoint();
-  std::optional<Paths> paths = unrollStepLoop(loop, singlePath(path), [&](size_t pathCount) {
-    return strategy.loops == Loops::Compact && pathCount > 1 &&
+  auto isTooLarge = [&](const Paths &continuing, const Paths &exited) {
+    if (strategy.loops != Loops::Compact || continuing.size() + exited.size() <= 1)
+      return false;
+    DynamicAPInt outcomes(0);
+    for (const PathState &one : concat<const PathState>(continuing, exited))
+      outcomes += countCombinations(ArrayRef(one.step.action.choices).drop_front(path.step.action.choices.size()));
+    return outcomes > tuning::MaxPathsWithoutGrowthEstimate ||
            totalStatementCount > tuning::MaxEagerlyUnrolledStatements;
-  });
+  };
+  Checkpoint start = makeCheckpoint();
+  std::optional<Paths> paths = unrollStepLoop(loop, singlePath(path), isTooLarge);
   if (paths && !stepError)
     return paths;
   rollBack(start);

@@ -44,6 +44,8 @@ LOOPS = [
     ("item", "x = item;", "for [item:queue] {}"),
     ("queue[i]", "queue[i] = 1 - queue[i];", "for (int i = 0; i < #queue; i++) {}"),
     ("queue[i]", "queue[i] = x;", "for (int i = #queue - 1; i >= 0; i--) {}"),
+    ("queue[i]", "queue[i] = x;", "for (int i = 0; i < Room; i++) if (i < #queue) {{ {} }}"),
+    ("item", "x = item;", "for [m:net] if (any(bool)) {{ for [item:queue] {} }}"),
     ("head", "x = head;", "while (#queue > 0) {{ 0..1 head = queue[0]; queue = queue[1..#queue-1]; {} }}"),
 ]
 
@@ -76,7 +78,8 @@ def random_body(rng, member, change, labels):
 def random_model(rng):
     member, change, loop = rng.choice(LOOPS)
     receives = rng.random() < 0.2
-    labels = [""] if receives else ["", "out!{};", "ping;", "pass[{}];"]
+    # A step has at most one label, and `break` leaves only the inner one of two loops.
+    labels = [""] if receives or loop.count("for ") > 1 else ["", "out!{};", "ping;", "pass[{}];"]
     step = ("news?x; " if receives else "") + loop.format(random_body(rng, member, change, labels))
     partner = "atomic { y = 1; news!any(0..1); }" if receives else "atomic { out?got; y = got; }"
     return MODEL.format(partner=partner, step=step, goal=rng.choice(GOALS))
