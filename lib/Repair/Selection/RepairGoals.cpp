@@ -466,8 +466,8 @@ private:
       result.reason = "no repair was found for the vacuous goal";
     else if (isSuccessful(attempt))
       result.reason = attempt.outcome == Outcome::Verified                ? "nothing to repair"
-                      : attempt.outcome != Outcome::Repaired              ? "a guess that holds only trivially"
-                      : attempt.repairs.front().kind == RepairKind::Guess ? "a guess"
+                      : attempt.outcome != Outcome::Repaired              ? "a candidate that holds only trivially"
+                      : attempt.repairs.front().kind == RepairKind::Guess ? "a candidate"
                                                                           : "repaired";
     else if (attempt.outcome == Outcome::Trivial)
       result.reason =
