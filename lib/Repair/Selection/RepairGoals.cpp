@@ -36,6 +36,8 @@ struct RepairAttempt {
   Answer result;
   RepairReport report;
   std::vector<FoundRepair> repairs;
+  StringRef caveat = {};       ///< What the verdict line has to say about a repair by trace removal.
+  bool unfoldsIndices = false; ///< See RepairedText.
 
   bool hasAcceptableRepair() const { return !repairs.empty() && repairs.front().isAcceptable; }
   auto rank() const {
@@ -363,9 +365,13 @@ private:
       return markedUndecided(attempt, "the repaired text could not be proved and certified");
     for (const std::string &change : written.changes)
       repair->changes.push_back({attempt.report.component, change});
-    if (written.addsRejectingStates)
+    if (written.addsRejectingStates) {
       repair->drawbacks.emplace_back(
           "runs that end in a state marked `reject` still happen, and only do not count any more");
+      attempt.caveat = written.changesBehavior ? "some bad runs are only marked `reject`"
+                                               : "the behavior is unchanged, as states are only marked `reject`";
+    }
+    attempt.unfoldsIndices = written.unfoldsIndices;
     repair->isAcceptable &= !written.addsRejectingStates && attempt.outcome == Outcome::Repaired;
     attempt.repairs = {*repair};
     return attempt;
@@ -425,7 +431,9 @@ private:
       return RepairAttempt{Outcome::Verified, {}, {}, {}};
     }
     Expected<RepairAttempt> attempt = removeTracesFromEach(budget);
-    if (!attempt || attempt->hasAcceptableRepair() || whyUnwritable.empty())
+    if (attempt && attempt->unfoldsIndices)
+      whyUnwritable = "'" + attempt->report.component + "' has indices, which it would lose if it were written anew";
+    else if (!attempt || attempt->hasAcceptableRepair() || whyUnwritable.empty())
       return attempt;
     Expected<RepairAttempt> restricted = search(/*onlyRestricts=*/true);
     if (restricted && !restricted->hasAcceptableRepair() && isSuccessful(*attempt))
@@ -472,6 +480,8 @@ private:
     else if (attempt.outcome == Outcome::Trivial)
       result.reason =
           "only trivial repairs were found, which give up too much" + optionAdvice(" (--allow-trivial takes one)");
+    if (isSuccessful(attempt) && !attempt.caveat.empty())
+      result.reason += "; " + attempt.caveat.str();
 
     RepairReport &repair = result.evidence.emplace<RepairReport>(std::move(attempt.report));
     repair.outcome = attempt.outcome;
