@@ -62,6 +62,8 @@ void addChoiceEdits(const DefinitionEditor &editor);
 void addNameEdits(const DefinitionEditor &editor);
 /// Changes operands, relabelings and buffers. The edits of the operands' definitions must already have been added.
 void addCompositionEdits(const DefinitionEditor &editor);
+/// Adds an unused process to a composition, or gives an operand the prefixes of its partners.
+void addConnectionEdits(const DefinitionEditor &editor);
 
 } // namespace tenon
 

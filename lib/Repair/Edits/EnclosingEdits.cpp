@@ -60,6 +60,7 @@ private:
                   sequence.lacksBraces ? std::vector{edit(inner, cat("{ ", first, "; ", inner, " ", second, "; }"))}
                                        : std::vector{insertion(sequence, at, first), insertion(sequence, end, second)},
                   cat(quote(first), " and ", quote(second), " are put around ", quoted));
+      made.addedActions = {first, second};
       if (!opening.affectsAlphabet && !closing.affectsAlphabet)
         made.reachabilityProbes = {insertion(sequence, at, ProbeAction)};
     };

@@ -95,7 +95,7 @@ static std::vector<ModelEdit> editsFromGenerators(ArrayRef<EditGenerator> famili
 
 std::vector<ModelEdit> editsOf(const EditContext &editContext) {
   return editsFromGenerators({addDeclarationEdits, addExpressionEdits, addGuardEdits, addEnclosingEdits, addAtomicEdits,
-                              addStepEdits, addChoiceEdits, addNameEdits, addCompositionEdits},
+                              addStepEdits, addChoiceEdits, addNameEdits, addConnectionEdits, addCompositionEdits},
                              editContext);
 }
 

@@ -195,6 +195,10 @@ std::vector<ModelEdit> Candidates::filterAndClassify(std::vector<ModelEdit> edit
   StringMap<StringSet<>> users = definitionsByToken(*baseVersion);
   filterEdits(edits, words.text, "nobody would notice that action",
               [&] { dropEditsOfUnobservedActions(edits, facts, users); });
+  filterEdits(edits, words.text, "nothing shows that the process lacks that action", [&] {
+    ProcessRules(faulty.question.system, baseVersion->lowering())
+        .dropUnfoundedActions(edits, words, *dependencies, facts);
+  });
   filterEdits(edits, words.text, "that variable belongs to another system",
               [&] { dropEditsWithForeignVariables(edits, users); });
   filterEdits(edits, words.text, "it would switch a test off",

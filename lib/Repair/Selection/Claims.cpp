@@ -187,6 +187,12 @@ void ClaimProver::assessLosses(Revision &revision) {
 void ClaimProver::finalizeClaim(FoundRepair &repair) {
   if (repair.isAcceptable && repair.kind == RepairKind::Slip)
     return;
+  // A new partner changes who takes part in an action, so the comparison would report that action as lost.
+  if (is_contained(map_range(repair.changes, std::mem_fn(&FoundRepair::Change::kind)), EditKind::ConnectPart)) {
+    repair.kind = RepairKind::Guess;
+    repair.justification = {"the faulty text lacked this connection, so none of its runs shows what was meant"};
+    return;
+  }
   std::vector<std::string> facts = cachedComparisonOf(repair.textWithOldExpectations).descriptions();
   if (repair.isAcceptable && repair.kind != RepairKind::Guess && facts.empty())
     return;

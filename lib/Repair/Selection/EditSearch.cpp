@@ -423,7 +423,8 @@ private:
       revision.penalties.isLargerThanTypoFix =
           revision.editWeight >= MaxSmallEditWeight ||
           !revision.hasEditOfKind({EditKind::ReplaceOperator, EditKind::UseRelatedConstruct, EditKind::SwapSteps});
-      revision.penalties.suppliesNoMissingStep = !revision.hasEditOfKind(EditKind::InsertMissingStep);
+      revision.penalties.suppliesNoMissingStep =
+          !revision.hasEditOfKind({EditKind::InsertMissingStep, EditKind::ConnectPart});
       return revision;
     };
     logRepair([&] { return "tried: " + describeRevision(assessed()); });

@@ -465,6 +465,11 @@ private:
     result.membershipQueries = result.membershipQueries.value_or(0);
     result.equivalenceQueries = result.equivalenceQueries.value_or(0);
     result.notes = violationNotes;
+    if (!originalAnswer.removedProperties.empty())
+      result.notes.push_back("that deadlock shows only without " + join(originalAnswer.removedProperties, ", "));
+    if (originalAnswer.vacuous && !originalAnswer.counterexample && !attempt.repairs.empty())
+      result.notes.push_back("the goal was vacuous" +
+                             (originalAnswer.reason.empty() ? "" : "; " + originalAnswer.reason));
     if (const auto *sets = std::get_if<TerminalSets>(&originalAnswer.evidence);
         sets && !sets->listedSets.empty() && attempt.outcome == Outcome::Verified)
       result.notes.emplace_back("a check finds this test violated, but only where the system ends properly");

@@ -203,6 +203,11 @@ private:
       noteForLog(failed, [&] { return refuted->logText; });
       return failed;
     }
+    if (StringRef broken = faulty.processRules->findBrokenRule(revision, faulty.question.system, version);
+        !broken.empty()) {
+      noteForLog(failed, [&] { return broken.str(); });
+      return failed;
+    }
     std::optional<Behavior> behavior = faulty.regressionChecker.assessLosses(revision, faulty.question.system, version,
                                                                              tuning::RepairQuickCheckWork, true, work);
     if (behavior && behavior->deadlock && faulty.question.kind == Goal::Kind::DeadlockFree) {

@@ -78,8 +78,8 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
       repair.drawbacks.push_back("it was not checked again whether " + aim.question.statement());
       continue;
     }
-    std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), faulty.settings,
-                                                 /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
+    std::optional<Answer> answer =
+        worstResultOf(aim.question, loaded.lowering(), faulty.settings, /*reviews=*/true, /*certifies=*/false);
     if (!answer)
       return noteForLog(revision, [] { return "it does not compile"; });
     if (answer->verdict != Verdict::Holds)
@@ -177,9 +177,13 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
 
 TextProver::Certification TextProver::certificationOf(StringRef text, const Budget &budget) const {
   LoadedModel loaded(text, faulty.file, faulty.settings.sema, budget);
+  if (!loaded.isLoaded())
+    return {.isDecided = true, .isValid = false};
+  // Certify the system that had the fault.
+  Lowering unwatched = loaded.lowering().withoutProperties(loaded.lowering().theDiagnostics(), budget);
   std::optional<Answer> answer =
-      loaded.isLoaded() ? worstResultOf(faulty.goal, loaded.lowering(), faulty.settings, false, /*certifies=*/true)
-                        : std::nullopt;
+      worstResultOf(faulty.goal, faulty.trackedGoals.front().isMaskedByProperties ? unwatched : loaded.lowering(),
+                    faulty.settings, /*reviews=*/false, /*certifies=*/true);
   if (!answer)
     return {.isDecided = true, .isValid = false};
   return {answer->certified.has_value(), answer->certified == true, answer->trustsTranslation};

@@ -34,6 +34,7 @@ enum class EditKind {
   InsertMissingStep, ///< A step is inserted that the model evidently lacks, such as an action that another process
                      ///< performs alone.
   MakeStoreAtomic,   ///< One assignment becomes atomic.
+  ConnectPart,       ///< A composition gets a part that it lacks, or a part gets the prefixes of its partners.
   MergeAlternatives, ///< Alternatives with a common prefix are merged.
 
   InsertStep, ///< A step is inserted.
@@ -118,6 +119,8 @@ struct ModelEdit {
   /// The action or call names that the edit involves, without prefixes: the inserted one, the two swapped ones, or the
   /// old and the new spelling. A name is empty for a step that is neither an action nor a call.
   std::vector<std::string> actionNames = {};
+  /// The actions that the edit writes into a process, for which the search still has to find a reason.
+  std::vector<std::string> addedActions = {};
   /// The kind of repair that the edit's form suggests, such as added synchronization. The search still has to prove
   /// that it is one.
   RepairKind claimedKind = RepairKind::Guess;
@@ -131,7 +134,7 @@ struct ModelEdit {
   }
 };
 
-/// The inputs for generating the edits of a system. Definitions outside that system do not influence the edits.
+/// The inputs for generating the edits of a system. Definitions outside that system matter only as new parts.
 struct EditContext {
   llvm::StringRef text; ///< The text of the file.
   /// The system's definitions, including properties, constants, ranges and sets.
@@ -153,6 +156,8 @@ struct EditContext {
   /// The mutexes that a contract mentions. An edit may lock them around any code, even where a thread waits, and even
   /// if no thread acquires them yet.
   std::vector<std::string> contractMutexes = {};
+  /// The processes and compositions of the file that are neither properties nor part of the system.
+  std::vector<const ast::Definition *> otherDefinitions = {};
 
   /// Returns nameOfLine() for the line that contains `place`, which points into the text.
   std::string nameOfLineAt(const char *place) const { return nameOfLine(std::count(text.begin(), place, '\n') + 1); }
