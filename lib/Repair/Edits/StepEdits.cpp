@@ -258,12 +258,13 @@ private:
     if (system.normalizedCode.isSameCode(step.text, next.text) || onlyAsserts(step.statement) ||
         onlyAsserts(next.statement))
       return;
-    // Swapping two compound statements is too large for a typo fix, so it counts as a move.
-    ModelEdit &made =
-        addEdit(isMovableCompoundStatement(step) && isMovableCompoundStatement(next) ? EditKind::MoveStatement
-                                                                                     : EditKind::SwapSteps,
-                {edit(step.text, next.text.str()), edit(next.text, step.text.str())},
-                cat(quote(step.text), " and ", quote(next.text), " change places"));
+    // Swapping two compound statements is too large for a typo fix, so it counts as a move. So does sending a message
+    // before an early exit, which then reports a success that it does not have.
+    bool isMove = (isMovableCompoundStatement(step) && isMovableCompoundStatement(next)) ||
+                  (system[step].effects.mayJumpOut && !step.isSimple && system[next].effects.communicates);
+    ModelEdit &made = addEdit(isMove ? EditKind::MoveStatement : EditKind::SwapSteps,
+                              {edit(step.text, next.text.str()), edit(next.text, step.text.str())},
+                              cat(quote(step.text), " and ", quote(next.text), " change places"));
     made.reachabilityProbes = {currentProbe};
     made.changesValues =
         moveMayChangeValues(step, &system[next].effects) || moveMayChangeValues(next, &system[step].effects);

@@ -149,10 +149,11 @@ void ClaimProver::proveClaim(Revision &revision) {
       repair.justification = {revision.slipEvidence +
                               ", and apart from this the passing runs without preemption are kept"};
   } else if (const Comparison &facts = cachedComparisonOf(repair.text);
-             facts.isVerified() || (faulty.settings.allowsGuess &&
-                                    !facts.hasDifferenceOfKind({GhostRead, LostRun, LostAction, LostWork, Undecided}) &&
-                                    (repair.kind == RepairKind::Synchronization ||
-                                     !facts.hasDifferenceOfKind({LostOutcome, NewRun, NoPassingRun})))) {
+             facts.isVerified() ||
+             (faulty.settings.allowsGuess &&
+              !facts.hasDifferenceOfKind({GhostRead, FailsAtLargerSize, LostRun, LostAction, LostWork, Undecided}) &&
+              (repair.kind == RepairKind::Synchronization ||
+               !facts.hasDifferenceOfKind({LostOutcome, NewRun, NoPassingRun})))) {
     repair.justification = {ClaimOfVerifiedFix.str()};
   }
   if (repair.justification.empty())
@@ -160,8 +161,10 @@ void ClaimProver::proveClaim(Revision &revision) {
 }
 
 /// Changed stores to ghost variables are tolerated if no run of the faulty model passes, since those stores may be the
-/// bug. Reading a ghost variable is tolerated too, since it may be real program state.
+/// bug. So is undoing a store on a path that gives up, which keeps the record true.
 void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &version) {
+  if (revision.isCommonFix() && revision.hasEditOfKind(EditKind::UndoUpdate))
+    return;
   Comparison facts;
   faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
   for (const Difference &difference : facts.differences)

@@ -159,6 +159,9 @@ private:
   std::vector<ModelEdit> synchronizationEditsFor(LoadedModel &base, DefinitionGraph &mentions) override {
     return candidates.synchronizationEditsFor(base, mentions);
   }
+  std::vector<ModelEdit> commonFixesFor(LoadedModel &base, DefinitionGraph &mentions) override {
+    return candidates.commonFixesFor(base, mentions);
+  }
   bool failureNeedsPreemption() override {
     return faulty.regressionChecker.actionFactsOf(faulty.question.system).failureNeedsPreemption;
   }
