@@ -162,7 +162,6 @@ private:
         continue;
       }
       removeAlternative(choice, i);
-      forbidRepeatingAlternative(choice, i);
       for (size_t k = i + 1; k < choice.branches.size(); ++k)
         mergeCommonPrefix(choice, i, k);
     }
@@ -207,21 +206,6 @@ private:
     if (!unblocked.empty())
       addEdit(EditKind::RemoveBranch,
               {removalOfListItem(choice.branches, i), alphabetExtensionWith(join(unblocked, ", "))}, description);
-  }
-
-  /// Redirects the self-loop `i` to a new state that has only the other alternatives, so that it cannot be taken twice
-  /// in a row.
-  void forbidRepeatingAlternative(const Choice &choice, size_t i) {
-    const auto *next = dyn_cast<ast::ReferenceBody>(choice.body->alternatives[i]->body);
-    if (!choice.localProcess || !next || next->target.name != choice.localProcess->name.name ||
-        !next->indices.empty() || !next->calls.empty())
-      return;
-    std::vector<StringRef> others = choice.branches;
-    others.erase(others.begin() + static_cast<ptrdiff_t>(i));
-    std::string fresh = system.freshName(next->target.name);
-    addReplacement(EditKind::UnusualRestriction, choice.text,
-                   cat("(", withPartReplaced(choice.branches[i], spellingOf(next->range), fresh), "), ", fresh, " = (",
-                       join(others, " | "), ")"));
   }
 
   /// Merges two alternatives with a common prefix: `a -> b -> P | a -> c -> Q` becomes `a -> (b -> P | c -> Q)`.

@@ -177,6 +177,11 @@ private:
     if (other.hasAssignment && missingStepHints.weaklySuggestsStep(other) &&
         system[step].kind == StepSummary::Kind::Store && system[step].effects.writes.contains(other.assignedVariable))
       return;
+    // Doubling an action of a process only shifts it against its partners.
+    if (!editedOutline.isComponentCode() &&
+        (system[step].key == other.key || (at > 0 && system[sequence.steps[at - 1]].key == other.key)) &&
+        system.describeTypoEvidence(sequence, at, 0, {&other}).empty())
+      return;
     bool isKnown = other.kind == StepSummary::Kind::Action || other.isCallWithoutArguments ||
                    (system.hasStep(other) && !other.hasAssignment);
     ModelEdit &made =

@@ -3,6 +3,7 @@
 #include "Candidates.h"
 
 #include "QuestionNames.h"
+#include "RepairAnswers.h"
 #include "RepairLog.h"
 #include "SharedWork.h"
 
@@ -201,6 +202,7 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, DefinitionGraph
 
 std::vector<ModelEdit> Candidates::filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words) {
   ActionFacts facts = faulty.regressionChecker.actionFactsOf(faulty.question.system);
+  facts.starvedActions = starvedActionsOf(faulty.originalAnswer);
   assignClaims(edits, words, facts, faulty.question.system, baseVersion->lowering());
   StringMap<StringSet<>> users = definitionsByToken(*baseVersion);
   filterEdits(edits, words.text, "nobody would notice that action",

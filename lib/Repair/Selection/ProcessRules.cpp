@@ -60,20 +60,15 @@ struct ProcessRules::RoundTrip {
   bool has(LabelId action) const { return action == acquire || action == release; }
 };
 
-/// Omits the round trips that share an action with another one, as the writes to a variable with many values do.
 std::vector<ProcessRules::RoundTrip> ProcessRules::roundTripsOf(const Lts &lts) {
   std::vector<RoundTrip> trips;
-  DenseMap<LabelId, unsigned> tripCounts;
   for (const Transition &out : lts.successors(Lts::initial()))
     if (out.target != Lts::initial() && out.target != ErrorState)
       for (const Transition &back : lts.successors(out.target))
         if (back.target == Lts::initial() && back.action != out.action) {
           LabelId acquire = lts.alphabet().label(out.action), release = lts.alphabet().label(back.action);
           trips.push_back({acquire, release, !offers(lts, out.target, acquire)});
-          ++tripCounts[acquire];
-          ++tripCounts[release];
         }
-  erase_if(trips, [&](const RoundTrip &trip) { return tripCounts[trip.acquire] > 1 || tripCounts[trip.release] > 1; });
   return trips;
 }
 
@@ -106,7 +101,15 @@ void ProcessRules::findUsesOfLock(const Process &lock) {
     for (auto [partner, name] : performersOf(action.labelInSystem))
       if (&processes[partner] != &lock)
         partnersByAction[action.labelInDefinition][partner] = name;
-  for (const RoundTrip &trip : roundTripsOf(*lock.lts)) {
+  std::vector<RoundTrip> trips = roundTripsOf(*lock.lts);
+  DenseMap<LabelId, unsigned> tripCounts;
+  for (const RoundTrip &trip : trips)
+    for (LabelId action : {trip.acquire, trip.release})
+      ++tripCounts[action];
+  for (const RoundTrip &trip : trips) {
+    // Two actions need not alternate if one has other counterparts too, as a write to a variable with many values has.
+    if (tripCounts[trip.acquire] > 1 || tripCounts[trip.release] > 1)
+      continue;
     const std::map<size_t, LabelId> &takers = partnersByAction[trip.acquire], &givers = partnersByAction[trip.release];
     for (auto [partner, name] : takers)
       // A partner with only two states is the lock itself, as its user sees it.
@@ -142,11 +145,16 @@ static bool hasNewLoneAction(ArrayRef<Participant> before, ArrayRef<Participant>
   });
 }
 
-/// Returns true if a label that both versions have has fewer participants afterwards.
-static bool losesPartner(ArrayRef<Participant> before, ArrayRef<Participant> after) {
+/// Returns true if some label gains a participant or several copies of a part become one, and no label loses one.
+static bool isBetterConnected(ArrayRef<Participant> before, ArrayRef<Participant> after) {
   DenseMap<LabelId, unsigned> oldCounts = countParticipants(before);
-  return any_of(countParticipants(after),
-                [&](const auto &entry) { return entry.second < oldCounts.lookup(entry.first); });
+  bool gains = after.size() < before.size();
+  for (auto [label, count] : countParticipants(after)) {
+    if (count < oldCounts.lookup(label))
+      return false;
+    gains |= oldCounts.contains(label) && count > oldCounts.lookup(label);
+  }
+  return gains;
 }
 
 StringRef ProcessRules::findBrokenRule(const Revision &revision, StringRef system, Lowering &version) const {
@@ -174,8 +182,8 @@ StringRef ProcessRules::findBrokenRule(const Revision &revision, StringRef syste
   std::vector<Participant> after = participantsOf(system, version);
   if (hasNewLoneAction(participants, after, labels))
     return "a process would do an action without its partner";
-  if (revision.hasEditOfKind(EditKind::ConnectPart) && losesPartner(participants, after))
-    return "the prefix would disconnect the part";
+  if (revision.hasEditOfKind(EditKind::ConnectPart) && !isBetterConnected(participants, after))
+    return "it would give no action a partner, or take one away";
   return "";
 }
 
@@ -201,15 +209,18 @@ static void addNames(StringSet<> &names, LabelPath label) {
     names.insert(dottedText(words));
 }
 
-/// Returns true if `user` takes the counterpart of an action of `owner`. That is the other half of a round trip or, if
-/// `owner` does the action alone, another alternative of its choice. Several processes may use one lock, but any other
-/// action belongs to the process that takes it already.
-bool ProcessRules::takesCounterpart(const Process &user, const Process &owner, LabelId action, bool isAlone) const {
+/// Returns true if `user` takes the counterpart of an action of `owner`. That is the other half of a round trip, or
+/// another alternative of a choice, as when a variable is written and never read. Several processes may use one lock,
+/// but any other action belongs to the process that takes it already.
+bool ProcessRules::takesCounterpart(const Process &user, const Process &owner, LabelId action) const {
   std::set<LabelId> taken;
-  bool isFree = true;
+  bool isFree = true, isFreeForAllValues = true;
   for (const Participant::ParticipantAction &own : owner.participant->actions)
     for (size_t partner : make_first_range(performersOf(own.labelInSystem))) {
-      isFree &= own.labelInDefinition != action || &processes[partner] == &owner;
+      if (&processes[partner] == &owner)
+        continue;
+      isFree &= own.labelInDefinition != action;
+      isFreeForAllValues &= upToLastWord(labels.path(own.labelInDefinition)) != upToLastWord(labels.path(action));
       if (&processes[partner] == &user && own.labelInDefinition != action)
         taken.insert(own.labelInDefinition);
     }
@@ -222,7 +233,7 @@ bool ProcessRules::takesCounterpart(const Process &user, const Process &owner, L
            any_of(taken, [&](LabelId other) { return offers(*owner.lts, state, other); });
   };
   return any_of(roundTripsOf(*owner.lts), isOtherHalf) ||
-         (isFree && isAlone && any_of(seq(owner.lts->stateCount()), offersBoth));
+         (isFreeForAllValues && any_of(seq(owner.lts->stateCount()), offersBoth));
 }
 
 ProcessRules::ActionNames ProcessRules::actionNamesOf(const Process &process, ArrayRef<LabelPath> candidates,
@@ -264,7 +275,7 @@ ProcessRules::ActionNames ProcessRules::actionNamesOf(const Process &process, Ar
                  [&](const RoundTrip &trip) { return trip.isExclusive && trip.has(action); }))
         addNames(names.ofLocks, candidate);
       isMissing |= (!isOwn && (isBlocked ? definitionCount == 1 : facts.unpartneredActions.contains(word))) ||
-                   takesCounterpart(process, processes[owner], action, !isOwn && !isBlocked);
+                   takesCounterpart(process, processes[owner], action);
     }
     if (isMissing)
       addNames(names.missing, candidate);
@@ -295,9 +306,10 @@ void ProcessRules::dropUnfoundedActions(std::vector<ModelEdit> &edits, const Edi
       if (!names.own.contains(actionName) || !spellingOf(definition->range).contains(action))
         return edit.kind == EditKind::CopyBranch && names.untaken.contains(actionName);
       // A new alternative that needs no partner would only turn a deadlock into a loop.
+      StringRef word = lastWordOf(readPath(actionName));
       if (edit.kind == EditKind::CopyBranch || edit.kind == EditKind::AddAlternative)
-        return facts.jointActions.contains(lastWordOf(readPath(actionName)));
-      return edit.kind == EditKind::ReplaceStep;
+        return facts.jointActions.contains(word);
+      return edit.kind == EditKind::ReplaceStep || facts.starvedActions.contains(word);
     };
     erase_if(edits, [&](const ModelEdit &edit) {
       return edit.definition == name &&

@@ -58,7 +58,7 @@ private:
   static std::vector<RoundTrip> roundTripsOf(const Lts &lts);
   llvm::ArrayRef<Performer> performersOf(LabelId label) const;
   void findUsesOfLock(const Process &lock);
-  bool takesCounterpart(const Process &user, const Process &owner, LabelId action, bool isAlone) const;
+  bool takesCounterpart(const Process &user, const Process &owner, LabelId action) const;
   ActionNames actionNamesOf(const Process &process, llvm::ArrayRef<LabelPath> candidates,
                             const ActionFacts &facts) const;
 

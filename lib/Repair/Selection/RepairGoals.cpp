@@ -4,6 +4,7 @@
 
 #include "ContractRepair.h"
 #include "Diagnosis.h"
+#include "FaultyModel.h"
 #include "QuestionNames.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
@@ -124,6 +125,30 @@ private:
     });
   }
 
+  /// Returns the name of a composition with a priority, if the goal holds without the priorities of the system. The
+  /// processes are then right, but lack something that makes them fair, such as a turn. Unless it corrects a typo or
+  /// schedules the starved action, a small edit that meets the goal only cripples them.
+  std::optional<std::string> findBlamedPriority() const {
+    if (!originalAnswer.vacuous && !is_contained({CheckKind::Progress, CheckKind::Ltl}, originalAnswer.kind))
+      return std::nullopt;
+    StringSet<> parts = DefinitionGraph(original).dependenciesOf(question.system);
+    std::vector<SourceEdit> removals;
+    std::string name;
+    for (const ast::Definition *definition : original.frontend().files().back().definitions)
+      if (const auto *composite = dyn_cast<ast::CompositeDefinition>(definition);
+          composite && composite->priority && parts.contains(composite->name.name)) {
+        StringRef clause = spellingOf(composite->priority->range);
+        removals.push_back({static_cast<size_t>(clause.begin() - original.text().begin()), clause.size(), ""});
+        name = composite->name.name;
+      }
+    if (removals.empty())
+      return std::nullopt;
+    SubBudget allowance(budget, tuning::RepairProofSeconds, /*isTimed=*/false);
+    LoadedModel fair(applyEdits(original.text(), removals), file, settings.sema, allowance);
+    std::optional<Answer> answer = fair.isLoaded() ? answerOf(question, fair.lowering(), settings) : std::nullopt;
+    return answer && answer->verdict == Verdict::Holds ? std::optional(name) : std::nullopt;
+  }
+
   /// Runs an optional task with a short time limit. The limit is in time rather than work, since a solver does not
   /// count its work.
   void runWithTimeLimit(function_ref<void(const Budget &)> task,
@@ -239,6 +264,13 @@ private:
     options.maxGuesses = settings.maxGuesses;
     if (onlyRestricts)
       options.isEditAllowed = [](const ModelEdit &edit) { return onlyRemovesBehavior(edit.kind); };
+    std::optional<std::string> blamedPriority =
+        onlyRestricts || settings.allowTrivial ? std::nullopt : findBlamedPriority();
+    if (blamedPriority)
+      options.isEditAllowed = [starved = starvedActionsOf(originalAnswer)](const ModelEdit &edit) {
+        return !edit.typoEvidence.empty() || (edit.kind == EditKind::InsertStep && !edit.actionNames.empty() &&
+                                              starved.contains(edit.actionNames.front()));
+      };
     Expected<RepairSearchResult> found = searchIfNeeded(options);
     if (!found)
       return found.takeError();
@@ -274,6 +306,10 @@ private:
               ? "all of the system is given, or defined in other files"
               : "no small change of " + join(found->editableDefinitions, ", ") + " was found that is enough";
     }
+    if (blamedPriority && !attempt.hasAcceptableRepair())
+      advice.push_back("the goal holds without the priority of " + *blamedPriority +
+                       ", so the processes need something that makes them fair, such as a turn" +
+                       optionAdvice(" (--allow-trivial tries all edits)"));
     attempt.report.method = onlyRestricts ? "restriction" : "mutation";
     return attempt;
   }

@@ -57,6 +57,16 @@ static bool isChangedBy(const Revision &revision, StringRef name) {
   return revision.affectedDefinitions.empty() || revision.affectedDefinitions.contains(name);
 }
 
+/// Returns true if a system of FSP processes can reach ERROR. Its other goals then stay undecided however long they are
+/// checked, so the text fails.
+static bool processesReachError(const std::string &system, LoadedModel &loaded, const RepairSettings &settings) {
+  if (loaded.theModel().findSystem(system))
+    return false;
+  std::optional<Answer> answer =
+      worstResultOf({system, "", ""}, loaded.lowering(), settings, /*reviews=*/false, /*certifies=*/false);
+  return answer && answer->verdict == Verdict::Violated;
+}
+
 void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
   FoundRepair &repair = revision.repair;
   revision.outcome = Outcome::Fails;
@@ -88,6 +98,9 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
     faulty.work +=
         tuning::RepairQuickCheckWork + std::min(answer->statistics.transitions / 2, 2 * tuning::RepairComparisonWork);
     faulty.recordCounterexample(aim, *answer, /*takesValues=*/false);
+    if (answer->verdict == Verdict::Unknown && isAsked &&
+        processesReachError(aim.question.system, loaded, faulty.settings))
+      return;
     if (answer->verdict == Verdict::Unknown && (isAsked || aim.originalVerdict == Verdict::Holds))
       revision.outcome = Outcome::Undecided;
     if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))

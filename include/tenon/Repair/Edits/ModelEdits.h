@@ -66,7 +66,7 @@ enum class EditKind {
 
   NewLock, ///< A new mutex is locked around one or two regions of code.
 
-  /// An unusual restriction: alternatives are forced to alternate, an alternative ends in STOP, or a guard is added to
+  /// An unusual restriction: the branches of a `select` take turns, an alternative ends in STOP, or a guard is added to
   /// an unusual step, such as an action of a `given` definition.
   UnusualRestriction,
 
