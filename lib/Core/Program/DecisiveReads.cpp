@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Program/DecisiveReads.h"
 
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -32,20 +33,21 @@ void DecisiveReader::addReadsOfBinder(Term binder) {
                                  return true;
                                });
   BinderParts parts(binder);
-  addReadsOf(parts.low);
-  addReadsOf(parts.high);
+  if (!findSuccessorOfIndex(binder)) {
+    addReadsOf(parts.low);
+    addReadsOf(parts.high);
+  }
   bool hasWitness = binder->op() == TermOp::Exists && interpreter.holds(binder), isDecided = false;
-  interpreter.forEach(parts.index, interpreter.numberOf(parts.low).numerator,
-                      interpreter.numberOf(parts.high).numerator, [&] {
-                        bool counts = interpreter.holds(parts.filter);
-                        if (hasWitness && !(counts && interpreter.holds(parts.body)))
-                          return true;
-                        addReadsOf(parts.filter);
-                        if (counts)
-                          addReadsOf(parts.body);
-                        isDecided = counts && (hasWitness || binder->op() == TermOp::First);
-                        return !isDecided;
-                      });
+  interpreter.forEachIndexOf(binder, [&] {
+    bool counts = interpreter.holds(parts.filter);
+    if (hasWitness && !(counts && interpreter.holds(parts.body)))
+      return true;
+    addReadsOf(parts.filter);
+    if (counts)
+      addReadsOf(parts.body);
+    isDecided = counts && (hasWitness || binder->op() == TermOp::First);
+    return !isDecided;
+  });
   if (parts.otherwise && !isDecided)
     addReadsOf(parts.otherwise);
 }

@@ -71,24 +71,27 @@ void TermInterpreter::forEach(Term index, Integer low, Integer high, function_re
   scopes.pop_back();
 }
 
+void TermInterpreter::forEachIndexOf(Term binder, function_ref<bool()> visit) {
+  BinderParts parts(binder);
+  Term successor = findSuccessorOfIndex(binder);
+  if (!successor)
+    return forEach(parts.index, numberOf(parts.low).numerator, numberOf(parts.high).numerator, visit);
+  Integer next(0);
+  do {
+    Integer number = std::exchange(next, Integer(0));
+    forEach(parts.index, number, number, [&] {
+      if (visit())
+        next = numberOf(successor).numerator;
+      return false;
+    });
+  } while (next != 0 && !gaveUp);
+}
+
 Rational TermInterpreter::runBinder(Term binder) {
   BinderParts parts(binder);
   TermOp op = binder->op();
-  if (Term successor = findSuccessorOfIndex(binder)) {
-    bool isFound = false;
-    Integer number(0);
-    do {
-      Integer current = std::exchange(number, Integer(0));
-      forEach(parts.index, current, current, [&] {
-        isFound = holds(parts.filter) && holds(parts.body);
-        number = numberOf(successor).numerator;
-        return false;
-      });
-    } while (!isFound && number != 0 && !gaveUp);
-    return truth(isFound);
-  }
   std::optional<Rational> result;
-  forEach(parts.index, numberOf(parts.low).numerator, numberOf(parts.high).numerator, [&] {
+  forEachIndexOf(binder, [&] {
     if (!holds(parts.filter))
       return true;
     Rational value = numberOf(parts.body);

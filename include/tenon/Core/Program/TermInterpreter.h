@@ -27,6 +27,9 @@ public:
 
   /// Gives the index each of its values from `low` up to `high`, for as long as `visit` returns true.
   void forEach(Term index, Integer low, Integer high, llvm::function_ref<bool()> visit);
+  /// Like forEach(), for the index and the bounds of a binder. A decision number takes only the values that its
+  /// successors reach (DecisionNumbers.h).
+  void forEachIndexOf(Term binder, llvm::function_ref<bool()> visit);
 
   /// Returns true if the iterations have run out, or a number was not isComputable(). All values are then meaningless.
   bool hasGivenUp() const { return gaveUp; }
