@@ -208,10 +208,16 @@ private:
       if (from.isAtomic)
         code = cat("atomic { ", code, " }");
       std::vector<CodePosition::HeldLock> needed = source.heldLocks(system), held = place.heldLocks(system);
-      for (const CodePosition::HeldLock &lock : reverse(needed))
-        if (!is_contained(held, lock))
-          code = lock.release.empty() ? cat(lock.acquire, " ", code)
-                                      : cat(lock.acquire, "; ", code, " ", lock.release, ";");
+      bool isOneStatement = true;
+      for (const CodePosition::HeldLock &lock : reverse(needed)) {
+        if (is_contained(held, lock))
+          continue;
+        if (lock.release.empty())
+          code = isOneStatement ? cat(lock.acquire, " ", code) : cat(lock.acquire, " { ", code, " }");
+        else
+          code = cat(lock.acquire, "; ", code, " ", lock.release, ";");
+        isOneStatement = lock.release.empty();
+      }
     }
     if (std::vector<CodePosition> &places = placesOfMissingCode[{kind, code}]; !is_contained(places, place))
       places.push_back(place);
@@ -220,8 +226,9 @@ private:
   /// Inserts the code at each place by itself, at all of them, and at all but one, which may be the normal path. An
   /// update is undone at several places only if these are early exits, since undoing it everywhere would cancel it.
   void addInsertions(EditKind kind, StringRef code, std::vector<CodePosition> places) {
+    // Only a path that gives up may undo the record of a goal, so any other counts as a plain insertion.
     for (const CodePosition &place : places)
-      addInsertion(kind, code, place);
+      addInsertion(isEarlyExit(place) ? kind : EditKind::CompletePath, code, place);
     if (kind == EditKind::UndoUpdate)
       erase_if(places, std::not_fn(isEarlyExit));
     if (places.size() > 1)

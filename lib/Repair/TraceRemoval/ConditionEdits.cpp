@@ -6,6 +6,7 @@
 
 #include "tenon/Core/Solver/ReadableTerm.h"
 #include "tenon/Front/Sema/Effects.h"
+#include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Lower/Components/ShownNames.h"
 #include "tenon/Lower/Processes/StateNames.h"
@@ -14,6 +15,7 @@
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 
 #include <ranges>
 
@@ -248,7 +250,15 @@ void ConditionWriter::writeStep(const GuardSite &site, const StepConditions &con
   }
 }
 
-/// Keeps the user's condition as an operand, unless the whole can be written just as briefly.
+/// Returns true if `brief` has every name of `old`. A term has the values of constants and parameters in their place.
+static bool keepsNames(StringRef brief, StringRef old) {
+  std::vector<TextToken> kept = tokenize(brief);
+  return all_of(tokenize(old), [&](const TextToken &token) {
+    return !isAlpha(token.text.front()) || any_of(kept, [&](const TextToken &one) { return one.text == token.text; });
+  });
+}
+
+/// Keeps the user's condition as an operand, unless the whole can be written just as briefly with the same names.
 void ConditionWriter::writeLoop(const ast::LoopStatement &loop, const LoopConditions &conditions) {
   const ast::Expr &old = withoutParentheses(*loop.condition);
   StringRef oldText = spellingOf(old.range);
@@ -266,7 +276,8 @@ void ConditionWriter::writeLoop(const ast::LoopStatement &loop, const LoopCondit
     whole = terms.orOf({whole, repeats});
     written += " || " + operandText(repeats, TermOp::Or);
   }
-  if (Term brief = simplified(whole); oldText == "true" || termSize(brief) <= termSize(conditions.oldCondition))
+  if (Term brief = simplified(whole);
+      oldText == "true" || (termSize(brief) <= termSize(conditions.oldCondition) && keepsNames(textOf(brief), oldText)))
     written = textOf(brief);
   result.edits.push_back({static_cast<size_t>(oldText.data() - text.data()), oldText.size(), written});
   result.changes.push_back("the loop condition `" + shortSourceText(old.range) + "` becomes `" + written + "`");

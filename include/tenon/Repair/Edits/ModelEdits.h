@@ -48,7 +48,7 @@ enum class EditKind {
   ExtendCondition, ///< A guard gets a disjunct, or a two-way branch condition gets a conjunct or a disjunct.
 
   CompletePath,     ///< A branch gets a statement that its siblings have.
-  UndoUpdate,       ///< A branch reverses a store that came before it.
+  UndoUpdate,       ///< An early exit reverses a store that came before it.
   ConditionalStore, ///< A store depends on the value that it overwrites.
   DropShortcut,     ///< A test that skips synchronization is dropped, or a part of it.
   WayOutOfWait,     ///< A wait gets a test before it, a default branch, or a thread of its own.
