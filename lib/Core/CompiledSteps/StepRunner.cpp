@@ -47,6 +47,8 @@ std::optional<SmallVector<int64_t>> StepRunner::listDecisionNumbers(PackedCode::
     numbers.push_back(input);
     machine.replaceInputs(inputValues.data());
     std::optional<int64_t> fast = machine.evaluateFast(successor);
+    if (!fast && table.isIncomplete) // The machine may have run out of iterations, and the interpreter then has none.
+      return std::nullopt;
     Rational next = fast ? Rational(DynamicAPInt(*fast)) : machine.evaluateExactly(successor.term).scalar();
     if (!Supported.contains(next) || numbers.size() > tuning::MaxInputCombinationsPerStep)
       return std::nullopt;

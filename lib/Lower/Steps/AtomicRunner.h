@@ -212,6 +212,7 @@ private:
   void exitFailedPaths(const ir::Stmt &loop, Paths &paths, Paths &exited);
   std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths paths,
                                       llvm::function_ref<bool(const Paths &, const Paths &)> givesUp = {});
+  bool testsContainer(const ir::Stmt &loop, const PathState &path);
   std::optional<Paths> unrollIfSmall(const ir::Stmt &loop, const PathState &path);
   bool dependsOnContainer(Term iterationBound) const;
   std::optional<Paths> buildCompactLoop(const ir::Stmt &loop, const PathState &path);

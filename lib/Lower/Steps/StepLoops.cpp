@@ -195,14 +195,27 @@ static DynamicAPInt countCombinations(ArrayRef<StepChoice> choices) {
   return count;
 }
 
-/// Unrolls a branching loop, whose decisions then become constants or separate choices. That suits the solver and the
-/// reductions best, but the rest of the step is repeated for each path. So this returns nothing if the loop has several
-/// paths, and these have many outcomes or the step has spent its allowance of statements. Statements that were rolled
-/// back count too, so all trials of a step together take little time.
+/// Returns true if a test within a loop depends on a container or a message, so that a capacity may bound the loop.
+bool AtomicRunner::testsContainer(const ir::Stmt &loop, const PathState &path) {
+  DenseMap<Term, Term> done;
+  return contains(loop, [&](const ir::Stmt &s) {
+    return s.kind == Kind::Test &&
+           dependsOnContainer(withCurrentValues(translator.lower(*s.value()).value, path, done));
+  });
+}
+
+/// Unrolls a branching loop, or returns nothing if it has several paths and is too large. Its decisions become
+/// constants or separate choices, which suits the solver and the reductions, and paths that are impossible or equal
+/// disappear. A loop over a container has far lower limits, since most of its copies would serve unused slots.
+/// Statements that were rolled back count too, which limits all trials of a step together.
 std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfSmall(const ir::Stmt &loop, const PathState &path) {
+  bool isOverContainer = testsContainer(loop, path);
   auto isTooLarge = [&](const Paths &continuing, const Paths &exited) {
-    if (strategy.loops != Loops::Compact || continuing.size() + exited.size() <= 1)
+    size_t pathCount = continuing.size() + exited.size();
+    if (strategy.loops != Loops::Compact || pathCount <= 1)
       return false;
+    if (!isOverContainer)
+      return pathCount > 1024 || totalStatementCount > MaxStatements;
     DynamicAPInt outcomes(0);
     for (const PathState &one : concat<const PathState>(continuing, exited))
       outcomes += countCombinations(ArrayRef(one.step.action.choices).drop_front(path.step.action.choices.size()));
