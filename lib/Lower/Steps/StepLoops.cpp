@@ -186,6 +186,8 @@ void AtomicRunner::rollBack(const Checkpoint &mark) {
   decisions.successor = mark.decisionSuccessor;
 }
 
+static constexpr size_t MaxUnrolledLoopPaths = 1024;
+
 /// Returns the number of combinations of values of these choices. An unbounded choice counts as one value.
 static DynamicAPInt countCombinations(ArrayRef<StepChoice> choices) {
   DynamicAPInt count(1);
@@ -215,7 +217,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfSmall(const ir::Stmt &l
     if (strategy.loops != Loops::Compact || pathCount <= 1)
       return false;
     if (!isOverContainer)
-      return pathCount > 1024 || totalStatementCount > MaxStatements;
+      return pathCount > MaxUnrolledLoopPaths || totalStatementCount > MaxStatements;
     DynamicAPInt outcomes(0);
     for (const PathState &one : concat<const PathState>(continuing, exited))
       outcomes += countCombinations(ArrayRef(one.step.action.choices).drop_front(path.step.action.choices.size()));
