@@ -6,7 +6,10 @@
 #include "tenon/Support/Tuning.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
 #include "llvm/Support/SaveAndRestore.h"
+
+#include <random>
 
 using namespace llvm;
 
@@ -36,14 +39,34 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
   return *stepCache[node];
 }
 
+/// Returns true if a loop almost surely has too many paths to list. The successor of a random number is about the
+/// product of the outcomes along a random path, whose mean is the number of paths (Knuth, "Estimating the efficiency of
+/// backtrack programs", 1975). By Markov's inequality, few samples exceed that by far.
+bool StepRunner::hasFarTooManyPaths(PackedCode::CompiledTerm successor, int64_t &input) {
+  constexpr int64_t SampleCount = 8, Margin = 16;
+  SaveAndRestore restored(input);
+  std::mt19937_64 random(SampleCount);
+  return all_of(seq(SampleCount), [&](int64_t) {
+    input = static_cast<int64_t>(random() % PackedMachine::MaxIndex);
+    machine.replaceInputs(inputValues.data());
+    std::optional<int64_t> estimate = machine.evaluateFast(successor);
+    return estimate && std::cmp_greater(*estimate, Margin * tuning::MaxInputCombinationsPerStep);
+  });
+}
+
 /// Backtracks over the decisions of a loop, and returns the numbers of its paths in ascending order. `input` is the
 /// number's place in `inputValues`. Returns nothing if the numbers are too many or too large.
 std::optional<SmallVector<int64_t>> StepRunner::listDecisionNumbers(PackedCode::CompiledTerm successor,
                                                                     int64_t &input) {
   constexpr SmallDomain Supported{0, PackedMachine::MaxIndex - 1};
   SmallVector<int64_t> numbers;
+  bool isEstimated = false;
   input = 0;
   do {
+    // Only a number above the limit shows a path with enough decisions for an estimate to be worth its time.
+    if (std::cmp_greater(input, tuning::MaxInputCombinationsPerStep) && !std::exchange(isEstimated, true) &&
+        hasFarTooManyPaths(successor, input))
+      return std::nullopt;
     numbers.push_back(input);
     machine.replaceInputs(inputValues.data());
     std::optional<int64_t> fast = machine.evaluateFast(successor);

@@ -158,6 +158,7 @@ private:
   void collectOutcomes(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
   void collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
   void listChoicesOfLoadedCode(llvm::ArrayRef<PackedStep::Choice> choices, size_t inputs, ChoiceRows &rows);
+  bool hasFarTooManyPaths(PackedCode::CompiledTerm successor, int64_t &input);
   std::optional<llvm::SmallVector<int64_t>> listDecisionNumbers(PackedCode::CompiledTerm successor, int64_t &input);
   bool addChoiceRows(llvm::ArrayRef<PackedStep::Choice> choices, size_t settled, ChoiceRows &rows, uint64_t &tries);
   void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);

@@ -211,7 +211,7 @@ private:
   Paths runIterationsAfterFailure(const ir::Stmt &loop, PathState path, Paths &exited);
   void exitFailedPaths(const ir::Stmt &loop, Paths &paths, Paths &exited);
   std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths paths,
-                                      llvm::function_ref<bool(const Paths &, const Paths &)> givesUp = {});
+                                      llvm::function_ref<bool(size_t paths)> givesUp = {});
   bool testsContainer(const ir::Stmt &loop, const PathState &path);
   std::optional<Paths> unrollIfSmall(const ir::Stmt &loop, const PathState &path);
   bool dependsOnContainer(Term iterationBound) const;

@@ -58,8 +58,8 @@ Term AtomicRunner::takeDecisionDigit(PathState &path, Term base) {
   // The successor belongs to no path, since the decisions of a path that blocks later have other outcomes too.
   Term weight = currentValue(path, ids.weight), nextDigit = terms.add(digit, terms.integer(1));
   Term earlierDigits = terms.subtract(decisions.index, terms.multiply(rest, weight));
-  // After a failure, a decision matters only if it can affect the step's partner or the `bound`.
-  Term isSettled = awaitsSyncPartner(path) || path.hasOutOfRangeValue ? falseTerm : path.current.failureCondition;
+  // After a failure, a decision matters only if it can affect the step's partner.
+  Term isSettled = awaitsSyncPartner(path) ? falseTerm : path.current.failureCondition;
   Term hasOtherOutcome =
       terms.andOf({terms.andOf(path.current.guardConjuncts), terms.notOf(isSettled), terms.less(nextDigit, base)});
   decisions.successor = terms.ifThenElse(hasOtherOutcome, terms.add(earlierDigits, terms.multiply(nextDigit, weight)),

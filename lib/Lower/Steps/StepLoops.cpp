@@ -2,8 +2,8 @@
 //
 // A loop is either unrolled, or becomes a Loop term, whose size does not depend on the number of iterations
 // (KeptLoops.cpp). Its decisions are then inputs of that term (LoopChoices.cpp), and its `weak` and `strong` statements
-// are recorded in it (LoopDuties.cpp). Unrolling multiplies the paths of a branching loop, so that is unrolled only
-// while the step stays small.
+// are recorded in it (LoopDuties.cpp). Unrolling multiplies the paths of a branching loop. So such a loop is unrolled
+// only if it has few paths, and never if it depends on a container, so that its form is the same at every capacity.
 //
 //===----------------------------------------------------------------------===//
 
@@ -120,11 +120,10 @@ void AtomicRunner::exitFailedPaths(const ir::Stmt &loop, Paths &paths, Paths &ex
   }
 }
 
-/// Unrolls a loop. After each iteration, calls `givesUp` with the continuing and the exited paths, and returns
-/// nothing if it returns true.
-std::optional<AtomicRunner::Paths>
-AtomicRunner::unrollStepLoop(const ir::Stmt &loop, Paths paths,
-                             function_ref<bool(const Paths &, const Paths &)> givesUp) {
+/// Unrolls a loop. After each iteration, calls `givesUp` with the number of paths so far, and returns nothing if it
+/// returns true.
+std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &loop, Paths paths,
+                                                                function_ref<bool(size_t paths)> givesUp) {
   Paths exited;
   if (loop.kind == Kind::While)
     paths = splitOnTest(loop, std::move(paths), exited);
@@ -158,7 +157,7 @@ AtomicRunner::unrollStepLoop(const ir::Stmt &loop, Paths paths,
         options.rangeTests != RangeTests::Never && none_of(paths, std::mem_fn(&PathState::hasOutOfRangeValue));
     if (++positions; loop.type.isFinite() && positions > loop.type.valueCount() && keepsRanges)
       llvm::move(std::exchange(paths, {}), std::back_inserter(exited));
-    if (givesUp && givesUp(paths, exited))
+    if (givesUp && givesUp(paths.size() + exited.size()))
       return std::nullopt;
   }
   return stepError ? Paths() : mergePaths(std::move(exited), Kind::Break);
@@ -188,15 +187,6 @@ void AtomicRunner::rollBack(const Checkpoint &mark) {
 
 static constexpr size_t MaxUnrolledLoopPaths = 1024;
 
-/// Returns the number of combinations of values of these choices. An unbounded choice counts as one value.
-static DynamicAPInt countCombinations(ArrayRef<StepChoice> choices) {
-  DynamicAPInt count(1);
-  for (const StepChoice &choice : choices)
-    if (const auto &[least, most] = choice.index->range(); least && most)
-      count *= *most - *least + 1;
-  return count;
-}
-
 /// Returns true if a test within a loop depends on a container or a message, so that a capacity may bound the loop.
 bool AtomicRunner::testsContainer(const ir::Stmt &loop, const PathState &path) {
   DenseMap<Term, Term> done;
@@ -206,26 +196,15 @@ bool AtomicRunner::testsContainer(const ir::Stmt &loop, const PathState &path) {
   });
 }
 
-/// Unrolls a branching loop, or returns nothing if it has several paths and is too large. Its decisions become
-/// constants or separate choices, which suits the solver and the reductions, and paths that are impossible or equal
-/// disappear. A loop over a container has far lower limits, since most of its copies would serve unused slots.
-/// Statements that were rolled back count too, which limits all trials of a step together.
+/// Unrolls a branching loop, or returns nothing if it has too many paths. Its decisions become constants or separate
+/// choices, which suits the solver and the reductions, and paths that are impossible or equal disappear. Statements
+/// that were rolled back count too, which limits all trials of a step together.
 std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfSmall(const ir::Stmt &loop, const PathState &path) {
-  bool isOverContainer = testsContainer(loop, path);
-  auto isTooLarge = [&](const Paths &continuing, const Paths &exited) {
-    size_t pathCount = continuing.size() + exited.size();
-    if (strategy.loops != Loops::Compact || pathCount <= 1)
-      return false;
-    if (!isOverContainer)
-      return pathCount > MaxUnrolledLoopPaths || totalStatementCount > MaxStatements;
-    DynamicAPInt outcomes(0);
-    for (const PathState &one : concat<const PathState>(continuing, exited))
-      outcomes += countCombinations(ArrayRef(one.step.action.choices).drop_front(path.step.action.choices.size()));
-    return outcomes > tuning::MaxPathsWithoutGrowthEstimate ||
-           totalStatementCount > tuning::MaxEagerlyUnrolledStatements;
-  };
   Checkpoint start = makeCheckpoint();
-  std::optional<Paths> paths = unrollStepLoop(loop, singlePath(path), isTooLarge);
+  std::optional<Paths> paths = unrollStepLoop(loop, singlePath(path), [&](size_t pathCount) {
+    return strategy.loops == Loops::Compact && pathCount > 1 &&
+           (pathCount > MaxUnrolledLoopPaths || totalStatementCount > MaxStatements);
+  });
   if (paths && !stepError)
     return paths;
   rollBack(start);
@@ -239,8 +218,10 @@ bool AtomicRunner::dependsOnContainer(Term iterationBound) const {
     if (id >= FirstInput)
       return true;
     const ProgramVariable &variable = variables[declaredVariable(id)];
+    const ColumnPath *source = variable.sourcePath.get();
     return variable.channelQueuesType ||
-           (variable.sourcePath && ir::containsSequence(variable.sourcePath->variableType));
+           (source && (ir::containsSequence(source->variableType) ||
+                       source->variableType.innermostElement().is(DataType::Kind::Queue)));
   });
 }
 
@@ -265,6 +246,8 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildCompactLoop(const ir::Stmt
 
 /// Runs a loop whose iterations have several paths. Returns nothing if it must be unrolled regardless of its size.
 std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const PathState &path) {
+  if (strategy.loops == Loops::Compact && testsContainer(loop, path))
+    return buildCompactLoop(loop, path);
   std::optional<Paths> unrolled = unrollIfSmall(loop, path);
   return unrolled ? std::move(unrolled) : buildCompactLoop(loop, path);
 }
