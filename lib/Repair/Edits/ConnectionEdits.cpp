@@ -51,9 +51,9 @@ private:
           all.insert(definition);
     };
     add(name);
-    for (size_t next = 0; next < all.size(); ++next)
-      if (isa<ast::CompositeDefinition>(all[next]))
-        for (Outline outline(*all[next], context); const Outline::Operand &operand : outline.compositionOperands)
+    for (size_t visited = 0; visited < all.size();)
+      if (const ast::Definition *next = all[visited++]; isa<ast::CompositeDefinition>(next))
+        for (Outline outline(*next, context); const Outline::Operand &operand : outline.compositionOperands)
           add(operand.instance->name.name);
     all.remove_if([](const ast::Definition *definition) { return !isa<ast::ProcessDefinition>(definition); });
     return all;
