@@ -177,7 +177,9 @@ StringRef ProcessRules::findBrokenRule(const Revision &revision, StringRef syste
     }
   }
   // The labels of components do not tell the values of messages, so only systems of processes can be compared.
-  if (hasEvidence || processes.empty() || version.theModel().findSystem(system))
+  // A part that is isolated for its contract lacks the partners that it has in the whole system.
+  const Model &model = version.theModel();
+  if (hasEvidence || processes.empty() || model.findSystem(system) || !model.isolated.empty())
     return "";
   std::vector<Participant> after = participantsOf(system, version);
   if (hasNewLoneAction(participants, after, labels))
