@@ -2,7 +2,6 @@
 
 #include "tenon/Front/Sema/Effects.h"
 
-#include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/IR/Types/Primitives.h"
 
@@ -181,14 +180,13 @@ private:
             : recordAccess(withoutParentheses(argument).range, /*writes=*/true);
   }
 
-  /// Records a built-in call that has no object. Such a call manages threads, changes its first argument, or only
-  /// computes a value, as `max` does.
+  /// Records a built-in call that has no object. Such a call either changes its first argument or manages threads.
   void recordBuiltinCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
     StringRef name = callee.parts.back().name;
     if (callee.form == ast::CallForm::Spawn || arguments.empty()) {
       effects.communicates |= name != "any";
       effects.mayWait |= name == "join" || name == "joinAll";
-    } else if (name != "any" && !findBuiltin(BuiltinWord::Kind::Function, name)) {
+    } else if (name != "any") {
       recordReferenceArgument(*arguments.front());
     }
   }

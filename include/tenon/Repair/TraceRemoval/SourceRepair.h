@@ -1,6 +1,7 @@
 //===- tenon/Repair/TraceRemoval/SourceRepair.h - Repairs as edits of the source -===//
 //
-// A constraint is a step of its own: `assume(c);` among statements, or `[c] ->` in a component written as an automaton.
+// A repair is written into the user's own text by inserting constraints, and nothing else is touched. If the text has
+// no place for a change, the whole component is printed again as an automaton.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +15,7 @@
 
 namespace tenon {
 
-/// Inserts constraints into the source text of one lowered component.
+/// Maps the repairs of one lowered component to edits of its source text.
 class ComponentText {
 public:
   /// `program` is the component as it was lowered into a system; its positions must be in `buffer`.
@@ -27,14 +28,16 @@ public:
   /// precede a statement, including the first one of a `select` branch, or the action in the automaton form.
   bool canInsertBefore(llvm::ArrayRef<ProgramTransition> actions) const;
 
-  /// Return the edits that insert the constraint `condition`, at a place that the functions above allow.
-  std::vector<SourceEdit> insertAssumeAt(Location location, llvm::StringRef condition) const;
-  std::vector<SourceEdit> insertAssumeBefore(llvm::ArrayRef<ProgramTransition> actions,
-                                             llvm::StringRef condition) const;
+  /// Returns the source edits that implement `repair`, or nullopt if inserting `assume` constraints cannot express it.
+  std::optional<std::vector<SourceEdit>> edits(const ComponentRepair &repair,
+                                               llvm::ArrayRef<ProgramVariable> variables) const;
 
 private:
   size_t offsetOf(llvm::SMLoc place) const { return static_cast<size_t>(place.getPointer() - buffer.data()); }
   bool contains(llvm::SMRange range) const;
+  std::vector<SourceEdit> insertAssumeAt(Location location, llvm::StringRef condition) const;
+  std::vector<SourceEdit> insertAssumeBefore(llvm::ArrayRef<ProgramTransition> actions,
+                                             llvm::StringRef condition) const;
   llvm::StringRef codeBefore(size_t offset) const;
   std::vector<SourceEdit> insertAssumeBefore(llvm::SMRange range, llvm::StringRef condition) const;
   size_t endOf(const ir::Stmt &statement) const;
