@@ -3,7 +3,7 @@
 // A loop is either unrolled, or becomes a Loop term, whose size does not depend on the number of iterations
 // (KeptLoops.cpp). Its decisions are then inputs of that term (LoopChoices.cpp), and its `weak` and `strong` statements
 // are recorded in it (LoopDuties.cpp). Unrolling multiplies the paths of a branching loop. So such a loop is unrolled
-// only if it has few paths, and never if it depends on a container, so that its form is the same at every capacity.
+// only if it has few paths and depends on no container, or if no Loop term can express it.
 //
 //===----------------------------------------------------------------------===//
 
