@@ -544,6 +544,11 @@ constexpr Work WorkOfCompiledSuccessor = 15;
 /// The most combinations of inputs to try for one step in one state. Beyond that, the step is skipped and the search is
 /// incomplete.
 constexpr uint64_t MaxInputCombinationsPerStep = 3'000'000;
+/// A search does not list the paths of a loop if this many random estimates all exceed MaxInputCombinationsPerStep by
+/// the factor below.
+constexpr int64_t LoopPathSampleCount = 8;
+/// An estimate exceeds the true number of paths by this factor with a probability of at most its inverse.
+constexpr uint64_t LoopPathEstimateMargin = 16;
 /// The rules of a location are compiled into one routine after this many runs, which take about as long as compiling.
 constexpr unsigned RunsBeforeFusingRules = 200;
 /// Partial-order reduction merges at most this many consecutive steps without storing a state.
@@ -778,19 +783,11 @@ constexpr int64_t MaxUnrolledStateDependentIterations = 32;
 constexpr unsigned MaxMainPathLoopTerms = 64;
 /// The analysis of a loop's iteration bound splits cases on at most this many conditions within one sum.
 constexpr unsigned MaxLoopBoundCaseSplits = 8;
-/// The largest constant that the analysis of a loop adds to a term in search of an upper bound that is independent of
-/// the loop's decisions.
-constexpr int64_t MaxLoopBoundSlack = 64;
-/// The unrolled size of a loop within a step is extrapolated only once more than this many paths continue it.
-constexpr unsigned MaxPathsWithoutGrowthEstimate = 32;
-/// The unrolled size of a loop within a step is extrapolated only after more than this many iterations.
-constexpr unsigned IterationsBeforeGrowthEstimate = 3;
 /// A loop without a known bound is unrolled further on a failed path only while the step has at most this many
 /// statements.
 constexpr unsigned MaxStatementsUnrolledAfterFailure = 2000;
-/// A branching loop within a step is unrolled at once if that takes at most this many statements, which is quicker than
-/// the search for a compact form.
-constexpr unsigned MaxEagerlyUnrolledStatements = 300;
+/// A branching loop within a step that depends on no container is unrolled if it has at most this many paths.
+constexpr size_t MaxUnrolledLoopPaths = 1024;
 
 //===----------------------------------------------------------------------===//
 // Check/Runs

@@ -43,14 +43,14 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
 /// product of the outcomes along a random path, whose mean is the number of paths (Knuth, "Estimating the efficiency of
 /// backtrack programs", 1975). By Markov's inequality, few samples exceed that by far.
 bool StepRunner::hasFarTooManyPaths(PackedCode::CompiledTerm successor, int64_t &input) {
-  constexpr int64_t SampleCount = 8, Margin = 16;
   SaveAndRestore restored(input);
-  std::mt19937_64 random(SampleCount);
-  return all_of(seq(SampleCount), [&](int64_t) {
+  std::mt19937_64 random(tuning::LoopPathSampleCount);
+  return all_of(seq(tuning::LoopPathSampleCount), [&](int64_t) {
     input = static_cast<int64_t>(random() % PackedMachine::MaxIndex);
     machine.replaceInputs(inputValues.data());
     std::optional<int64_t> estimate = machine.evaluateFast(successor);
-    return estimate && std::cmp_greater(*estimate, Margin * tuning::MaxInputCombinationsPerStep);
+    return estimate &&
+           std::cmp_greater(*estimate, tuning::LoopPathEstimateMargin * tuning::MaxInputCombinationsPerStep);
   });
 }
 

@@ -185,8 +185,6 @@ void AtomicRunner::rollBack(const Checkpoint &mark) {
   decisions.successor = mark.decisionSuccessor;
 }
 
-static constexpr size_t MaxUnrolledLoopPaths = 1024;
-
 /// Returns true if a test within a loop depends on a container or a message, so that a capacity may bound the loop.
 bool AtomicRunner::testsContainer(const ir::Stmt &loop, const PathState &path) {
   DenseMap<Term, Term> done;
@@ -203,7 +201,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfSmall(const ir::Stmt &l
   Checkpoint start = makeCheckpoint();
   std::optional<Paths> paths = unrollStepLoop(loop, singlePath(path), [&](size_t pathCount) {
     return strategy.loops == Loops::Compact && pathCount > 1 &&
-           (pathCount > MaxUnrolledLoopPaths || totalStatementCount > MaxStatements);
+           (pathCount > tuning::MaxUnrolledLoopPaths || totalStatementCount > MaxStatements);
   });
   if (paths && !stepError)
     return paths;
