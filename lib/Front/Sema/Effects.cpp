@@ -2,6 +2,7 @@
 
 #include "tenon/Front/Sema/Effects.h"
 
+#include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/IR/Types/Primitives.h"
 
@@ -180,13 +181,14 @@ private:
             : recordAccess(withoutParentheses(argument).range, /*writes=*/true);
   }
 
-  /// Records a built-in call that has no object. Such a call either changes its first argument or manages threads.
+  /// Records a built-in call that has no object. Such a call manages threads, changes its first argument, or only
+  /// computes a value, as `max` does.
   void recordBuiltinCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
     StringRef name = callee.parts.back().name;
     if (callee.form == ast::CallForm::Spawn || arguments.empty()) {
       effects.communicates |= name != "any";
       effects.mayWait |= name == "join" || name == "joinAll";
-    } else if (name != "any") {
+    } else if (name != "any" && !findBuiltin(BuiltinWord::Kind::Function, name)) {
       recordReferenceArgument(*arguments.front());
     }
   }

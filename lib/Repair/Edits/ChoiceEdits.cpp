@@ -36,6 +36,7 @@ public:
         changeNextState(*reference, scope);
     if (!editedOutline.localProcesses.empty())
       editAlphabetExtension();
+    endEverywhere();
   }
 
 private:
@@ -44,6 +45,15 @@ private:
   /// Returns false if the definition has too many local processes to try each as a next state. A generated automaton
   /// would give millions of such edits.
   bool canTryAllNextStates() const { return editedOutline.localProcesses.size() <= tuning::MaxLocalsForNextStateEdits; }
+
+  /// Returns true if a new alternative may begin with this step. An action that a process has only in the middle of a
+  /// sequence depends on the steps before it, so it may not.
+  bool mayBeginAlternative(const StepSummary &step) const {
+    auto isSameAction = [&](const Outline::Step *own) { return system[*own].baseName == step.baseName; };
+    return editedOutline.isComponentCode() || none_of(editedOutline.simpleSteps(), isSameAction) ||
+           any_of(editedOutline.sequences,
+                  [&](const Outline::StepSequence &sequence) { return isSameAction(&sequence.steps.front()); });
+  }
 
   /// Returns the edit that removes item `i` of a list and its separator. Comments next to the separator are kept, since
   /// they may describe the neighboring item.
@@ -122,7 +132,8 @@ private:
         if (&partner != &editedOutline && other.choice && isAlike(other))
           offering.insert(other.choice);
       for (const Outline::StepSequence &other : partner.sequences)
-        if (offering.contains(other.choice) && other.steps.front().isSimple && !isAlike(other))
+        if (offering.contains(other.choice) && other.steps.front().isSimple && !isAlike(other) &&
+            mayBeginAlternative(system[other.steps.front()]))
           addCopiedAlternative(sequence, at, system[other.steps.front()]);
     }
   }
@@ -136,6 +147,7 @@ private:
           EditKind::CopyBranch,
           {at == 0 ? edit(rest.take_back(0), cat(" | ", added)) : edit(rest, cat("(", rest, " | ", added, ")"))},
           cat("the alternative ", quote(added), " is added beside ", quote(step.textWithoutGuard)));
+      made.addedActions = {system[step].labelPrefix + theirs.textAfterPrefix};
       if (at > 0)
         made.reachabilityProbes = {insertion(sequence, at, ProbeAction)};
     }
@@ -150,7 +162,6 @@ private:
         continue;
       }
       removeAlternative(choice, i);
-      forbidRepeatingAlternative(choice, i);
       for (size_t k = i + 1; k < choice.branches.size(); ++k)
         mergeCommonPrefix(choice, i, k);
     }
@@ -159,11 +170,12 @@ private:
     StringRef end = choice.branches.back().take_back(0);
     for (const auto &[key, state] : vocabulary.nextStatesIn(choice.scope))
       for (const StepSummary &step : make_second_range(vocabulary.insertableStepsIn(choice.scope))) {
-        if (step.hasAssignment)
+        if (step.hasAssignment || !mayBeginAlternative(step))
           continue;
         std::string added = cat(step.text(), " -> ", state.text);
         ModelEdit &made = addEdit(EditKind::AddAlternative, {edit(end, " | " + added)},
                                   cat("the alternative ", quote(added), " is added"));
+        made.addedActions = {step.text()};
         made.reachabilityProbes = {edit(end, cat(" | ", ProbeAction, " -> STOP"))};
       }
   }
@@ -194,21 +206,6 @@ private:
     if (!unblocked.empty())
       addEdit(EditKind::RemoveBranch,
               {removalOfListItem(choice.branches, i), alphabetExtensionWith(join(unblocked, ", "))}, description);
-  }
-
-  /// Redirects the self-loop `i` to a new state that has only the other alternatives, so that it cannot be taken twice
-  /// in a row.
-  void forbidRepeatingAlternative(const Choice &choice, size_t i) {
-    const auto *next = dyn_cast<ast::ReferenceBody>(choice.body->alternatives[i]->body);
-    if (!choice.localProcess || !next || next->target.name != choice.localProcess->name.name ||
-        !next->indices.empty() || !next->calls.empty())
-      return;
-    std::vector<StringRef> others = choice.branches;
-    others.erase(others.begin() + static_cast<ptrdiff_t>(i));
-    std::string fresh = system.freshName(next->target.name);
-    addReplacement(EditKind::UnusualRestriction, choice.text,
-                   cat("(", withPartReplaced(choice.branches[i], spellingOf(next->range), fresh), "), ", fresh, " = (",
-                       join(others, " | "), ")"));
   }
 
   /// Merges two alternatives with a common prefix: `a -> b -> P | a -> c -> Q` becomes `a -> (b -> P | c -> Q)`.
@@ -260,10 +257,28 @@ private:
       addReplacement(EditKind::ChangeNextState, old, state.text, shown).reachabilityProbes = {probe};
       if (stops)
         for (const StepSummary &step : make_second_range(vocabulary.insertableStepsIn(scope)))
-          addReplacement(EditKind::ReplaceStep, old, cat(step.text(), " -> ", state.text), shown);
+          addReplacement(EditKind::ReplaceStep, old, cat(step.text(), " -> ", state.text), shown).addedActions = {
+              step.text()};
     }
     addReplacement(stops ? EditKind::ChangeNextState : EditKind::UnusualRestriction, old, stops ? "END" : "STOP", shown)
         .reachabilityProbes = {probe};
+  }
+
+  /// Adds one edit that turns all STOPs of the editable definitions into END. An author who ends a process with STOP
+  /// usually does so everywhere, and the deadlock stays as long as one of them is left.
+  void endEverywhere() {
+    std::vector<SourceEdit> changes;
+    for (const Outline &outline : system.outlines)
+      for (const ast::ReferenceBody *reference : make_first_range(outline.nextStateReferences)) {
+        if (reference->target.name != "STOP" ||
+            !is_contained(system.editContext.editableDefinitions, &outline.definition))
+          continue;
+        if (changes.empty() && &outline != &editedOutline) // The edit belongs to the first definition with a STOP.
+          return;
+        changes.push_back(edit(spellingOf(reference->target.range), "END"));
+      }
+    if (changes.size() > 1)
+      addEdit(EditKind::ChangeNextState, std::move(changes), "`STOP` becomes `END` everywhere in the system");
   }
 
   /// Returns the edit that adds `label` to the alphabet extension, which blocks that action.

@@ -3,6 +3,7 @@
 #include "ConditionTerms.h"
 
 #include "SystemCode.h"
+#include "UnreadableVariables.h"
 
 #include "tenon/Support/Tuning.h"
 
@@ -12,7 +13,10 @@ namespace tenon {
 
 SiteTermFinder::SiteTermFinder(const EditContext &editContext, const ast::Definition &own)
     : editContext(editContext), editedDefinition(own), isComponentCode(!isa<ast::ProcessDefinition>(own)),
-      contents(&own) {
+      contents(&own), unreadableVariables(unreadableVariablesIn(own, editContext)) {
+  // An assertion may look at the array elements of other nodes, which a node that sends messages cannot see.
+  if (contents.hasSendOrReceive)
+    contents = contentsOutsideAssertions(own);
   for (Outline outline(own, editContext); const Outline::Expression &expression : outline.expressions)
     collectArithmetic(*expression.root);
   for (const ast::Definition *other : editContext.systemDefinitions)
@@ -23,7 +27,8 @@ SiteTermFinder::SiteTermFinder(const EditContext &editContext, const ast::Defini
 std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scope, bool mayCall) {
   visibleVariables = meanings.variablesAt(place, editedDefinition);
   erase_if(visibleVariables, [&](const Symbol *variable) {
-    return (variable->kind == SymbolKind::SharedVariable && !scope.mayReadSharedVariables) ||
+    return (variable->kind == SymbolKind::SharedVariable &&
+            (!scope.mayReadSharedVariables || unreadableVariables.contains(variable->name))) ||
            (variable->kind == SymbolKind::Parameter && !meanings.typeOf(*variable).isNumber());
   });
   for (const Symbol *variable : reverse(visibleVariables))

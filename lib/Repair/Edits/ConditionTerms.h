@@ -56,6 +56,7 @@ private:
   bool isComponentCode;
   /// The names and calls in this definition, and those in all other components and functions.
   CodeContents contents, otherContents;
+  llvm::StringSet<> unreadableVariables;
   std::vector<const ast::Expr *> arithmeticExprs;
   NormalizedCodeCache normalizedCode;
   // The remaining members describe the place whose terms are being collected.

@@ -42,6 +42,14 @@ public:
   llvm::StringRef currentFunction; ///< The name of the function in which the next edits are made, or empty.
 };
 
+/// Inserts into a branch what its siblings do, or what undoes an earlier store.
+void addPathEdits(const DefinitionEditor &editor);
+/// Makes a store depend on the value that it overwrites.
+void addStoreEdits(const DefinitionEditor &editor);
+/// Drops a test that skips synchronization, or a part of it.
+void addShortcutEdits(const DefinitionEditor &editor);
+/// Gives a wait a test before it, a default branch, or a thread of its own.
+void addWaitEdits(const DefinitionEditor &editor);
 /// Changes operators, numbers and names, and replaces values with new expressions.
 void addExpressionEdits(const DefinitionEditor &editor);
 /// Changes the bounds of ranges, and the initial values of shared variables.
@@ -62,6 +70,8 @@ void addChoiceEdits(const DefinitionEditor &editor);
 void addNameEdits(const DefinitionEditor &editor);
 /// Changes operands, relabelings and buffers. The edits of the operands' definitions must already have been added.
 void addCompositionEdits(const DefinitionEditor &editor);
+/// Adds an unused process to a composition, or gives an operand the prefixes of its partners.
+void addConnectionEdits(const DefinitionEditor &editor);
 
 } // namespace tenon
 

@@ -53,27 +53,18 @@ private:
     const Vocabulary::CandidateList<StepSummary> &known = vocabulary.insertableStepsIn(step.scope);
     StringRef inner = textBetween(step.text.begin(), last.text.end());
     std::string quoted = quote(inner);
-    auto around = [&](EditKind kind, const StepSummary &opening, const StepSummary &closing) {
-      std::string first = opening.text(), second = closing.text();
+    for (auto [opening, closing] : make_second_range(enclosingPairs)) {
+      if (!known.contains(opening->key) || !known.contains(closing->key))
+        continue;
+      std::string first = opening->text(), second = closing->text();
       ModelEdit &made =
-          addEdit(kind,
+          addEdit(opening->isCallWithoutArguments ? EditKind::WrapInCallPair : EditKind::WrapInStepPair,
                   sequence.lacksBraces ? std::vector{edit(inner, cat("{ ", first, "; ", inner, " ", second, "; }"))}
                                        : std::vector{insertion(sequence, at, first), insertion(sequence, end, second)},
                   cat(quote(first), " and ", quote(second), " are put around ", quoted));
-      if (!opening.affectsAlphabet && !closing.affectsAlphabet)
+      made.addedActions = {first, second};
+      if (!opening->affectsAlphabet && !closing->affectsAlphabet)
         made.reachabilityProbes = {insertion(sequence, at, ProbeAction)};
-    };
-    for (auto [first, second] : make_second_range(enclosingPairs)) {
-      if (!known.contains(first->key) || !known.contains(second->key))
-        continue;
-      around(first->isCallWithoutArguments ? EditKind::WrapInCallPair : EditKind::WrapInStepPair, *first, *second);
-      // Also try the reverse order, which releases a lock for the duration of one step.
-      if (end == at + 1 && vocabulary.countOccurrencesOf(first->key) > 0 &&
-          vocabulary.countOccurrencesOf(second->key) > 0)
-        around(EditKind::WrapInStepPair, *second, *first);
-      if (end > at + 2 && first->key == system[step].key && second->key == system[last].key)
-        addEdit(EditKind::WrapInStepPair, {removal(sequence, at), removal(sequence, end - 1)},
-                cat(quote(first->text()), " and ", quote(second->text()), " are left out"));
     }
   }
 

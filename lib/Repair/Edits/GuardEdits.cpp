@@ -28,7 +28,7 @@ public:
       for (size_t at = 0; at + 1 < sequence.steps.size(); ++at) {
         currentFunction = sequence.steps[at].scope.function;
         addOrRemoveGuard(sequence, at);
-        wrapInIfOrWhile(sequence, at);
+        wrapInIf(sequence, at);
         turnIfIntoWhile(sequence.steps[at]);
         turnAssumeIntoGuard(sequence.steps[at], sequence.steps[at + 1]);
       }
@@ -94,28 +94,6 @@ private:
     return isOdd ? EditKind::UnusualRestriction : EditKind::AddGuard;
   }
 
-  Vocabulary::CandidateList<Condition> candidateGuardsIn(const Outline::Scope &scope) const {
-    Vocabulary::CandidateList<Condition> conditions =
-        vocabulary.conditionsIn(scope, system.editContext.guessesConditions);
-    if (!system.editContext.guessesConditions)
-      return conditions;
-    // Also try pairs of variables at their minimum, as in `readers == 0 && writers == 0` for a free lock.
-    std::vector<Condition> least;
-    for (const Outline::Variable &variable : scope.variables) {
-      std::vector<StringRef> values = vocabulary.boundsOrMembersOf(variable.resolvedType);
-      if (values.empty())
-        continue;
-      Condition last{cat(variable.name, " == ", oneLineOf(values.front())), {variable.name, values.front()}};
-      for (Condition both : least) {
-        both.text += " && " + last.text;
-        append_range(both.operands, last.operands);
-        conditions.insert({system.normalizedCode.keyOf(both.text), both});
-      }
-      least.push_back(last);
-    }
-    return conditions;
-  }
-
   void addOrRemoveGuard(const Outline::StepSequence &sequence, size_t at) {
     const Outline::Step &step = sequence.steps[at];
     if (sequence.alternative && at == 0 && sequence.alternative->guard) {
@@ -137,7 +115,7 @@ private:
     bool opensChoice = sequence.alternative && at > 0;
     std::string subject = quote(operation ? currentFunction : step.textWithoutGuard);
     SourceEdit probe = insertion(sequence, at, ProbeAction);
-    for (const auto &[key, condition] : candidateGuardsIn(step.scope)) {
+    for (const auto &[key, condition] : vocabulary.conditionsIn(step.scope, system.editContext.guessesConditions)) {
       ModelEdit &made = addEdit(kind, {edit(place, cat(opensChoice ? "(" : "", "when (", condition.text, ") "))},
                                 cat(subject, " gets the guard ", quote(condition.text)));
       if (opensChoice)
@@ -148,18 +126,15 @@ private:
     }
   }
 
-  /// Adds the edits that wrap step `at`, or the rest of its sequence, in an `if` or a `while` with a simple comparison.
+  /// Adds the edits that wrap step `at`, or the rest of its sequence, in an `if` with a simple comparison.
   /// A plain `if` around one statement is tried only with EditContext::guessesConditions, since ConditionGame.h
   /// computes such conditions. The other forms are always tried.
-  void wrapInIfOrWhile(const Outline::StepSequence &sequence, size_t at) {
+  void wrapInIf(const Outline::StepSequence &sequence, size_t at) {
     const Outline::Step &step = sequence.steps[at];
     if (sequence.alternative || isa<ast::DeclareStatement, ast::FunctionStatement>(step.statementWithoutGuard) ||
         system[step].effects.hasEndlessLoop)
       return;
     const Effects &effects = system[step].effects;
-    bool mayWait = effects.mayWait || any_of(effects.calls, [](const OperationCall &call) {
-                     return call.isCondCall || (call.operation && call.operation->guard);
-                   });
     StringRef rest = textBetween(step.text.begin(), sequence.text().end());
     StringRef message =
         at > 0 && system[sequence.steps[at - 1]].receives() ? system[sequence.steps[at - 1]].assignedVariable : "";
@@ -175,13 +150,13 @@ private:
       // After a receive, make the rest of the sequence depend on a test of the received value.
       if (is_contained(condition.operands, message) && !(step.isSimple && rest == step.text))
         addConditionalWrapEdit(sequence, at, condition, wrapInBlock(test, rest), " is done only if ");
-      // Other threads can change a condition on shared variables. So put a waiting step in a `while`, and make the test
-      // and a store one atomic step.
-      if (step.isSimple && isShared && mayWait)
-        addConditionalWrapEdit(sequence, at, condition,
-                               edit(step.text, cat("while (", condition.text, ") ", step.text)),
-                               " is done as long as ");
-      if (step.isSimple && isShared && !mayWait && effects.writesShared)
+      // Other threads can change a condition on shared variables, so make the test and a store one atomic step.
+      // StoreEdits.cpp has the tests of the variable that is overwritten.
+      bool testsOverwritten = any_of(condition.operands, [&](StringRef name) {
+        return effects.writes.contains(name) && !effects.reads.contains(name);
+      });
+      if (step.isSimple && isShared && !testsOverwritten && effects.writesShared &&
+          !system.roles.mayWaitForCondition(effects))
         addConditionalWrapEdit(sequence, at, condition, edit(step.text, cat("atomic { ", test, " ", step.text, " }")),
                                " is done in one step with a test, and only if ");
     }

@@ -39,6 +39,16 @@ public:
   LockRoles(llvm::ArrayRef<const ast::Definition *> system, const EffectFinder &finder);
 
   CallRole roleOf(const OperationCall &call) const;
+  /// Returns true if the code may wait for something other than a lock.
+  bool mayWaitForCondition(const Effects &effects) const {
+    return effects.mayWait ||
+           llvm::any_of(effects.calls, [&](const OperationCall &call) { return roleOf(call) == CallRole::Wait; });
+  }
+  /// Returns true if the code changes nothing, so that it can be repeated or left out.
+  bool onlyReads(const Effects &effects) const {
+    return effects.writes.empty() && !effects.hasActionOrCommunication() &&
+           llvm::all_of(effects.calls, [&](const OperationCall &call) { return roleOf(call) == CallRole::Read; });
+  }
   /// Returns the call that releases the lock that `take` acquires.
   OperationCall releaseOf(const OperationCall &take) const;
   /// Returns true if the operation is not idempotent: calling it twice differs from calling it once.

@@ -4,6 +4,7 @@
 
 #include "EditFamilies.h"
 #include "ErrorCheckProtection.h"
+#include "UnreadableVariables.h"
 
 using namespace llvm;
 
@@ -90,12 +91,23 @@ static std::vector<ModelEdit> editsFromGenerators(ArrayRef<EditGenerator> famili
            hasNestedChanges(edit) || changesNoCode(edit, system);
   });
   dropEditsOfAssertions(edits, system);
+  dropConditionsOnUnreadableVariables(edits, editContext);
   return sortAndDeduplicate(std::move(edits), system);
 }
 
+static void addCommonFixes(const DefinitionEditor &editor) {
+  for (EditGenerator family : {addPathEdits, addStoreEdits, addShortcutEdits, addWaitEdits})
+    family(editor);
+}
+
+std::vector<ModelEdit> commonFixesOf(const EditContext &editContext) {
+  return editsFromGenerators(addCommonFixes, editContext);
+}
+
 std::vector<ModelEdit> editsOf(const EditContext &editContext) {
-  return editsFromGenerators({addDeclarationEdits, addExpressionEdits, addGuardEdits, addEnclosingEdits, addAtomicEdits,
-                              addStepEdits, addChoiceEdits, addNameEdits, addCompositionEdits},
+  return editsFromGenerators({addCommonFixes, addDeclarationEdits, addExpressionEdits, addGuardEdits, addEnclosingEdits,
+                              addAtomicEdits, addStepEdits, addChoiceEdits, addNameEdits, addConnectionEdits,
+                              addCompositionEdits},
                              editContext);
 }
 

@@ -31,6 +31,7 @@ public:
     for (auto [sequence, at] : positionsIn(editedOutline)) {
       setCurrentPosition(*sequence, at);
       swapWithNextStep(*sequence, at);
+      moveBeforeSameAction(*sequence, at);
     }
   }
 
@@ -68,6 +69,7 @@ private:
     if (!sequence.alternative && !step.scope.isAtomic)
       copyCompoundStatements(sequence, at);
     swapWithNextStep(sequence, at);
+    moveBeforeSameAction(sequence, at);
     if (!step.isSimple && !isMovableCompoundStatement(step))
       return;
     moveStepToAllPositions(sequence, at);
@@ -139,14 +141,23 @@ private:
       made.claimedKind = RepairKind::Slip;
   }
 
-  /// Returns true if an indexed action, such as `put[i]`, fits better at another position of the sequence than at `at`.
-  /// It fits where it would be next to an action that it is next to elsewhere in the model, ignoring indices. Such a
-  /// fit is no evidence that the action is missing.
+  /// Returns true if an action at position `at` would be next to one that it is next to elsewhere in the model,
+  /// ignoring indices. Such a fit is too weak to show a typo.
+  bool fitsAt(const StepSequence &sequence, size_t at, const StepSummary &action) const {
+    return system.areAdjacentElsewhere(sequence, action, system[sequence.steps[at]]) ||
+           (at > 0 && system.areAdjacentElsewhere(sequence, system[sequence.steps[at - 1]], action));
+  }
+
+  /// Returns true if the edited definition has this action already, possibly with other indices at its end.
+  bool isOwnAction(const StepSummary &action) const {
+    return any_of(editedOutline.simpleSteps(), [&](const Outline::Step *own) {
+      return system[*own].baseName == action.baseName && system[*own].labelPrefix == action.labelPrefix;
+    });
+  }
+
+  /// Returns true if an indexed action, such as `put[i]`, fits at another position of the sequence, but not at `at`.
   bool fitsBetterElsewhere(const StepSequence &sequence, size_t at, const StepSummary &action) const {
-    auto fits = [&](size_t gap) {
-      return system.areAdjacentElsewhere(sequence, action, system[sequence.steps[gap]]) ||
-             (gap > 0 && system.areAdjacentElsewhere(sequence, system[sequence.steps[gap - 1]], action));
-    };
+    auto fits = [&](size_t gap) { return fitsAt(sequence, gap, action); };
     return action.textAfterPrefix != action.baseName && !fits(at) && any_of(llvm::seq(sequence.steps.size()), fits);
   }
 
@@ -166,11 +177,18 @@ private:
     if (other.hasAssignment && missingStepHints.weaklySuggestsStep(other) &&
         system[step].kind == StepSummary::Kind::Store && system[step].effects.writes.contains(other.assignedVariable))
       return;
+    // Doubling an action of a process only shifts it against its partners.
+    if (!editedOutline.isComponentCode() &&
+        (system[step].key == other.key || (at > 0 && system[sequence.steps[at - 1]].key == other.key)) &&
+        system.describeTypoEvidence(sequence, at, 0, {&other}).empty())
+      return;
     bool isKnown = other.kind == StepSummary::Kind::Action || other.isCallWithoutArguments ||
                    (system.hasStep(other) && !other.hasAssignment);
     ModelEdit &made =
         addEdit(isKnown ? EditKind::InsertStep : EditKind::InsertNovelCode, {insertion(sequence, at, other.text())},
                 cat(quote(other.text()), " is put in", positionDescription));
+    if (sequence.alternative && !(isOwnAction(other) && fitsAt(sequence, at, other)))
+      made.addedActions = {other.text()};
     made.changesValues = other.assignsOrCommunicates() && !(isKnown && other.receives());
     // A new action extends the alphabet, and so affects even runs that never reach it. Set the reachability probe only
     // if the action cannot be new: the definition already has it, and no parameter could make it a different label.
@@ -202,12 +220,15 @@ private:
     if (!isSeveral && old.hasAssignment == other.hasAssignment) {
       ModelEdit &made = addReplacement(EditKind::ReplaceStep, step.textWithoutGuard, other.text());
       made.reachabilityProbes = {currentProbe};
+      made.addedActions = {other.text()};
       made.changesValues = old.assignsOrCommunicates() || other.assignsOrCommunicates();
     }
-    if (!editedOutline.isComponentCode())
-      addReplacement(EditKind::AddAlternative, step.textWithoutGuard,
-                     cat("{", step.textWithoutGuard, ", ", other.text(), "}"))
-          .reachabilityProbes = {currentProbe};
+    if (editedOutline.isComponentCode() || vocabulary.countOccurrencesOf(other.key) > 0)
+      return;
+    ModelEdit &made = addReplacement(EditKind::AddAlternative, step.textWithoutGuard,
+                                     cat("{", step.textWithoutGuard, ", ", other.text(), "}"));
+    made.reachabilityProbes = {currentProbe};
+    made.addedActions = {other.text()};
   }
 
   void copyCompoundStatements(const StepSequence &sequence, size_t at) {
@@ -242,16 +263,33 @@ private:
     if (system.normalizedCode.isSameCode(step.text, next.text) || onlyAsserts(step.statement) ||
         onlyAsserts(next.statement))
       return;
-    // Swapping two compound statements is too large for a typo fix, so it counts as a move.
-    ModelEdit &made =
-        addEdit(isMovableCompoundStatement(step) && isMovableCompoundStatement(next) ? EditKind::MoveStatement
-                                                                                     : EditKind::SwapSteps,
-                {edit(step.text, next.text.str()), edit(next.text, step.text.str())},
-                cat(quote(step.text), " and ", quote(next.text), " change places"));
+    // Swapping two compound statements is too large for a typo fix, so it counts as a move. So does sending a message
+    // before an early exit, which then reports a success that it does not have.
+    bool isMove = (isMovableCompoundStatement(step) && isMovableCompoundStatement(next)) ||
+                  (system[step].effects.mayJumpOut && !step.isSimple && system[next].effects.communicates);
+    ModelEdit &made = addEdit(isMove ? EditKind::MoveStatement : EditKind::SwapSteps,
+                              {edit(step.text, next.text.str()), edit(next.text, step.text.str())},
+                              cat(quote(step.text), " and ", quote(next.text), " change places"));
     made.reachabilityProbes = {currentProbe};
     made.changesValues =
         moveMayChangeValues(step, &system[next].effects) || moveMayChangeValues(next, &system[step].effects);
     markIfLikelyTypo(made, sequence, at, 2, {&system[next], &system[step]});
+  }
+
+  /// Moves an action of a process before an earlier one that differs only in its prefix, such as `scanner.get` before
+  /// `printer.get`. Like a swap, this changes the order of two acquisitions, and the steps between them keep their
+  /// lock.
+  void moveBeforeSameAction(const StepSequence &sequence, size_t at) {
+    const AnalyzedStep &moved = system[sequence.steps[at]];
+    for (size_t to = 0; !editedOutline.isComponentCode() && sequence.steps[at].isSimple && to + 1 < at; ++to) {
+      const AnalyzedStep &passed = system[sequence.steps[to]];
+      if (passed.keyWithoutPrefix != moved.keyWithoutPrefix || passed.key == moved.key)
+        continue;
+      ModelEdit &made = addEdit(EditKind::SwapSteps, {insertion(sequence, to, moved.text()), removal(sequence, at)},
+                                cat(quote(moved.text()), " is moved", describePosition(sequence, to)));
+      made.reachabilityProbes = {insertion(sequence, to, ProbeAction)};
+      made.actionNames = {moved.baseName.str(), passed.baseName.str()};
+    }
   }
 
   /// Moves an action to each position in its alternative, or a statement to each position in its definition. Calls and

@@ -35,12 +35,8 @@ public:
   bool hasCallWithRole(const Effects &effects, llvm::ArrayRef<CallRole> some) const;
   /// Returns true if the code does nothing but make calls with these roles.
   bool hasOnlyCallsWithRole(const Effects &effects, llvm::ArrayRef<CallRole> some) const;
-  /// Returns true if the code may wait for something other than a lock.
-  bool mayWaitForCondition(const Effects &effects) const {
-    return effects.mayWait || hasCallWithRole(effects, CallRole::Wait);
-  }
   bool mayBlock(const Effects &effects) const {
-    return mayWaitForCondition(effects) || hasCallWithRole(effects, CallRole::Acquire);
+    return roles.mayWaitForCondition(effects) || hasCallWithRole(effects, CallRole::Acquire);
   }
   /// Returns true if the definition makes a call with this role to the same lock or component as the call `like`.
   bool callsProvider(const ast::Definition &definition, const OperationCall &like, CallRole role) const;

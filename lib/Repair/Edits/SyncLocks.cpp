@@ -113,7 +113,7 @@ private:
           return false;
         waitsOnLock |= isOfLock && code.roles.roleOf(call) == CallRole::Wait;
       }
-      if (code.mayWaitForCondition(effects) && !waitsOnLock && !isMutexOfContract(take))
+      if (code.roles.mayWaitForCondition(effects) && !waitsOnLock && !isMutexOfContract(take))
         return false;
     }
     // A new lock must protect shared data. A lock around nothing but actions would replace the very protocol that is

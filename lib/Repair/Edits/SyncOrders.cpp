@@ -68,7 +68,7 @@ private:
         return false;
       // An action must not cross a wait. The action may be the work that the wait protects, or may tell the goals that
       // the wait begins.
-      if (code.mayWaitForCondition(*one) && other->hasPlainAction)
+      if (code.roles.mayWaitForCondition(*one) && other->hasPlainAction)
         return false;
       // An assertion describes the state at its position, so only synchronization calls may be moved across it.
       if (one->hasAssertion && one->writes.empty() && !one->hasActionOrCommunication() &&

@@ -37,7 +37,8 @@ public:
 private:
   /// Turns `if (empty) wait();` into `while (empty) wait();`.
   void loopAroundWait() {
-    if (!code.mayWaitForCondition(bodyEffects) || bodyEffects.mayJumpOut || bodyEffects.hasActionOrCommunication())
+    if (!code.roles.mayWaitForCondition(bodyEffects) || bodyEffects.mayJumpOut ||
+        bodyEffects.hasActionOrCommunication())
       return;
     StringRef text = block.text(statementIndex), keyword = text.take_front(strlen("if"));
     code.addEdit(EditKind::UseRelatedConstruct, block, statementIndex, {code.edit(keyword, "while")},

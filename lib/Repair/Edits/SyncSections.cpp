@@ -16,13 +16,14 @@ static bool takeTheSameLock(const ast::SynchronizedStatement &one, const ast::Sy
 static void mergeLockedSections(SyncCode &code, const SyncCode::Block &block, size_t at) {
   for (size_t next = at + 1; next + 1 < block.size(); ++next) {
     const Effects &effects = block.effects[next];
-    if (effects.mayJumpOut || code.mayWaitForCondition(effects))
+    if (effects.mayJumpOut || code.roles.mayWaitForCondition(effects))
       return;
     if (code.hasOnlyCallsWithRole(effects, CallRole::Acquire) &&
         textOfCall(code.roles.releaseOf(effects.calls.front())) == textOfCall(block.effects[at].calls.front())) {
       code.addEdit(EditKind::WrapInCallPair, block, at,
                    {code.removal(*block.sequence, at), code.removal(*block.sequence, next)},
-                   cat("the lock stays held from ", quote(block.text(at)), " to ", quote(block.text(next))));
+                   cat("the lock stays held from ", quote(block.text(at)), " to ", quote(block.text(next))))
+          .addsLock = true;
       return;
     }
   }
@@ -43,7 +44,7 @@ static void extendSynchronizedBlock(SyncCode &code, const SyncCode::Block &block
   const auto &first = cast<ast::SynchronizedStatement>(block.statement(at));
   EditText within(block.text(at, block.size()));
   std::vector<SourceEdit> unwrapped{within.edit(block.text(at), bodyTextOf(first, code))};
-  for (size_t last = at + 1; last < block.size() && !code.mayWaitForCondition(block.effects[last]); ++last) {
+  for (size_t last = at + 1; last < block.size() && !code.roles.mayWaitForCondition(block.effects[last]); ++last) {
     for (CodeContents contents(&block.statement(last)); const ast::Statement *inner : contents.statements)
       if (const auto *again = dyn_cast<ast::SynchronizedStatement>(inner); again && takeTheSameLock(first, *again)) {
         StringRef whole = spellingOf(again->range);
@@ -54,10 +55,13 @@ static void extendSynchronizedBlock(SyncCode &code, const SyncCode::Block &block
         unwrapped.push_back(within.edit(textBetween(whole.begin(), again->body->range.Start.getPointer()), ""));
       }
     StringRef head = spellingOf(first.head), region = block.text(at, last + 1);
-    if (block.effects[last].interactsWithOtherThreads() || block.effects[last].hasActionOrCommunication())
-      code.addEdit(EditKind::WrapInCallPair, block, at, {code.wrapInBlock(head, region, applyEdits(region, unwrapped))},
-                   cat(quote(head), " reaches to the end of ", quote(block.text(last))))
-          .statementSpan = last - at + 1;
+    if (!block.effects[last].interactsWithOtherThreads() && !block.effects[last].hasActionOrCommunication())
+      continue;
+    ModelEdit &made = code.addEdit(EditKind::WrapInCallPair, block, at,
+                                   {code.wrapInBlock(head, region, applyEdits(region, unwrapped))},
+                                   cat(quote(head), " reaches to the end of ", quote(block.text(last))));
+    made.statementSpan = last - at + 1;
+    made.addsLock = true;
   }
 }
 
@@ -79,7 +83,7 @@ static void reorderNestedSynchronized(SyncCode &code, const SyncCode::Block &blo
     else if (isWholeBody)
       code.addEdit(EditKind::SwapSteps, block, at, {code.edit(first, second.str()), code.edit(second, first.str())},
                    cat(quote(first), " and ", quote(second), " change places"));
-    else if (!code.mayWaitForCondition(block.effects[at]))
+    else if (!code.roles.mayWaitForCondition(block.effects[at]))
       code.addEdit(EditKind::MoveStatement, block, at, {code.edit(first, cat(second, " ", first)), removal},
                    cat(quote(second), " is moved before ", quote(first)));
   }

@@ -57,8 +57,8 @@ private:
   /// that other threads could be waiting for.
   bool isAboutToWait(const OperationCall &wake, size_t at) const {
     auto hasNews = [&](const Effects &effects) {
-      return !code.mayWaitForCondition(effects) && (effects.writesShared || effects.hasActionOrCommunication() ||
-                                                    code.hasCallWithRole(effects, CallRole::Write));
+      return !code.roles.mayWaitForCondition(effects) && (effects.writesShared || effects.hasActionOrCommunication() ||
+                                                          code.hasCallWithRole(effects, CallRole::Write));
     };
     return code.callsProvider(*block.owner, wake, CallRole::Wait) &&
            none_of(ArrayRef(block.effects).take_front(at), hasNews);

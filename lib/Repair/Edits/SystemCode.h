@@ -5,6 +5,7 @@
 
 #include "CodeContents.h"
 #include "EditText.h"
+#include "LockRoles.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/SetVector.h"
@@ -64,6 +65,10 @@ public:
   bool isInEditedFile(const Outline &outline) const;
   bool hasStep(const StepSummary &step) const { return sequencesByStepKey.contains(step.key); }
 
+  /// Returns true if an expression has neither variables nor calls.
+  bool isConstant(const ast::Expr &value) const {
+    return meanings.isConstant(value) && CodeContents(&value).calls.empty();
+  }
   /// Returns true if code with these effects may affect an alphabet even where it is unreachable.
   bool affectsAlphabet(const Effects &ofCode) const;
 
@@ -92,6 +97,7 @@ public:
   const EditContext &editContext;
   const Meanings &meanings = *editContext.meanings;
   const EffectFinder effectFinder;
+  const LockRoles roles{editContext.systemDefinitions, effectFinder};
   std::deque<Outline> outlines;
   mutable NormalizedCodeCache normalizedCode;
 

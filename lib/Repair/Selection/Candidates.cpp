@@ -3,6 +3,7 @@
 #include "Candidates.h"
 
 #include "QuestionNames.h"
+#include "RepairAnswers.h"
 #include "RepairLog.h"
 #include "SharedWork.h"
 
@@ -52,7 +53,7 @@ static std::vector<size_t> spawnOffsetsIn(const LoadedModel &loaded) {
   return offsets;
 }
 
-/// Returns true if an edit adds, removes or guards a `spawn`. Such edits are forbidden, because the set of threads is
+/// Returns true if an edit copies, removes or guards a `spawn`. Such edits are forbidden, because the set of threads is
 /// part of the specification.
 static bool changesSpawnedThreads(const ModelEdit &edit, StringRef text, ArrayRef<size_t> spawns) {
   bool holdsBack =
@@ -64,7 +65,7 @@ static bool changesSpawnedThreads(const ModelEdit &edit, StringRef text, ArrayRe
       return spawn == change.offset || (change.offset < spawn && spawn < change.offset + change.length);
     };
     auto isCopied = [&](size_t spawn) {
-      StringRef statement = text.substr(spawn).split(';').first;
+      StringRef statement = text.slice(spawn, text.find(';', spawn) + 1);
       return StringRef(change.text).count(statement) > text.substr(change.offset, change.length).count(statement);
     };
     if (holdsBack && any_of(spawns, isHit))
@@ -151,6 +152,7 @@ bool Candidates::selectBaseVersion(LoadedModel &loaded, DefinitionGraph &known) 
     return false;
   baseEditContext->nameOfLine = [this](size_t line) { return faulty.settings.nameOfLine(line, baseVersion->text()); };
   baseEditContext->guessesConditions = false;
+  baseEditContext->ghostVariables = faulty.ghosts().sharedGhostVariables();
   counterexample.reset();
   if (BadRun run; faulty.isRefutableByRun(faulty.question) &&
                   faulty.findCounterexample(faulty.trackedGoals.front(), loaded.lowering(), &run))
@@ -162,9 +164,17 @@ bool Candidates::selectBaseVersion(LoadedModel &loaded, DefinitionGraph &known) 
 std::vector<ModelEdit> Candidates::synchronizationEditsFor(LoadedModel &loaded, DefinitionGraph &known) {
   if (!selectBaseVersion(loaded, known))
     return {};
-  std::vector<ModelEdit> edits = filterAndClassify(orderingEditsOf(*baseEditContext), *baseEditContext);
+  std::vector<ModelEdit> edits = orderingEditsOf(*baseEditContext);
+  addSynchronizationEdits(edits, *baseEditContext);
+  edits = filterAndClassify(std::move(edits), *baseEditContext);
   erase_if(edits, [](const ModelEdit &edit) { return edit.claimedKind != RepairKind::Synchronization; });
   return edits;
+}
+
+std::vector<ModelEdit> Candidates::commonFixesFor(LoadedModel &loaded, DefinitionGraph &known) {
+  if (!selectBaseVersion(loaded, known))
+    return {};
+  return filterAndClassify(commonFixesOf(*baseEditContext), *baseEditContext);
 }
 
 std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, DefinitionGraph &known, bool withConditions) {
@@ -185,16 +195,22 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, DefinitionGraph
                                faulty.settings.check.semantics.constraintSemantics},
                               SubBudget(faulty.budget, 3 * tuning::RepairProofSeconds, /*isTimed=*/true));
   words.abducedConditions = abducedConditionsByComponent;
-  return filterAndClassify(editsOf(words), words);
+  std::vector<ModelEdit> edits = editsOf(words);
+  addSynchronizationEdits(edits, words);
+  return filterAndClassify(std::move(edits), words);
 }
 
 std::vector<ModelEdit> Candidates::filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words) {
-  addSynchronizationEdits(edits, words);
   ActionFacts facts = faulty.regressionChecker.actionFactsOf(faulty.question.system);
+  facts.starvedActions = starvedActionsOf(faulty.originalAnswer);
   assignClaims(edits, words, facts, faulty.question.system, baseVersion->lowering());
   StringMap<StringSet<>> users = definitionsByToken(*baseVersion);
   filterEdits(edits, words.text, "nobody would notice that action",
               [&] { dropEditsOfUnobservedActions(edits, facts, users); });
+  filterEdits(edits, words.text, "nothing shows that the process lacks that action", [&] {
+    ProcessRules(faulty.question.system, baseVersion->lowering())
+        .dropUnfoundedActions(edits, words, *dependencies, facts);
+  });
   filterEdits(edits, words.text, "that variable belongs to another system",
               [&] { dropEditsWithForeignVariables(edits, users); });
   filterEdits(edits, words.text, "it would switch a test off",

@@ -15,9 +15,10 @@ public:
   Candidates(FaultyModel &faulty, const RepairSearchOptions &options, LockBalance &locks)
       : faulty(faulty), options(options), locks(locks) {}
 
-  /// The next four functions implement the EditJudge methods of the same names. Unless `withConditions` is set,
+  /// The next five functions implement the EditJudge methods of the same names. Unless `withConditions` is set,
   /// editsFor() proposes no new conditions.
   std::vector<ModelEdit> synchronizationEditsFor(LoadedModel &loaded, DefinitionGraph &known);
+  std::vector<ModelEdit> commonFixesFor(LoadedModel &loaded, DefinitionGraph &known);
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, DefinitionGraph &known, bool withConditions);
   void prefetchEdits(llvm::ArrayRef<const ModelEdit *> edits);
   bool canAffectFailure(const ModelEdit &edit);
@@ -41,8 +42,7 @@ private:
 
   /// Selects the model version whose edits are tried next. Returns false if it cannot be edited.
   bool selectBaseVersion(LoadedModel &loaded, DefinitionGraph &known);
-  /// Adds the synchronization edits, classifies each edit (ModelEdit::claimedKind), and drops the implausible or
-  /// forbidden ones.
+  /// Classifies each edit (ModelEdit::claimedKind), and drops the implausible or forbidden ones.
   std::vector<ModelEdit> filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words);
   ProbeResult tryProbe(const SourceEdit &probe);
   bool isAvoidedByFailingRun(const SourceEdit &probe);

@@ -19,7 +19,12 @@ namespace tenon {
 /// The total work limit for all comparisons in the search for one goal.
 static constexpr uint64_t MaxTotalComparisonWork = 8 * FullExplorationWork;
 
-static constexpr const char *TooManyStatesMessage = "there are too many states or values to compare the runs";
+/// Returns why the runs of the faulty model and of a version could not be compared.
+static const char *reasonForNoComparison(const FaultyModel &faulty) {
+  return faulty.trackedGoals.front().isMaskedByProperties
+             ? "a property hides the deadlock, so the passing runs cannot be told from the others"
+             : "there are too many states or values to compare the runs";
+}
 
 ClaimProver::ClaimProver(FaultyModel &faulty) : faulty(faulty) {
   events.goalTokens = tokensOfGoals(faulty.original, faulty.question.system);
@@ -47,7 +52,7 @@ std::optional<EventGraph> ClaimProver::buildEventGraph(LoadedModel &loaded, Stri
 }
 
 bool ClaimProver::exploreFaultyModelOnce(uint64_t maxWork) {
-  if (!events.isFaultyVersion)
+  if (!events.isFaultyVersion || faulty.trackedGoals.front().isMaskedByProperties)
     return judge.has_value();
   std::vector<EventGraph> graphs;
   for (const std::string &property : properties)
@@ -101,7 +106,7 @@ Comparison ClaimProver::compare(StringRef text, uint64_t maxWork) {
           version.isLoaded() && exploreFaultyModelOnce(maxWork) ? buildEventGraph(version, "", maxWork) : std::nullopt)
     comparison = judge->compare(*graph, {.maxWork = maxWork}, work);
   else
-    comparison.addDifference(Undecided, TooManyStatesMessage);
+    comparison.addDifference(Undecided, reasonForNoComparison(faulty));
   if (faulty.failsOnlyByVacuity())
     comparison.addDifference(NoPassingRun, "the goal was vacuous, so no run of the faulty text shows what was meant");
   if (version.isLoaded())
@@ -117,7 +122,7 @@ Comparison ClaimProver::compare(StringRef text, uint64_t maxWork) {
 const Comparison &ClaimProver::cachedComparisonOf(StringRef text) {
   auto [entry, isNew] = comparisonCache.try_emplace(text);
   if (isNew && !canProve())
-    entry->second.addDifference(Difference::Kind::Undecided, TooManyStatesMessage);
+    entry->second.addDifference(Difference::Kind::Undecided, reasonForNoComparison(faulty));
   else if (isNew)
     entry->second = compare(text, FullExplorationWork);
   return entry->second;
@@ -149,10 +154,11 @@ void ClaimProver::proveClaim(Revision &revision) {
       repair.justification = {revision.slipEvidence +
                               ", and apart from this the passing runs without preemption are kept"};
   } else if (const Comparison &facts = cachedComparisonOf(repair.text);
-             facts.isVerified() || (faulty.settings.allowsGuess &&
-                                    !facts.hasDifferenceOfKind({GhostRead, LostRun, LostAction, LostWork, Undecided}) &&
-                                    (repair.kind == RepairKind::Synchronization ||
-                                     !facts.hasDifferenceOfKind({LostOutcome, NewRun, NoPassingRun})))) {
+             facts.isVerified() ||
+             (faulty.settings.allowsGuess &&
+              !facts.hasDifferenceOfKind({GhostRead, FailsAtLargerSize, LostRun, LostAction, LostWork, Undecided}) &&
+              (repair.kind == RepairKind::Synchronization ||
+               !facts.hasDifferenceOfKind({LostOutcome, NewRun, NoPassingRun})))) {
     repair.justification = {ClaimOfVerifiedFix.str()};
   }
   if (repair.justification.empty())
@@ -160,8 +166,10 @@ void ClaimProver::proveClaim(Revision &revision) {
 }
 
 /// Changed stores to ghost variables are tolerated if no run of the faulty model passes, since those stores may be the
-/// bug. Reading a ghost variable is tolerated too, since it may be real program state.
+/// bug. So is undoing a store on a path that gives up, which keeps the record true.
 void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &version) {
+  if (revision.isCommonFix() && revision.hasEditOfKind(EditKind::UndoUpdate))
+    return;
   Comparison facts;
   faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
   for (const Difference &difference : facts.differences)
@@ -187,6 +195,12 @@ void ClaimProver::assessLosses(Revision &revision) {
 void ClaimProver::finalizeClaim(FoundRepair &repair) {
   if (repair.isAcceptable && repair.kind == RepairKind::Slip)
     return;
+  // A new partner changes who takes part in an action, so the comparison would report that action as lost.
+  if (is_contained(map_range(repair.changes, std::mem_fn(&FoundRepair::Change::kind)), EditKind::ConnectPart)) {
+    repair.kind = RepairKind::Guess;
+    repair.justification = {"the faulty text lacked this connection, so none of its runs shows what was meant"};
+    return;
+  }
   std::vector<std::string> facts = cachedComparisonOf(repair.textWithOldExpectations).descriptions();
   if (repair.isAcceptable && repair.kind != RepairKind::Guess && facts.empty())
     return;

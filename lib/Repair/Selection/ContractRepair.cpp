@@ -136,7 +136,7 @@ private:
     if (!report.alternatives.empty()) {
       bool counts = found->repairs.front().isAcceptable;
       result.verdict = Verdict::Holds;
-      result.reason = counts ? "a guess" : "a guess that holds only trivially";
+      result.reason = counts ? "a candidate" : "a candidate that holds only trivially";
       report.outcome = counts ? RepairOutcome::Repaired : RepairOutcome::Trivial;
       report.remarks = report.alternatives.front().changes;
       return withBestRepairDescribed(std::move(result));
@@ -334,7 +334,7 @@ private:
     RepairReport &report = std::get<RepairReport>(result.evidence);
     const RepairReport::Alternative &best = report.alternatives.front();
     if (best.changes != report.remarks) {
-      result.reason = best.kind == RepairKind::Guess ? "a guess" : "repaired";
+      result.reason = best.kind == RepairKind::Guess ? "a candidate" : "repaired";
       LoadedModel loaded(bestIsolatedSource, file, isolatedSettings.sema, budget);
       std::optional<Answer> proof = loaded.isLoaded() ? worstResultOf(isolatedQuestion, loaded.lowering(),
                                                                       isolatedSettings, false, /*certifies=*/true)

@@ -81,6 +81,50 @@ static std::optional<std::string> describeRace(const Run &run) {
   return std::nullopt;
 }
 
+//===----------------------------------------------------------------------===//
+// Waiting processes
+//===----------------------------------------------------------------------===//
+
+/// Names a process or component together with its line, as in `p:USER (line 4)`.
+static std::string nameWithPlace(const std::string &name, const SourcePlace &place, Lowering &lowering,
+                                 const RepairSettings &settings) {
+  const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
+  StringRef version = sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
+  std::string where = place.isIncluded ? place.text() : settings.nameOfLine(place.line, version);
+  return name + (where.empty() ? "" : " (" + where + ")");
+}
+
+static std::string listWithLimit(ArrayRef<std::string> items) {
+  constexpr size_t MaxListedItems = 6;
+  std::string text = join(items.take_front(MaxListedItems), ", ");
+  return items.size() > MaxListedItems ? formatv("{0} and {1} more", text, items.size() - MaxListedItems).str() : text;
+}
+
+/// Says where each FSP process is in a deadlock. Of several copies that wait in one line, only the first is named.
+static std::vector<std::string> describeWaitingProcesses(Run run, Lowering &lowering, const RepairSettings &settings) {
+  using Kind = Run::ComponentStatus::Kind;
+  addSourceInfo({&run}, lowering);
+  std::vector<std::string> sentences;
+  std::set<std::string> places;
+  for (const Run::ComponentStatus &status : run.componentStatuses) {
+    if (status.process.empty() || !is_contained({Kind::Waits, Kind::Stopped}, status.kind) ||
+        !places.insert(definitionName(status.name).str() + status.source.text()).second)
+      continue;
+    sentences.push_back(
+        "in the deadlock, " + nameWithPlace(run.displayNameOf(status.name), status.source, lowering, settings) +
+        (status.kind == Kind::Stopped ? " has stopped" : " waits for " + listWithLimit(status.offeredActions)));
+  }
+  return sentences;
+}
+
+/// Says which actions a violated progress test misses, and which go on in their place.
+static std::string describeStarvation(const TerminalSetReport &set) {
+  return formatv(
+      "{0} {1} never happen{2}, while this goes on: {3}",
+      set.run.trace.empty() ? "from the start," : "after " + countWithNoun(set.run.trace.size(), "step") + ",",
+      listWithLimit(set.missingActions), set.missingActions.size() == 1 ? "s" : "", listWithLimit(set.actions));
+}
+
 namespace {
 
 class Diagnoser {
@@ -221,12 +265,9 @@ private:
     Run run = graph->runAlong(ArrayRef(path).take_front(length));
     addSourceInfo({&run}, lowering);
     const Run::Step &step = run.trace.back();
-    const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
-    StringRef version = sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
     std::vector<std::string> takers;
     auto add = [&](const std::string &name, const SourcePlace &place) {
-      std::string where = place.isIncluded ? place.text() : settings.nameOfLine(place.line, version);
-      takers.push_back(counterexample.displayNameOf(name) + (where.empty() ? "" : " (" + where + ")"));
+      takers.push_back(nameWithPlace(counterexample.displayNameOf(name), place, lowering, settings));
     };
     for (const Run::Statement &statement : step.statements)
       if (!statement.isInternal || step.programMove.movers.size() == 1)
@@ -360,6 +401,11 @@ std::vector<std::string> diagnose(const RepairQuestion &question, const Answer &
   if (const Run &run = *violation.counterexample; run.programs)
     if (std::optional<std::string> race = describeRace(run))
       sentences.push_back(std::move(*race));
+  if (violation.kind == CheckKind::Deadlock)
+    append_range(sentences, describeWaitingProcesses(*violation.counterexample, lowering, settings));
+  if (ArrayRef<TerminalSetReport> sets = violation.terminalSets();
+      !sets.empty() && !sets.front().actions.empty() && !sets.front().missingActions.empty())
+    sentences.push_back(describeStarvation(sets.front()));
   return sentences;
 }
 

@@ -15,6 +15,7 @@ struct ActionFacts {
   /// They suggest a missing partner.
   llvm::StringSet<> unpartneredActions;
   llvm::StringSet<> operationCalls;    ///< The actions that are calls of operations.
+  llvm::StringSet<> starvedActions;    ///< The actions that the violated progress test waits for.
   bool failureNeedsPreemption = false; ///< True if the failure requires a thread to be preempted.
 };
 

@@ -18,7 +18,10 @@
 #include "RepairLog.h"
 #include "SharedWork.h"
 
+#include "tenon/Repair/Edits/GivenEdits.h"
 #include "tenon/Support/Tuning.h"
+
+#include <format>
 
 using namespace llvm;
 
@@ -53,6 +56,19 @@ StringRef staticRejectionReason(const ModelEdit &edit, ModelVersion &version, co
                              ? countConstantComparisons(version.lowering()->theModel())
                              : 0;
   return constantTests > 0 && constantTests > countConstantComparisons(base) ? "a comparison would be constant" : "";
+}
+
+/// Returns the key of Revision::idea. Edits have the same idea if they take a lock, insert or move the same code, or
+/// make the same kind of change to one line.
+std::string ideaOf(const ModelEdit &edit, StringRef text, unsigned line) {
+  if (edit.addsLock)
+    return edit.kind == EditKind::NewLock ? "new lock" : "lock";
+  const SourceEdit &first = edit.changes.front();
+  bool insertsCode = first.length == 0 && edit.condition.empty();
+  if (insertsCode || edit.kind == EditKind::MoveStatement)
+    return codeWithoutLayout(insertsCode ? first.text : text.substr(first.offset, first.length)) +
+           (edit.changes.size() > 1 ? " is moved" : "");
+  return std::format("{} in line {}", std::to_underlying(edit.kind), line);
 }
 
 class EditSearch {
@@ -124,8 +140,8 @@ private:
                             (weight <= bestRepair->editWeight || bestRepair->runDistance >= RunDistance{true, 0})));
   }
 
-  /// Tries all single edits, starting with those that add synchronization. If one of these cannot be beaten, skips the
-  /// other edits, whose conditions are costly to compute.
+  /// Tries all single edits, starting with those that add synchronization and the common fixes. If one of these cannot
+  /// be beaten, skips the other edits, whose conditions are costly to compute.
   void trySingleEdits(const Revision &unchanged, uint64_t limit) {
     DefinitionGraph mentions(original);
     std::vector<ModelEdit> first;
@@ -133,14 +149,21 @@ private:
       first = judge.synchronizationEditsFor(original, mentions);
     bool hasSynchronized = !first.empty();
     bool hasTriedAll = tryEdits(std::move(first), unchanged, original, mentions, limit);
+    std::vector<ModelEdit> common = judge.commonFixesFor(original, mentions);
+    dropUnwantedGuesses(common, unchanged, original.text());
+    // Any common fix that does not fit into its share of the work gets another turn among the other edits.
+    bool hasTriedCommonFixes = !common.empty() && tryEdits(std::move(common), unchanged, original, mentions,
+                                                           std::min(limit, judge.work + options.maxWork / 8));
     if (bestRepair && !wantsInferiorGuesses() && !bestRepair->isGuess() && bestRepair->isFlawless() &&
         (judge.failureNeedsPreemption() || bestRepair->editWeight == weightOf({})))
       return;
     uint64_t before = judge.work;
     std::vector<ModelEdit> rest = candidatesFor(unchanged, original, mentions);
     workUntilFirstRepair += judge.work - before;
-    erase_if(rest,
-             [&](const ModelEdit &edit) { return hasSynchronized && edit.claimedKind == RepairKind::Synchronization; });
+    erase_if(rest, [&](const ModelEdit &edit) {
+      return (hasSynchronized && edit.claimedKind == RepairKind::Synchronization) ||
+             (hasTriedCommonFixes && isCommonFix(edit.kind));
+    });
     result.hasTriedAllSingleEdits = tryEdits(std::move(rest), unchanged, original, mentions, limit) && hasTriedAll;
   }
 
@@ -191,6 +214,9 @@ private:
       child.affectedDefinitions.insert(name);
     child.editWeight = weightWithAddedEdit(parent, edit.weight());
     child.addsLock = parent.addsLock || edit.addsLock;
+    child.isReordering = parent.editKinds.empty() && edit.claimedKind == RepairKind::Synchronization &&
+                         is_contained({EditKind::SwapSteps, EditKind::MoveStatement}, edit.kind);
+    child.idea = parent.idea + ideaOf(edit, text, line);
     child.changesValues = parent.changesValues || edit.changesValues;
     child.hasSynthesizedCondition = edit.hasComputedCondition || edit.hasAbducedCondition;
     child.editKinds = parent.editKinds;
@@ -239,8 +265,10 @@ private:
   }
 
   /// Returns the work to spend on better repairs after the first is found. It is about half of the work so far, so that
-  /// the search time scales with the model.
+  /// the search time scales with the model. A common fix is found at once, so it gets the most.
   uint64_t workForBetterRepairs() const {
+    if (bestRepair && bestRepair->isCommonFix() && bestRepair->isGuess())
+      return options.maxWork / 12;
     return std::clamp(workUntilFirstRepair / 2, options.maxWork / 48, options.maxWork / 12);
   }
 
@@ -290,11 +318,27 @@ private:
   }
 
   /// Returns true if an edit must be tried even when edits of its weight are skipped. A lock-free synchronization can
-  /// beat one that adds a lock, and a verifiable computed condition beats any guess.
+  /// beat one that adds a lock, a verifiable computed condition beats any guess, and a common fix can beat both.
   bool canBeatBestDespiteWeight(const ModelEdit &edit) const {
+    if (bestRepair && isCommonFix(edit.kind))
+      return bestRepair->addsLock || bestRepair->isGuess() || options.maxAlternatives > 1;
     return bestRepair &&
            ((bestRepair->addsLock && edit.claimedKind == RepairKind::Synchronization && !edit.addsLock) ||
             (bestRepair->isGuess() && edit.hasComputedCondition && edit.claimedKind != RepairKind::Guess));
+  }
+
+  /// Marks the edits that cannot be verified as guesses, and removes these if the user forbids them.
+  void dropUnwantedGuesses(std::vector<ModelEdit> &edits, const Revision &parent, StringRef text) {
+    if (!parent.repair.changes.empty() || !judge.canProveClaims())
+      for (ModelEdit &edit : edits)
+        edit.claimedKind = RepairKind::Guess;
+    // Keep the smallest guesses anyway. If one works, a supposed typo fix is in doubt.
+    if (!settings.allowsGuess)
+      filterEdits(edits, text, "it would be a guess", [&] {
+        erase_if(edits, [](const ModelEdit &edit) {
+          return edit.claimedKind == RepairKind::Guess && edit.weight() >= MaxSmallEditWeight;
+        });
+      });
   }
 
   /// Returns the edits of `base` that may be combined with the edits of `parent`.
@@ -312,6 +356,12 @@ private:
       const FoundRepair::Change &first = parent.repair.changes.front();
       leaveOut("it does not complete the synchronization",
                [&](const ModelEdit &edit) { return edit.definition == first.definition && edit.kind != first.kind; });
+      // A buffer that grows twice is being fitted to the number of threads.
+      if (any_of(base.definitions(), [&](const ast::Definition *one) {
+            return isa<ast::ChannelDefinition>(one) && nameOf(*one) == first.definition;
+          }))
+        leaveOut("it enlarges the same buffer again",
+                 [&](const ModelEdit &edit) { return edit.definition == first.definition; });
       return edits;
     }
     // A revision that passes but has a new fault may just lack a matching edit, such as an `unlock()` on some exit
@@ -319,15 +369,7 @@ private:
     if (parent.outcome >= Outcome::Passes)
       leaveOut("a text that passes is edited only in the same definition",
                [&](const ModelEdit &edit) { return edit.definition != parent.repair.changes.back().definition; });
-    if (!parent.repair.changes.empty() || !judge.canProveClaims())
-      for (ModelEdit &edit : edits)
-        edit.claimedKind = RepairKind::Guess;
-    // Even if the user forbids unverified repairs, keep the smallest such edits. If one works, a supposed typo fix is
-    // in doubt.
-    if (!settings.allowsGuess)
-      leaveOut("it would be a guess", [](const ModelEdit &edit) {
-        return edit.claimedKind == RepairKind::Guess && edit.weight() >= MaxSmallEditWeight;
-      });
+    dropUnwantedGuesses(edits, parent, base.text());
     if (parent.repair.changes.empty())
       return edits;
     // Two large edits, or two additions, amount to a redesign. A second edit that changes values could make almost any
@@ -423,7 +465,8 @@ private:
       revision.penalties.isLargerThanTypoFix =
           revision.editWeight >= MaxSmallEditWeight ||
           !revision.hasEditOfKind({EditKind::ReplaceOperator, EditKind::UseRelatedConstruct, EditKind::SwapSteps});
-      revision.penalties.suppliesNoMissingStep = !revision.hasEditOfKind(EditKind::InsertMissingStep);
+      revision.penalties.suppliesNoMissingStep =
+          !revision.hasEditOfKind({EditKind::InsertMissingStep, EditKind::ConnectPart});
       return revision;
     };
     logRepair([&] { return "tried: " + describeRevision(assessed()); });

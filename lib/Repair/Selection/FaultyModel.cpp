@@ -54,13 +54,14 @@ Error FaultyModel::checkOriginalGoals(const Answer *known) {
       continue; // RegressionChecker covers the default progress check, since it knows which actions may stop.
     if (original.theModel().goals.empty() && one.system != question.system && answer->verdict == Verdict::Violated)
       continue; // Without goals, nothing requires the other systems to pass.
-    trackedGoals.push_back({one, answer->verdict, answer->vacuous, {}, {}});
+    trackedGoals.push_back({one, answer->verdict, answer->vacuous, {}, {}, !answer->removedProperties.empty()});
     if (trackedGoals.size() > 1)
       continue;
     originalAnswer = *answer;
     if (answer->verdict != Verdict::Violated)
       return Error::success();
   }
+  processRules.emplace(question.system, original.lowering());
   sampleInputValues = numericConstantsOf(
       question.system, original.lowering(),
       isRefutableByRun(question) && !regressionChecker.propertyProcessOf(question.property) ? question.property : "");
@@ -122,10 +123,17 @@ bool FaultyModel::mayNeedSolver(StringRef system) const {
 
 BadRun FaultyModel::badRunOf(const Run &run, const RepairQuestion &asked) const {
   BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
+  // The run may come from the caller's model, which has its own label table.
+  LabelTable &own = *settings.sema.labels;
+  const LabelTable *theirs = run.network    ? run.network->table.get()
+                             : run.programs ? run.programs->labels.get()
+                                            : nullptr;
   for (const Run::Step &step : run.trace) {
     LabelId label = step.labelId;
-    if (!run.network && !run.programs) // A run with neither a network nor programs has only the texts of its labels.
-      settings.sema.labels->lookup(step.action, label);
+    if (!theirs) // A run with neither a network nor programs has only the texts of its labels.
+      label = own.lookup(step.action, label) ? label : own.intern(step.action);
+    else if (theirs != &own && label != LabelTable::Tau)
+      label = own.intern(theirs->parts(label));
     if (label != LabelTable::Tau)
       bad.visibleLabels.push_back(label);
   }
@@ -148,14 +156,10 @@ std::vector<uint64_t> FaultyModel::threadScheduleOf(const Run &run, const std::s
 }
 
 std::string FaultyModel::describeSteps(const Run &run) const {
-  // The run may come from the caller's model, which has its own label table.
-  const LabelTable &labels = run.network    ? *run.network->table
-                             : run.programs ? *run.programs->labels
-                                            : *settings.sema.labels;
   BadRun actions = badRunOf(run, question);
   return actions.visibleLabels.empty() && !run.trace.empty()
              ? std::to_string(run.trace.size()) + (run.trace.size() == 1 ? " step" : " steps")
-             : describeRun(actions, labels);
+             : describeRun(actions, *settings.sema.labels);
 }
 
 void FaultyModel::recordCounterexample(TrackedGoal &aim, const Answer &answer, bool takesValues) {
@@ -178,6 +182,15 @@ static Refutation refutationOf(size_t depth, function_ref<std::string()> describ
 
 std::optional<Refutation> FaultyModel::findCounterexample(TrackedGoal &aim, Lowering &lowering, BadRun *found,
                                                           const BadRun *same) {
+  if (!aim.isMaskedByProperties)
+    return searchCounterexample(aim, lowering, found, same);
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  Lowering unwatched = lowering.withoutProperties(unheard, lowering.theBudget());
+  return searchCounterexample(aim, unwatched, found, same);
+}
+
+std::optional<Refutation> FaultyModel::searchCounterexample(TrackedGoal &aim, Lowering &lowering, BadRun *found,
+                                                            const BadRun *same) {
   if (!isRefutableByRun(aim.question)) {
     // For `satisfies`, skip compiling the components to LTSs, which takes longer than searching the system directly.
     lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);

@@ -5,6 +5,7 @@
 
 #include "Claims.h"
 #include "GhostCode.h"
+#include "ProcessRules.h"
 #include "RegressionChecker.h"
 
 #include "tenon/Repair/Selection/RepairSearch.h"
@@ -26,6 +27,8 @@ struct TrackedGoal {
   bool wasVacuous;
   std::vector<BadRun> provedCounterexamples,
       recentCounterexamples; ///< The counterexamples found by full checks, and those found by the latest quick checks.
+
+  bool isMaskedByProperties = false; ///< True for a deadlock that the system has only without its properties.
 
   std::string describeStillViolated() const { return "'" + question.statement() + "' stays violated"; }
 };
@@ -77,7 +80,7 @@ public:
   /// Sets Revision::addsFault if the edited model reaches one of the `avoidedTargets`. Returns false if a check is
   /// undecided.
   bool checkForbiddenTargets(Revision &revision, Lowering &lowering, const RepairSettings &how);
-  /// Formats the actions of a run, or gives its length if it has none.
+  /// Formats the actions of a run, or gives its length if it has none. The run may come from another model.
   std::string describeSteps(const Run &run) const;
 
   llvm::StringRef file;
@@ -98,8 +101,11 @@ public:
   /// The sample values for unbounded inputs.
   std::vector<Rational> sampleInputValues;
   RegressionChecker regressionChecker{original, settings, sampleInputValues, budget};
+  std::optional<ProcessRules> processRules; ///< Set by checkOriginalGoals() if the goal is violated.
 
 private:
+  std::optional<Refutation> searchCounterexample(TrackedGoal &aim, Lowering &lowering, BadRun *found,
+                                                 const BadRun *same);
   BadRun badRunOf(const Run &run, const RepairQuestion &asked) const;
   std::vector<uint64_t> threadScheduleOf(const Run &run, const std::string &system);
 

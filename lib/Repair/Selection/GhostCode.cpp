@@ -184,6 +184,8 @@ GhostCode::GhostCode(const CodeItems &items) : assertionsAfterWaits(findAssertio
       checkedVariables.insert(symbol.name);
     if (symbol.kind != SymbolKind::Function && isGhost(id))
       ghostVariables.insert(symbol.name);
+    if (symbol.kind == SymbolKind::SharedVariable && isGhost(id))
+      sharedGhosts.insert(symbol.name);
     if (const auto *function = symbol.as<ast::FunctionStatement>();
         function && function->result.kind == ast::TypeName::Kind::Bool && isGhost(id))
       predicates.insert(symbol.name);

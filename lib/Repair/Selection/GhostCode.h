@@ -23,6 +23,8 @@ public:
   void compareWith(const GhostCode &version, Comparison &comparison) const;
   /// Returns the names of the variables whose values flow into a goal or an assertion.
   const llvm::StringSet<> &variablesReadByGoals() const { return checkedVariables; }
+  /// Returns the names of the ghost variables that are shared.
+  const llvm::StringSet<> &sharedGhostVariables() const { return sharedGhosts; }
   /// Returns true if only `given` code stores to this shared variable, so that the environment controls its value.
   bool isStoredOnlyByGiven(llvm::StringRef variable) const { return storedOnlyByGiven.contains(variable); }
   /// Returns true if the function computes a truth value from the state, and only goals and assertions call it.
@@ -30,7 +32,7 @@ public:
 
 private:
   std::set<llvm::StringRef> ghostVariables;
-  llvm::StringSet<> checkedVariables, controlVariables, predicates, storedOnlyByGiven;
+  llvm::StringSet<> checkedVariables, controlVariables, predicates, storedOnlyByGiven, sharedGhosts;
   llvm::StringMap<std::multiset<std::string>> storeCodeByVariable; ///< The code of the stores to each variable.
   /// For each variable, the code of the `if` and loop heads that guard nothing but a store to it.
   llvm::StringMap<std::multiset<std::string>> storeConditions;

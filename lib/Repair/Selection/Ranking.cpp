@@ -29,13 +29,39 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
          });
 }
 
+static bool changesThreadBehavior(const Revision &revision) {
+  return revision.runDistance && revision.runDistance->changesThreadBehavior;
+}
+
+static bool completesPath(const Revision *revision) {
+  return revision->isCommonFix() && revision->hasEditOfKind({EditKind::CompletePath, EditKind::UndoUpdate});
+}
+
+/// Returns true if a guess loses more of what the threads did than `other`. A completed path is meant to change how its
+/// thread goes on, so that is not held against it.
+static bool disturbsThreadsMore(const Revision &guess, const Revision &other) {
+  return changesThreadBehavior(guess) && !changesThreadBehavior(other) && !completesPath(&guess);
+}
+
 /// Returns true if a guess is not worth reporting beside the repairs that are already chosen.
 bool Ranking::isRedundantGuess(const Revision &revision, ArrayRef<Revision *> chosen) const {
   if (listsAllGuesses || !revision.isGuess() || chosen.empty())
     return false;
-  const Revision &best = *chosen.front();
-  if (revision.penalties.missingActions > best.penalties.missingActions)
+  if (revision.penalties.missingActions > chosen.front()->penalties.missingActions)
     return true;
+  // Beside a completed path, neither an arbitrary statement nor one in more paths is a further idea.
+  if (const auto *completed = find_if(chosen, completesPath);
+      completed != chosen.end() && (revision.hasEditOfKind({EditKind::InsertStep, EditKind::InsertNovelCode}) ||
+                                    (completesPath(&revision) && revision.statementSpan > (*completed)->statementSpan)))
+    return true;
+  // Common fixes and reorderings are chosen for their form, and the size and distance of other edits say little about
+  // them. So they neither displace other guesses nor are displaced, except by a repair that does less harm.
+  auto isChosenByForm = [](const Revision *one) { return one->isGuess() && (one->isCommonFix() || one->isReordering); };
+  const auto *measured = find_if_not(chosen, isChosenByForm);
+  if (isChosenByForm(&revision) || measured == chosen.end())
+    return disturbsThreadsMore(revision, *chosen.front()) ||
+           revision.remainingFaultCounts() > chosen.front()->remainingFaultCounts();
+  const Revision &best = **measured;
   // Beside a verified repair, report one unverified guess, and only if the user asked for alternatives.
   if (!best.isGuess())
     return chosen.size() > 1 || settings.maxAlternatives == 1;
@@ -81,20 +107,30 @@ size_t Ranking::countLostInterleavings(const Revision &revision) {
   return entry->second;
 }
 
-/// Returns the best of the `open` candidates. A new lock makes threads wait, so a larger lock-free synchronization is
-/// preferred to it, unless that loses more interleavings.
+/// Returns true if `rival` is more plausible than `first`, although it has a worse rank. A lock makes threads wait, so
+/// a lock-free synchronization or a common fix comes before it, and any reordering before a new mutex. A common fix
+/// also comes before all other guesses except the fix of a typo.
+bool Ranking::mayOvertake(const Revision &rival, const Revision &first) const {
+  if (rival.addsLock || first.isCommonFix() || rival.remainingFaultCounts() != first.remainingFaultCounts())
+    return false;
+  if (first.isGuess())
+    return rival.isCommonFix() && !disturbsThreadsMore(rival, first) && first.penalties.isLargerThanTypoFix &&
+           first.penalties.suppliesNoMissingStep;
+  if (!first.addsLock || rival.repair.kind == RepairKind::Synchronization)
+    return first.addsLock;
+  // Wait for the proof of the lock. Without it, the rival has to compete with the other guesses.
+  return first.outcome == Outcome::Proved && first.isAcceptable() && !changesThreadBehavior(rival) &&
+         (rival.isCommonFix() || (rival.isReordering && first.hasEditOfKind(EditKind::NewLock)));
+}
+
+/// Returns the best of the `open` candidates. No rival overtakes a lock if it loses more interleavings than the lock.
 Revision &Ranking::bestOf(ArrayRef<Revision *> open) {
   Revision &first = **std::ranges::min_element(open, {}, &Revision::rank);
-  if (!first.addsLock || first.isGuess())
-    return first;
   std::vector<Revision *> rivals;
-  copy_if(open, std::back_inserter(rivals), [&](const Revision *other) {
-    return other->repair.kind == RepairKind::Synchronization && !other->addsLock &&
-           other->remainingFaultCounts() == first.remainingFaultCounts();
-  });
+  copy_if(open, std::back_inserter(rivals), [&](const Revision *other) { return mayOvertake(*other, first); });
   std::ranges::stable_sort(rivals, {}, &Revision::rank);
   for (Revision *rival : rivals)
-    if (countLostInterleavings(*rival) <= countLostInterleavings(first))
+    if (first.isGuess() || countLostInterleavings(*rival) <= countLostInterleavings(first))
       return *rival;
   return first;
 }
@@ -102,12 +138,22 @@ Revision &Ranking::bestOf(ArrayRef<Revision *> open) {
 /// Evaluates lazily: takes the top-ranked candidate, runs its next outstanding check, and ranks again, since the result
 /// may lower its rank.
 std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool isPatient) {
-  std::vector<Revision *> open, best;
+  std::vector<Revision *> open, variants, best;
   for (Revision &revision : revisions)
     if (revision.outcome >= Outcome::Passes && revision.isAcceptable() == counts)
       open.push_back(&revision);
-  for (uint64_t limit = judge.work + maxWork; !open.empty() && best.size() < wanted;) {
+  bool takesVariants = listsAllGuesses;
+  for (uint64_t limit = judge.work + maxWork; best.size() < wanted;) {
+    if (open.empty() && !std::exchange(takesVariants, true))
+      open = variants;
+    if (open.empty())
+      break;
     Revision &revision = bestOf(open);
+    if (!takesVariants && any_of(best, [&](const Revision *better) { return better->idea == revision.idea; })) {
+      variants.push_back(&revision);
+      std::erase(open, &revision);
+      continue;
+    }
     if (isRedundantGuess(revision, best)) {
       std::erase(open, &revision);
       continue;
@@ -167,6 +213,8 @@ std::string Ranking::explainSelection(const Revision &revision, ArrayRef<Revisio
   for (const Revision *better : best)
     if (auto found = differenceCache.find({better, &revision}); found != differenceCache.end() && !found->second)
       return "behaves like a better one";
+  if (any_of(best, [&](const Revision *better) { return better->idea == revision.idea; }))
+    return "a better one has the same idea";
   if (!best.empty() && best.back()->isAcceptable() && best.back()->rank() <= revision.rank())
     return best.back()->rank() == revision.rank() ? "ties with one that was tried earlier" : "ranks lower";
   if (revision.addsLock && lostInterleavingCounts.contains(&revision))

@@ -26,6 +26,7 @@ public:
 
   /// Returns up to `wanted` of the best candidates that are proved and differ in behavior. Considers the acceptable
   /// candidates if `counts` is true, and otherwise the unacceptable ones. Each call takes about `maxWork` at most.
+  /// Candidates that repeat the Revision::idea of a better one come last.
   std::vector<Revision *> proveBest(unsigned wanted, bool counts, bool isPatient);
   /// Describes how a revision that proveBest() has returned differs from a better one.
   std::string differenceOf(const Revision *better, const Revision *other) {
@@ -47,6 +48,7 @@ private:
   bool onlyDisablesBranch(const Revision &revision);
   bool differInBehavior(const Revision *better, const Revision *other);
   size_t countLostInterleavings(const Revision &revision);
+  bool mayOvertake(const Revision &rival, const Revision &first) const;
   Revision &bestOf(llvm::ArrayRef<Revision *> open);
   std::string explainSelection(const Revision &revision, llvm::ArrayRef<Revision *> best) const;
 

@@ -503,7 +503,7 @@ std::optional<Behavior> RegressionChecker::assessLosses(Revision &revision, cons
   Behavior after = behaviorOf(*space, effort, budget);
 
   // Allow actions to be renamed, unless that reduces the number of joint actions.
-  bool renames = revision.hasEditOfKind({EditKind::ChangeRelabeling, EditKind::RespellAction}) &&
+  bool renames = revision.hasEditOfKind({EditKind::ChangeRelabeling, EditKind::RespellAction, EditKind::ConnectPart}) &&
                  countJointActions(after) >= countJointActions(all);
   // Report all lost behavior (`told`), but count against the repair only what it had to preserve (`lost`).
   BehaviorChange told = changeOfActions(before, all, after, lowering.theModel(), renames),

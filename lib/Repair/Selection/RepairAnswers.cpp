@@ -156,6 +156,14 @@ std::map<std::string, Verdict> defaultVerdictsOf(StringRef system, Lowering &low
   return verdicts;
 }
 
+StringSet<> starvedActionsOf(const Answer &violation) {
+  StringSet<> words;
+  if (!violation.property.empty() && !violation.terminalSets().empty())
+    for (const std::string &action : violation.terminalSets().front().missingActions)
+      words.insert(lastWordOf(readPath(action)));
+  return words;
+}
+
 void addExpectHoldsEdits(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
   for (const Goal &written : loaded.theModel().goals)
     if (StringRef text = spellingOf(written.range), word = "violated";

@@ -4,6 +4,7 @@
 
 #include "ContractRepair.h"
 #include "Diagnosis.h"
+#include "FaultyModel.h"
 #include "QuestionNames.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
@@ -36,6 +37,8 @@ struct RepairAttempt {
   Answer result;
   RepairReport report;
   std::vector<FoundRepair> repairs;
+  StringRef caveat = {};       ///< What the verdict line has to say about a repair by trace removal.
+  bool unfoldsIndices = false; ///< See RepairedText.
 
   bool hasAcceptableRepair() const { return !repairs.empty() && repairs.front().isAcceptable; }
   auto rank() const {
@@ -120,6 +123,30 @@ private:
     return any_of(original.lowering().controlTasks(), [](const std::shared_ptr<ControlTask> &task) {
       return task->solution && task->solution->counterStrategy;
     });
+  }
+
+  /// Returns the name of a composition with a priority, if the goal holds without the priorities of the system. The
+  /// processes are then right, but lack something that makes them fair, such as a turn. Unless it corrects a typo or
+  /// schedules the starved action, a small edit that meets the goal only cripples them.
+  std::optional<std::string> findBlamedPriority() const {
+    if (!originalAnswer.vacuous && !is_contained({CheckKind::Progress, CheckKind::Ltl}, originalAnswer.kind))
+      return std::nullopt;
+    StringSet<> parts = DefinitionGraph(original).dependenciesOf(question.system);
+    std::vector<SourceEdit> removals;
+    std::string name;
+    for (const ast::Definition *definition : original.frontend().files().back().definitions)
+      if (const auto *composite = dyn_cast<ast::CompositeDefinition>(definition);
+          composite && composite->priority && parts.contains(composite->name.name)) {
+        StringRef clause = spellingOf(composite->priority->range);
+        removals.push_back({static_cast<size_t>(clause.begin() - original.text().begin()), clause.size(), ""});
+        name = composite->name.name;
+      }
+    if (removals.empty())
+      return std::nullopt;
+    SubBudget allowance(budget, tuning::RepairProofSeconds, /*isTimed=*/false);
+    LoadedModel fair(applyEdits(original.text(), removals), file, settings.sema, allowance);
+    std::optional<Answer> answer = fair.isLoaded() ? answerOf(question, fair.lowering(), settings) : std::nullopt;
+    return answer && answer->verdict == Verdict::Holds ? std::optional(name) : std::nullopt;
   }
 
   /// Runs an optional task with a short time limit. The limit is in time rather than work, since a solver does not
@@ -237,6 +264,13 @@ private:
     options.maxGuesses = settings.maxGuesses;
     if (onlyRestricts)
       options.isEditAllowed = [](const ModelEdit &edit) { return onlyRemovesBehavior(edit.kind); };
+    std::optional<std::string> blamedPriority =
+        onlyRestricts || settings.allowTrivial ? std::nullopt : findBlamedPriority();
+    if (blamedPriority)
+      options.isEditAllowed = [starved = starvedActionsOf(originalAnswer)](const ModelEdit &edit) {
+        return !edit.typoEvidence.empty() || (edit.kind == EditKind::InsertStep && !edit.actionNames.empty() &&
+                                              starved.contains(edit.actionNames.front()));
+      };
     Expected<RepairSearchResult> found = searchIfNeeded(options);
     if (!found)
       return found.takeError();
@@ -272,6 +306,10 @@ private:
               ? "all of the system is given, or defined in other files"
               : "no small change of " + join(found->editableDefinitions, ", ") + " was found that is enough";
     }
+    if (blamedPriority && !attempt.hasAcceptableRepair())
+      advice.push_back("the goal holds without the priority of " + *blamedPriority +
+                       ", so the processes need something that makes them fair, such as a turn" +
+                       optionAdvice(" (--allow-trivial tries all edits)"));
     attempt.report.method = onlyRestricts ? "restriction" : "mutation";
     return attempt;
   }
@@ -363,9 +401,13 @@ private:
       return markedUndecided(attempt, "the repaired text could not be proved and certified");
     for (const std::string &change : written.changes)
       repair->changes.push_back({attempt.report.component, change});
-    if (written.addsRejectingStates)
+    if (written.addsRejectingStates) {
       repair->drawbacks.emplace_back(
           "runs that end in a state marked `reject` still happen, and only do not count any more");
+      attempt.caveat = written.changesBehavior ? "some bad runs are only marked `reject`"
+                                               : "the behavior is unchanged, as states are only marked `reject`";
+    }
+    attempt.unfoldsIndices = written.unfoldsIndices;
     repair->isAcceptable &= !written.addsRejectingStates && attempt.outcome == Outcome::Repaired;
     attempt.repairs = {*repair};
     return attempt;
@@ -425,7 +467,9 @@ private:
       return RepairAttempt{Outcome::Verified, {}, {}, {}};
     }
     Expected<RepairAttempt> attempt = removeTracesFromEach(budget);
-    if (!attempt || attempt->hasAcceptableRepair() || whyUnwritable.empty())
+    if (attempt && attempt->unfoldsIndices)
+      whyUnwritable = "'" + attempt->report.component + "' has indices, which it would lose if it were written anew";
+    else if (!attempt || attempt->hasAcceptableRepair() || whyUnwritable.empty())
       return attempt;
     Expected<RepairAttempt> restricted = search(/*onlyRestricts=*/true);
     if (restricted && !restricted->hasAcceptableRepair() && isSuccessful(*attempt))
@@ -457,6 +501,11 @@ private:
     result.membershipQueries = result.membershipQueries.value_or(0);
     result.equivalenceQueries = result.equivalenceQueries.value_or(0);
     result.notes = violationNotes;
+    if (!originalAnswer.removedProperties.empty())
+      result.notes.push_back("that deadlock shows only without " + join(originalAnswer.removedProperties, ", "));
+    if (originalAnswer.vacuous && !originalAnswer.counterexample && !attempt.repairs.empty())
+      result.notes.push_back("the goal was vacuous" +
+                             (originalAnswer.reason.empty() ? "" : "; " + originalAnswer.reason));
     if (const auto *sets = std::get_if<TerminalSets>(&originalAnswer.evidence);
         sets && !sets->listedSets.empty() && attempt.outcome == Outcome::Verified)
       result.notes.emplace_back("a check finds this test violated, but only where the system ends properly");
@@ -466,12 +515,14 @@ private:
       result.reason = "no repair was found for the vacuous goal";
     else if (isSuccessful(attempt))
       result.reason = attempt.outcome == Outcome::Verified                ? "nothing to repair"
-                      : attempt.outcome != Outcome::Repaired              ? "a guess that holds only trivially"
-                      : attempt.repairs.front().kind == RepairKind::Guess ? "a guess"
+                      : attempt.outcome != Outcome::Repaired              ? "a candidate that holds only trivially"
+                      : attempt.repairs.front().kind == RepairKind::Guess ? "a candidate"
                                                                           : "repaired";
     else if (attempt.outcome == Outcome::Trivial)
       result.reason =
           "only trivial repairs were found, which give up too much" + optionAdvice(" (--allow-trivial takes one)");
+    if (isSuccessful(attempt) && !attempt.caveat.empty())
+      result.reason += "; " + attempt.caveat.str();
 
     RepairReport &repair = result.evidence.emplace<RepairReport>(std::move(attempt.report));
     repair.outcome = attempt.outcome;

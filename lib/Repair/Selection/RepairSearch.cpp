@@ -159,6 +159,9 @@ private:
   std::vector<ModelEdit> synchronizationEditsFor(LoadedModel &base, DefinitionGraph &mentions) override {
     return candidates.synchronizationEditsFor(base, mentions);
   }
+  std::vector<ModelEdit> commonFixesFor(LoadedModel &base, DefinitionGraph &mentions) override {
+    return candidates.commonFixesFor(base, mentions);
+  }
   bool failureNeedsPreemption() override {
     return faulty.regressionChecker.actionFactsOf(faulty.question.system).failureNeedsPreemption;
   }
@@ -201,6 +204,11 @@ private:
       failed.outcome = refuted->depth == 0 ? Outcome::Fails : Outcome::FailsLater;
       failed.failureDepth = static_cast<uint32_t>(refuted->depth);
       noteForLog(failed, [&] { return refuted->logText; });
+      return failed;
+    }
+    if (StringRef broken = faulty.processRules->findBrokenRule(revision, faulty.question.system, version);
+        !broken.empty()) {
+      noteForLog(failed, [&] { return broken.str(); });
       return failed;
     }
     std::optional<Behavior> behavior = faulty.regressionChecker.assessLosses(revision, faulty.question.system, version,

@@ -57,6 +57,16 @@ static bool isChangedBy(const Revision &revision, StringRef name) {
   return revision.affectedDefinitions.empty() || revision.affectedDefinitions.contains(name);
 }
 
+/// Returns true if a system of FSP processes can reach ERROR. Its other goals then stay undecided however long they are
+/// checked, so the text fails.
+static bool processesReachError(const std::string &system, LoadedModel &loaded, const RepairSettings &settings) {
+  if (loaded.theModel().findSystem(system))
+    return false;
+  std::optional<Answer> answer =
+      worstResultOf({system, "", ""}, loaded.lowering(), settings, /*reviews=*/false, /*certifies=*/false);
+  return answer && answer->verdict == Verdict::Violated;
+}
+
 void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
   FoundRepair &repair = revision.repair;
   revision.outcome = Outcome::Fails;
@@ -78,8 +88,8 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
       repair.drawbacks.push_back("it was not checked again whether " + aim.question.statement());
       continue;
     }
-    std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), faulty.settings,
-                                                 /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
+    std::optional<Answer> answer =
+        worstResultOf(aim.question, loaded.lowering(), faulty.settings, /*reviews=*/true, /*certifies=*/false);
     if (!answer)
       return noteForLog(revision, [] { return "it does not compile"; });
     if (answer->verdict != Verdict::Holds)
@@ -88,6 +98,9 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
     faulty.work +=
         tuning::RepairQuickCheckWork + std::min(answer->statistics.transitions / 2, 2 * tuning::RepairComparisonWork);
     faulty.recordCounterexample(aim, *answer, /*takesValues=*/false);
+    if (answer->verdict == Verdict::Unknown && isAsked &&
+        processesReachError(aim.question.system, loaded, faulty.settings))
+      return;
     if (answer->verdict == Verdict::Unknown && (isAsked || aim.originalVerdict == Verdict::Holds))
       revision.outcome = Outcome::Undecided;
     if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
@@ -177,9 +190,13 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
 
 TextProver::Certification TextProver::certificationOf(StringRef text, const Budget &budget) const {
   LoadedModel loaded(text, faulty.file, faulty.settings.sema, budget);
+  if (!loaded.isLoaded())
+    return {.isDecided = true, .isValid = false};
+  // Certify the system that had the fault.
+  Lowering unwatched = loaded.lowering().withoutProperties(loaded.lowering().theDiagnostics(), budget);
   std::optional<Answer> answer =
-      loaded.isLoaded() ? worstResultOf(faulty.goal, loaded.lowering(), faulty.settings, false, /*certifies=*/true)
-                        : std::nullopt;
+      worstResultOf(faulty.goal, faulty.trackedGoals.front().isMaskedByProperties ? unwatched : loaded.lowering(),
+                    faulty.settings, /*reviews=*/false, /*certifies=*/true);
   if (!answer)
     return {.isDecided = true, .isValid = false};
   return {answer->certified.has_value(), answer->certified == true, answer->trustsTranslation};

@@ -332,6 +332,14 @@ static void addGivenDefinitions(const LoadedModel &loaded, const DefinitionGraph
   }
 }
 
+/// Returns true for an FSP process or a composition, unless it is a property.
+static bool isProcessOrComposition(const ast::Definition &definition) {
+  const auto *process = dyn_cast<ast::ProcessDefinition>(&definition);
+  const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition);
+  return process ? !process->modifiers.property && !process->modifiers.observer
+                 : composite && !composite->modifiers.property;
+}
+
 static std::shared_ptr<const Meanings> checkedMeaningsOf(const Frontend &frontend, const SemaOptions &options) {
   auto meanings = std::make_shared<Meanings>(frontend.files());
   meanings->check(frontend.sourceManager(), options);
@@ -387,6 +395,8 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
     bool isData = isa<ast::ChannelDefinition, ast::SharedDefinition, ast::StructDefinition>(definition);
     if (parts.contains(name) || specification.contains(name) || isData || isa<ast::FunctionDefinition>(definition))
       words.systemDefinitions.push_back(definition);
+    else if (isProcessOrComposition(*definition))
+      words.otherDefinitions.push_back(definition);
     if (isData && !definition->given && named.empty() && model.isolated.empty() && model.findSystem(question.system) &&
         is_contained(loaded.frontend().files().back().definitions, definition))
       (isa<ast::ChannelDefinition>(definition) ? words.editableDefinitions : words.editableData).push_back(definition);

@@ -67,8 +67,19 @@ std::vector<ComponentRepair::Gate> ComponentRepair::gates() const {
       Location location = transition.from;
       bool isAtEnd = originalAccepting[origin[location]] && !current.locations[location].accepting;
       bool isBranch = current.transitionsFrom(location).size() > 1;
-      result.push_back({static_cast<uint32_t>(position), origin[location], transition.action.guard, isAtEnd, isBranch,
-                        std::vector<ProgramTransition>(current.transitionsFrom(transition.to))});
+      result.push_back({static_cast<uint32_t>(position),
+                        origin[location],
+                        transition.action.guard,
+                        isAtEnd,
+                        isBranch,
+                        std::vector<ProgramTransition>(current.transitionsFrom(transition.to)),
+                        {}});
+      for (const ProgramTransition &step : current.transitions)
+        if (step.to == location && !isInserted(step)) {
+          ProgramTransition &arrival = result.back().arrivals.emplace_back(step);
+          arrival.from = origin[step.from];
+          arrival.to = origin[step.to];
+        }
     }
   return result;
 }
@@ -187,6 +198,22 @@ void ComponentRepair::insertBefore(uint32_t transition, Term condition, SmtConte
         }))
       other.from = behind;
   addGate(first.from, behind, condition);
+  sortTransitions();
+}
+
+void ComponentRepair::insertAfter(uint32_t transition, Term condition, SmtContext &context, const Budget &budget) {
+  last.clear();
+  ProgramTransition arrival = current.transitions[transition];
+  if (isInserted(arrival)) {
+    current.locations[arrival.from].accepting = false;
+    return strengthen({&current.transitions[transition]}, condition, context, budget);
+  }
+  Location between = copyOf(arrival.to);
+  current.locations[between].accepting = current.locations[between].end = false;
+  for (ProgramTransition &other : current.transitions)
+    if (other.from == arrival.from && other.to == arrival.to && other.range.Start == arrival.range.Start)
+      other.to = between;
+  addGate(between, arrival.to, condition);
   sortTransitions();
 }
 

@@ -13,12 +13,12 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::vector<SourceEdit> insertionsAround(StringRef part, std::string front, std::string back, StringRef file) {
+std::vector<SourceEdit> insertionsAround(StringRef part, std::string front, std::string back, StringRef file) {
   auto offset = static_cast<size_t>(part.data() - file.data());
   return {{offset, 0, std::move(front)}, {offset + part.size(), 0, std::move(back)}};
 }
 
-static bool hasAtLeastAndPrecedence(const ast::Expr &e) {
+bool hasAtLeastAndPrecedence(const ast::Expr &e) {
   if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
     return binary->op != ast::BinaryOperator::Or;
   return !isa<ast::ConditionalExpr, ast::QuantifierExpr>(e);
@@ -28,6 +28,11 @@ std::vector<SourceEdit> GuardSite::editsAddingGuard(const std::string &condition
                                                     StringRef file) const {
   if (form == Form::Receive)
     return insertionsAround(guardedText, "atomic { ", " assume(" + condition + "); }", file);
+  return editsAddingWhen(condition, isDisjunction, file);
+}
+
+std::vector<SourceEdit> GuardSite::editsAddingWhen(const std::string &condition, bool isDisjunction,
+                                                   StringRef file) const {
   if (guard) {
     const ast::Expr &old = withoutParentheses(*guard);
     std::string more = isDisjunction ? " && (" + condition + ")" : " && " + condition;

@@ -32,10 +32,19 @@ struct GuardSite {
   /// condition has lower precedence than `&&`.
   std::vector<SourceEdit> editsAddingGuard(const std::string &condition, bool isDisjunction,
                                            llvm::StringRef file) const;
+  /// Like editsAddingGuard(), but the guard of a receive is also tested before the step.
+  std::vector<SourceEdit> editsAddingWhen(const std::string &condition, bool isDisjunction, llvm::StringRef file) const;
   std::vector<SourceEdit> editsMakingAtomic(llvm::StringRef file) const;
   /// Returns the site's name in reports.
   std::string name() const;
 };
+
+/// Returns the edits that insert `front` before and `back` after `part`, which is a slice of `file`.
+std::vector<SourceEdit> insertionsAround(llvm::StringRef part, std::string front, std::string back,
+                                         llvm::StringRef file);
+
+/// Returns true if the expression needs no parentheses as an operand of `&&`.
+bool hasAtLeastAndPrecedence(const ast::Expr &e);
 
 /// Returns the places that can get a guard in a component and in the file's functions, in source order. An `assert`
 /// cannot get one.

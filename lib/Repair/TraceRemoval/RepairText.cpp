@@ -8,7 +8,6 @@
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Lower/Components/ShownNames.h"
-#include "tenon/Repair/TraceRemoval/SourceRepair.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -93,27 +92,66 @@ static SourceEdit replacement(const ast::Definition &definition, StringRef buffe
           std::move(text)};
 }
 
-Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, const ComponentRepair &repair,
-                  RepairedText &written) {
+static bool hasIndexedStates(const ast::Definition &definition) {
+  const auto *process = dyn_cast<ast::ProcessDefinition>(&definition);
+  return process && any_of(process->locals, [](const ast::LocalProcess &local) { return !local.indices.empty(); });
+}
+
+/// Returns true if the repair has no constraints, and each of its locations keeps all the steps of its origin.
+static bool keepsAllSteps(const Program &original, const ComponentRepair &repair) {
+  return repair.gates().empty() && all_of(enumerate(repair.origins()), [&](const auto &entry) {
+           return repair.program().transitionsFrom(static_cast<Location>(entry.index())).size() ==
+                  original.transitionsFrom(entry.value()).size();
+         });
+}
+
+static void addChange(RepairedText &written, const std::string &change) {
+  if (!is_contained(written.changes, change))
+    written.changes.push_back(change);
+}
+
+std::optional<ConditionEdits> RepairWriter::writeConditions(ConditionStyle bestStyle,
+                                                            function_ref<bool(StringRef)> isCorrect) const {
+  std::string rejected;
+  for (ConditionStyle style : {ConditionStyle::LoopCondition, ConditionStyle::Guard, ConditionStyle::Constraint}) {
+    std::optional<ConditionEdits> found = target.models[copy] && style >= bestStyle
+                                              ? editsForConditions(loaded, target, copy, repair, style)
+                                              : std::nullopt;
+    if (!found)
+      continue;
+    std::string text = applyEdits(loaded.text(), found->edits);
+    if (text == rejected || !isCorrect(text)) {
+      rejected = std::move(text);
+      continue;
+    }
+    for (const std::string &change : found->changes)
+      addChange(written, change);
+    written.text = std::move(text);
+    written.changesBehavior = true;
+    return found;
+  }
+  return std::nullopt;
+}
+
+Error RepairWriter::writeAutomaton() const {
   StringRef text = loaded.text();
   const ast::Definition &definition = *loaded.definitionOf(target.definition);
   const Program &original = target.system.components[target.copies[copy]];
-  auto say = [&](const std::string &change) {
-    if (!is_contained(written.changes, change))
-      written.changes.push_back(change);
-  };
-  for (const ComponentRepair::Gate &gate : repair.gates())
-    say("`" + printWithin(original, gate.condition, target.system.variables) + "` is assumed at " +
-        describeLocationForUser(original, gate.origin));
-  if (!repair.onlyConstraints())
-    say("the traces that lead to the violation are removed");
+  const ComponentModel *model = target.models[copy];
+  std::optional<std::vector<SourceEdit>> edits;
+  if (model && model->isAutomaton && repair.gates().empty())
+    edits = rejectMarks(original, repair, cast<ast::ComponentDefinition>(definition), text);
+  bool onlyMarks = edits || keepsAllSteps(original, repair);
+  written.changesBehavior |= !onlyMarks;
   for (auto [location, origin] : zip(repair.program().locations, repair.origins()))
     written.addsRejectingStates |= !location.accepting && original.locations[origin].accepting;
 
-  const ComponentModel *model = target.models[copy];
-  auto edits = model ? ComponentText(original, *model, text).edits(repair, target.system.variables) : std::nullopt;
-  if (!edits && model && model->isAutomaton && repair.gates().empty())
-    edits = rejectMarks(original, repair, cast<ast::ComponentDefinition>(definition), text);
+  for (const ComponentRepair::Gate &gate : repair.gates())
+    addChange(written, "`" + printWithin(original, gate.condition, target.system.variables) + "` is assumed at " +
+                           describeLocationForUser(original, gate.origin));
+  if (!repair.onlyConstraints())
+    addChange(written, onlyMarks ? "the states in which error traces end are marked `reject`"
+                                 : "the traces that lead to the violation are removed");
   if (!edits) {
     if (hasParameters(definition))
       return problem("'" + target.definition + "' has parameters, which it would not have if it were written anew");
@@ -127,7 +165,10 @@ Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, 
         model ? componentText(target, copy, repair) : processText(target, copy, repair, loaded.lowering().theBudget());
     if (!anew)
       return anew.takeError();
-    say("the text has no place for this repair, and is written anew with a local process for each state");
+    written.replacesDefinition = true;
+    written.unfoldsIndices |= hasIndexedStates(definition);
+    addChange(written,
+              "the text has no place for this repair, and is written anew with a local process for each state");
     edits = {replacement(definition, text, std::move(*anew))};
   }
   written.text = applyEdits(text, std::move(*edits));

@@ -168,20 +168,4 @@ std::vector<SourceEdit> ComponentText::insertAssumeBefore(ArrayRef<ProgramTransi
   return insertAssumeBefore(range, condition);
 }
 
-std::optional<std::vector<SourceEdit>> ComponentText::edits(const ComponentRepair &repair,
-                                                            ArrayRef<ProgramVariable> variables) const {
-  if (!repair.onlyConstraints())
-    return std::nullopt;
-  std::vector<SourceEdit> result;
-  for (const ComponentRepair::Gate &gate : repair.gates()) {
-    bool isThere = !gate.isBranch && canInsertAt(gate.origin);
-    if (gate.isAtEnd || (!isThere && !canInsertBefore(gate.guarded)))
-      return std::nullopt;
-    std::string condition = printWithin(program, gate.condition, variables);
-    append_range(result,
-                 isThere ? insertAssumeAt(gate.origin, condition) : insertAssumeBefore(gate.guarded, condition));
-  }
-  return result;
-}
-
 } // namespace tenon

@@ -21,6 +21,8 @@ TraceBlocker::Site TraceBlocker::siteOf(ArrayRef<SystemStep> run, const AbducedC
   site.location = site.step == 0 ? repair.program().initial : run[site.step - 1].target[component];
   for (size_t i = site.step; i < run.size() && !site.nextTransition; ++i)
     site.nextTransition = transitionIn(run[i], component);
+  for (size_t i = site.step; i > 0 && !site.previousTransition; --i)
+    site.previousTransition = transitionIn(run[i - 1], component);
   site.isAfterLastStep = !site.nextTransition &&
                          !is_contained(ArrayRef(run.back().target).take_front(system.components.size()), ErrorLocation);
   Location origin = repair.origins()[site.location];
@@ -41,6 +43,8 @@ ComponentRepair TraceBlocker::withConstraintAt(const Site &site) {
   bool isWritten = options.place == Placement::Early && options.hasPlaceFor && site.isExpressibleInSource;
   if (site.isForNext && site.nextTransition)
     changed.insertBefore(*site.nextTransition, site.condition, context, budget);
+  else if (site.isAfterLastStep && site.previousTransition && options.place == Placement::Early)
+    changed.insertAfter(*site.previousTransition, site.condition, context, budget);
   else
     changed.insertConstraint(site.location, site.condition, site.isAfterLastStep, site.step == 0 || isWritten, context,
                              budget);

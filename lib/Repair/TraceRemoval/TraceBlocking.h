@@ -28,7 +28,8 @@ public:
 private:
   struct Site : AbducedConstraint {
     Location location = 0;
-    std::optional<uint32_t> nextTransition = {}; ///< The component's next transition on the run.
+    std::optional<uint32_t> nextTransition = {};     ///< The component's next transition on the run.
+    std::optional<uint32_t> previousTransition = {}; ///< The component's transition that leads to `location`.
     bool isAfterLastStep = false; ///< True if the constraint comes after the component's last step in the run, so it
                                   ///< can only make the final state non-accepting.
     bool isExpressibleInSource = true;

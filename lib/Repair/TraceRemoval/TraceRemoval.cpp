@@ -84,27 +84,75 @@ static void copyRepairSteps(RemovalResult &removal, const AgrResult &result) {
   }
 }
 
-Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const RemovalQuestion &question,
-                                     const RemovalOptions &options, const Budget &budget, const Budget &limits) {
-  using enum RepairOutcome;
+namespace {
+
+/// The arguments of removeTraces(), and its two methods. Each parses the text again after every change.
+struct TraceRemover {
+  StringRef text, file;
+  const RemovalQuestion &question;
+  const RemovalOptions &options;
+  const Budget &budget, &limits;
+
+  Expected<RemovalResult> removeByEnumeration() const;
+  Expected<RemovalResult> removeByLearning() const;
+  Error write(const RepairWriter &writer, LearnedProof &proof) const;
+};
+
+} // namespace
+
+Expected<RemovalResult> TraceRemover::removeByEnumeration() const {
   RemovalResult removal;
-  RepairedText written{text.str()};
+  RepairedText written{.text = text.str(), .changesBehavior = true};
   for (unsigned iteration = 0; iteration < tuning::MaxTraceRemovalIterations; ++iteration) {
     LoadedModel loaded(written.text, file, options.sema, budget);
     Expected<RepairTarget> target = targetOf(loaded, question, /*mayKeepChoices=*/true);
     if (!target)
       return target.takeError();
-    if (target->needsGuards()) {
-      RepairOutcome before = removal.outcome;
-      if (removeByGuards(loaded, std::move(*target), file, question, options, limits, removal, written))
-        continue;
-      if (removal.outcome != Verified)
-        return removal;
-      removal.outcome = before;
-      if (before == Trivial && !options.allowTrivial)
-        return removal;
-      break;
-    }
+    RepairOutcome before = removal.outcome;
+    if (removeByGuards(loaded, std::move(*target), file, question, options, limits, removal, written))
+      continue;
+    if (removal.outcome != RepairOutcome::Verified)
+      return removal;
+    removal.outcome = before;
+    if (before == RepairOutcome::Trivial && !options.allowTrivial)
+      return removal;
+    break;
+  }
+  removal.repairedText = std::move(written);
+  return removal;
+}
+
+/// Writes the loop's repair as local edits if the edited text is correct, and otherwise as an automaton.
+Error TraceRemover::write(const RepairWriter &writer, LearnedProof &proof) const {
+  // With several instances, error traces remain until the last iteration. So nothing could show that the runs are safe
+  // which a changed loop adds.
+  bool isFinal = writer.target.copies.size() == 1;
+  ConditionStyle style = options.repairLoopOptions.place == Placement::End ? ConditionStyle::Constraint
+                         : isFinal                                         ? ConditionStyle::LoopCondition
+                                                                           : ConditionStyle::Guard;
+  auto isCorrect = [&](StringRef edited) {
+    LoadedModel loaded(edited, file, options.sema, budget);
+    std::optional<RepairTarget> target = expectedToStdOptional(targetOf(loaded, question));
+    return target && (!isFinal ||
+                      checkProgram(target->system, options.repairLoopOptions.check, limits).verdict == Verdict::Holds);
+  };
+  std::optional<ConditionEdits> edits = writer.writeConditions(style, isCorrect);
+  if (!edits)
+    return writer.writeAutomaton();
+  if (!edits->matchesAutomaton)
+    proof.assumption.reset();
+  return Error::success();
+}
+
+Expected<RemovalResult> TraceRemover::removeByLearning() const {
+  using enum RepairOutcome;
+  RemovalResult removal;
+  RepairedText written{text.str()};
+  for (unsigned iteration = 0; iteration < tuning::MaxTraceRemovalIterations; ++iteration) {
+    LoadedModel loaded(written.text, file, options.sema, budget);
+    Expected<RepairTarget> target = targetOf(loaded, question);
+    if (!target)
+      return target.takeError();
     size_t copy = 0;
     AgrResult result = runRepairLoopOnce(loaded, *target, copy, options.repairLoopOptions, limits);
     copyProofInto(removal.proof, *target, copy, result);
@@ -116,7 +164,7 @@ Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const Remov
     }
     if (!result.component || (result.outcome != Repaired && (result.outcome != Trivial || !options.allowTrivial)))
       return removal;
-    if (Error error = writeRepair(loaded, *target, copy, *result.component, written)) {
+    if (Error error = write({loaded, *target, copy, *result.component, written}, removal.proof)) {
       removal.whyUnwritable = toString(std::move(error));
       return removal;
     }
@@ -125,6 +173,31 @@ Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const Remov
   }
   removal.repairedText = std::move(written);
   return removal;
+}
+
+/// Returns true if there is a repair, but no local edit of the text that prevents the error traces.
+static bool lacksLocalEdit(const RemovalResult &removal) {
+  const std::optional<RepairedText> &written = removal.repairedText;
+  return written ? written->replacesDefinition || written->addsRejectingStates : !removal.whyUnwritable.empty();
+}
+
+Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const RemovalQuestion &question,
+                                     const RemovalOptions &options, const Budget &budget, const Budget &limits) {
+  LoadedModel loaded(text, file, options.sema, budget);
+  Expected<RepairTarget> target = targetOf(loaded, question, /*mayKeepChoices=*/true);
+  if (!target)
+    return target.takeError();
+  TraceRemover remover{text, file, question, options, budget, limits};
+  if (target->needsGuards())
+    return remover.removeByEnumeration();
+  Expected<RemovalResult> learned = remover.removeByLearning();
+  if (!learned || !target->models.front() || !lacksLocalEdit(*learned))
+    return learned;
+  // Abduction needs a constraint on the error trace. Without one, the variables may still tell it from good traces.
+  std::optional<RemovalResult> guarded = expectedToStdOptional(remover.removeByEnumeration());
+  if (guarded && guarded->repairedText && guarded->outcome == RepairOutcome::Repaired)
+    return std::move(*guarded);
+  return learned;
 }
 
 } // namespace tenon

@@ -191,7 +191,8 @@ static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &ques
     if (!place.isValid() && question.hasSameGoal(RepairQuestion::of(goal)))
       place = goal.range;
   workspace.diagnostics()
-      .remark(Warning::GuessedRepair, place, "the change by which " + question.statement() + " is only a guess")
+      .remark(Warning::GuessedRepair, place,
+              "the repair of " + question.system + " for " + question.goalText() + " is only a guess")
       .note("write `??` where you suspect the fault" + optionAdvice(", or leave guesses out with --no-guess"));
 }
 

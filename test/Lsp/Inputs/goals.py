@@ -116,7 +116,7 @@ expect(lenses(client, URI)[3][1] == "repair: only a guess, not yet applied", len
 offered = actions(client, URI, line + 1)
 expect(len(offered) == 1 and not offered[0]["isPreferred"] and
        apply_edits(PASSWORD, offered[0]["edit"]["changes"][URI]) == repaired, offered)
-expect("the system can deadlock" in offered[0]["title"], offered)
+expect(offered[0]["title"].startswith("Guess in Client, the loop condition"), offered)
 
 # What is repaired holds. An edit ends what is known, and what was offered.
 client.replace(URI, repaired)

@@ -34,6 +34,7 @@ enum class EditKind {
   InsertMissingStep, ///< A step is inserted that the model evidently lacks, such as an action that another process
                      ///< performs alone.
   MakeStoreAtomic,   ///< One assignment becomes atomic.
+  ConnectPart,       ///< A composition gets a part that it lacks, or a part gets the prefixes of its partners.
   MergeAlternatives, ///< Alternatives with a common prefix are merged.
 
   InsertStep, ///< A step is inserted.
@@ -46,21 +47,26 @@ enum class EditKind {
 
   ExtendCondition, ///< A guard gets a disjunct, or a two-way branch condition gets a conjunct or a disjunct.
 
+  CompletePath,     ///< A branch gets a statement that its siblings have.
+  UndoUpdate,       ///< An early exit reverses a store that came before it.
+  ConditionalStore, ///< A store depends on the value that it overwrites.
+  DropShortcut,     ///< A test that skips synchronization is dropped, or a part of it.
+  WayOutOfWait,     ///< A wait gets a test before it, a default branch, or a thread of its own.
+
   WrapInCallPair, ///< Steps are wrapped in two calls of one component, such as `lock()` and `unlock()`.
   BreakSymmetry,  ///< One of several copies of a thread swaps two steps, which breaks the symmetry.
 
   ChangeRelabeling, ///< A relabeling is reversed, or one of its action names is replaced.
   MoveStatement,    ///< A statement moves past more than one other.
-  WrapInStepPair,   ///< Steps are wrapped in a pair of steps that is not a plain pair of calls, or an enclosing pair is
-                    ///< deleted.
+  WrapInStepPair,   ///< Steps are wrapped in a pair of steps that is not a plain pair of calls.
   CopyStatement,    ///< A copy of one of the model's compound statements is inserted.
-  WrapInCondition,  ///< Statements are wrapped in an `if` or a `while`.
+  WrapInCondition,  ///< Statements are wrapped in an `if`.
   ChangeAlphabet,   ///< An alphabet extension gains or loses a label.
   InsertNovelCode,  ///< A store or a step that occurs nowhere in the model is inserted.
 
   NewLock, ///< A new mutex is locked around one or two regions of code.
 
-  /// An unusual restriction: alternatives are forced to alternate, an alternative ends in STOP, or a guard is added to
+  /// An unusual restriction: the branches of a `select` take turns, an alternative ends in STOP, or a guard is added to
   /// an unusual step, such as an action of a `given` definition.
   UnusualRestriction,
 
@@ -80,6 +86,12 @@ inline unsigned weightOf(EditKind kind) {
 }
 /// Edits up to this weight change one word or one step.
 constexpr unsigned MaxSmallEditWeight = 3;
+
+/// Returns true for the *common fixes*: the few kinds of edits that maintainers often make to concurrent code, and that
+/// the surrounding code suggests. They are tried before the other edits, and preferred to them.
+inline bool isCommonFix(EditKind kind) {
+  return kind >= EditKind::CompletePath && kind <= EditKind::WayOutOfWait;
+}
 
 /// Returns true if edits of this kind only remove behavior.
 inline bool onlyRemovesBehavior(EditKind kind) {
@@ -118,6 +130,8 @@ struct ModelEdit {
   /// The action or call names that the edit involves, without prefixes: the inserted one, the two swapped ones, or the
   /// old and the new spelling. A name is empty for a step that is neither an action nor a call.
   std::vector<std::string> actionNames = {};
+  /// The actions that the edit writes into a process, for which the search still has to find a reason.
+  std::vector<std::string> addedActions = {};
   /// The kind of repair that the edit's form suggests, such as added synchronization. The search still has to prove
   /// that it is one.
   RepairKind claimedKind = RepairKind::Guess;
@@ -131,7 +145,7 @@ struct ModelEdit {
   }
 };
 
-/// The inputs for generating the edits of a system. Definitions outside that system do not influence the edits.
+/// The inputs for generating the edits of a system. Definitions outside that system matter only as new parts.
 struct EditContext {
   llvm::StringRef text; ///< The text of the file.
   /// The system's definitions, including properties, constants, ranges and sets.
@@ -153,6 +167,9 @@ struct EditContext {
   /// The mutexes that a contract mentions. An edit may lock them around any code, even where a thread waits, and even
   /// if no thread acquires them yet.
   std::vector<std::string> contractMutexes = {};
+  /// The processes and compositions of the file that are neither properties nor part of the system.
+  std::vector<const ast::Definition *> otherDefinitions = {};
+  llvm::StringSet<> ghostVariables = {}; ///< The shared variables that only goals and assertions read.
 
   /// Returns nameOfLine() for the line that contains `place`, which points into the text.
   std::string nameOfLineAt(const char *place) const { return nameOfLine(std::count(text.begin(), place, '\n') + 1); }
@@ -166,6 +183,8 @@ std::vector<ModelEdit> editsOf(const EditContext &editContext);
 /// Returns only the edits that can change synchronization: swaps, atomic steps, and edits of compositions and buffers.
 /// Much faster than editsOf().
 std::vector<ModelEdit> orderingEditsOf(const EditContext &editContext);
+/// Returns only the edits for which isCommonFix() holds. There are usually a few dozen.
+std::vector<ModelEdit> commonFixesOf(const EditContext &editContext);
 
 /// Removes the edits that would disable an error check in a component. Like an `assert`, `if (freed) crash;` is such a
 /// check if `crash` is among the `forbidden` action names. A check may be moved, but its action and condition must not

@@ -1,6 +1,6 @@
 //===- tenon/Repair/Selection/EditSearch.h - The search for edits ---------===//
 //
-// This search finds both repairs and grading hints. It tries synchronization edits and the smallest edits first,
+// This search finds both repairs and grading hints. It tries synchronization edits, common fixes and small edits first,
 // screens each with a quick check, and proves those that pass in order of preference (docs/repair-reference.md).
 // Finding a *guess*, a repair that is not proved to preserve the passing runs, does not end the search. After all
 // single edits, the search adds further edits to the few most promising ones. TENON_LOG=repair logs the outcome of each
@@ -81,6 +81,9 @@ struct Revision : Assessment {
   std::optional<RunDistance> runDistance; ///< The deviation from the passing runs. Measured only for an unverified
                                           ///< repair that could be among the best.
   bool addsLock = false;
+  bool isReordering = false; ///< True if the only edit moves a statement past others that do not depend on it.
+  /// A key that is equal for variants of one repair, such as the same statement inserted at different places.
+  std::string idea;
   size_t statementSpan = 0;
   std::vector<std::string> slipActions; ///< The names of the actions that the edits insert, swap or respell. They are
                                         ///< hidden when a typo fix is verified.
@@ -93,6 +96,7 @@ struct Revision : Assessment {
   bool hasEditOfKind(llvm::ArrayRef<EditKind> some) const {
     return llvm::any_of(editKinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
   }
+  bool isCommonFix() const { return editKinds.size() == 1 && tenon::isCommonFix(editKinds.front()); }
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
   bool isAcceptable() const { return !losesBehavior && !addsFault && !changesSpecification; }
   /// Returns the number of other goals still violated, and the sum of the penalties for missing actions, failures and
@@ -123,6 +127,8 @@ public:
   virtual std::vector<ModelEdit> editsFor(LoadedModel &base, DefinitionGraph &mentions, bool withConditions) = 0;
   /// Returns only the synchronization edits, if they are much cheaper to find than all edits. Called before editsFor().
   virtual std::vector<ModelEdit> synchronizationEditsFor(LoadedModel &, DefinitionGraph &) { return {}; }
+  /// Returns only the common fixes (isCommonFix()), if they should be tried before editsFor() is called.
+  virtual std::vector<ModelEdit> commonFixesFor(LoadedModel &, DefinitionGraph &) { return {}; }
   /// Returns true if the failure occurs only when a thread is preempted. Only a synchronization edit can then be
   /// verified.
   virtual bool failureNeedsPreemption() { return false; }

@@ -46,6 +46,9 @@ public:
   /// Guards the transition at this position with the condition, along with all transitions that have the same source
   /// position and start location. Other branches from there stay as they are.
   void insertBefore(uint32_t transition, Term condition, SmtContext &context, const Budget &budget);
+  /// Lets a run accept or go on after the transition at this position only if the condition holds. That includes the
+  /// transitions with the same source position and ends. Other ways to their target stay as they are.
+  void insertAfter(uint32_t transition, Term condition, SmtContext &context, const Budget &budget);
   /// Positions of the constraints that the last insertion has made or made stronger.
   std::vector<uint32_t> lastInserted() const;
   /// The actions of the source that the transition stands for: itself with those at the same place of the source, or,
@@ -58,9 +61,10 @@ public:
     uint32_t transition; ///< Its position.
     Location origin;     ///< Where it stands, in the original.
     Term condition;
-    bool isAtEnd;                           ///< A location that accepted does not accept any more.
-    bool isBranch;                          ///< Other branches leave the location without passing this condition.
-    std::vector<ProgramTransition> guarded; ///< The transitions that the condition guards.
+    bool isAtEnd;                            ///< A location that accepted does not accept any more.
+    bool isBranch;                           ///< Other branches leave the location without passing this condition.
+    std::vector<ProgramTransition> guarded;  ///< The transitions that the condition guards.
+    std::vector<ProgramTransition> arrivals; ///< The transitions that lead to it, with their original locations.
   };
   /// Returns the inserted conditions that are still there, in the order of their transitions.
   std::vector<Gate> gates() const;

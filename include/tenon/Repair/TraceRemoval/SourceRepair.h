@@ -1,7 +1,6 @@
 //===- tenon/Repair/TraceRemoval/SourceRepair.h - Repairs as edits of the source -===//
 //
-// A repair is written into the user's own text by inserting constraints, and nothing else is touched. If the text has
-// no place for a change, the whole component is printed again as an automaton.
+// A constraint is a step of its own: `assume(c);` among statements, or `[c] ->` in a component written as an automaton.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +14,7 @@
 
 namespace tenon {
 
-/// Maps the repairs of one lowered component to edits of its source text.
+/// Inserts constraints into the source text of one lowered component.
 class ComponentText {
 public:
   /// `program` is the component as it was lowered into a system; its positions must be in `buffer`.
@@ -28,16 +27,14 @@ public:
   /// precede a statement, including the first one of a `select` branch, or the action in the automaton form.
   bool canInsertBefore(llvm::ArrayRef<ProgramTransition> actions) const;
 
-  /// Returns the source edits that implement `repair`, or nullopt if inserting `assume` constraints cannot express it.
-  std::optional<std::vector<SourceEdit>> edits(const ComponentRepair &repair,
-                                               llvm::ArrayRef<ProgramVariable> variables) const;
+  /// Return the edits that insert the constraint `condition`, at a place that the functions above allow.
+  std::vector<SourceEdit> insertAssumeAt(Location location, llvm::StringRef condition) const;
+  std::vector<SourceEdit> insertAssumeBefore(llvm::ArrayRef<ProgramTransition> actions,
+                                             llvm::StringRef condition) const;
 
 private:
   size_t offsetOf(llvm::SMLoc place) const { return static_cast<size_t>(place.getPointer() - buffer.data()); }
   bool contains(llvm::SMRange range) const;
-  std::vector<SourceEdit> insertAssumeAt(Location location, llvm::StringRef condition) const;
-  std::vector<SourceEdit> insertAssumeBefore(llvm::ArrayRef<ProgramTransition> actions,
-                                             llvm::StringRef condition) const;
   llvm::StringRef codeBefore(size_t offset) const;
   std::vector<SourceEdit> insertAssumeBefore(llvm::SMRange range, llvm::StringRef condition) const;
   size_t endOf(const ir::Stmt &statement) const;

@@ -61,6 +61,9 @@ struct RepairedText {
   std::string text;
   std::vector<std::string> changes = {}; ///< Descriptions of the changes.
   bool addsRejectingStates = false;      ///< True if some accepting states have become rejecting.
+  bool changesBehavior = false;          ///< False if the component has the same runs, and only accepts fewer of them.
+  bool replacesDefinition = false;       ///< True if the definition is replaced by a generated state machine.
+  bool unfoldsIndices = false; ///< True if that definition had indexed local processes, which could carry a guard.
 };
 
 struct RemovalOptions {
@@ -73,7 +76,7 @@ struct RemovalOptions {
 struct RemovalResult {
   AgrResult::Outcome outcome = AgrResult::Outcome::Unknown;
   std::string reason;
-  LearnedProof proof;
+  LearnedProof proof; ///< It has no assumption if the text has other steps than the automaton that the loop repaired.
   std::vector<RepairStepReport> steps;
   std::vector<std::string> details; ///< A sentence for each entry of `steps`.
   std::vector<std::string>
@@ -89,7 +92,7 @@ struct RemovalResult {
 ///
 /// In a system with operations, shared variables or other constructs that assume-guarantee repair lacks, the component
 /// gets guards, and no assumption is learned. This enumerates the states of the whole system, up to a million or the
-/// limit of the budget.
+/// limit of the budget. The same is tried if the loop's repair of a component is no local edit of its text.
 llvm::Expected<RemovalResult> removeTraces(llvm::StringRef text, llvm::StringRef file, const RemovalQuestion &question,
                                            const RemovalOptions &options, const Budget &budget, const Budget &limits);
 

@@ -3,7 +3,7 @@
 #include "tenon/Repair/TraceRemoval/SourceRepair.h"
 #include "tenon/Front/Sema/Frontend.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Repair/TraceRemoval/AssumeGuaranteeRepair.h"
+#include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 
 #include <gtest/gtest.h>
 
@@ -29,9 +29,6 @@ struct Loaded {
     system = lowerSystem(composite, lowering);
     if (system)
       system->monitor = lowerMonitor(*model->goals.front().observer, composite, *system);
-  }
-  StringRef text() const {
-    return frontend.sourceManager().getMemoryBuffer(frontend.sourceManager().getMainFileID())->getBuffer();
   }
 };
 
@@ -73,21 +70,11 @@ check Protocol satisfies Encrypts;
 }
 
 std::string repairedText(const std::string &text) {
-  Loaded loaded(text);
-  EXPECT_TRUE(loaded.system);
-  if (!loaded.system)
-    return {};
-  Program original = loaded.system->components[0];
-  ComponentText source(original, *loaded.model->findComponent("Client"), loaded.text());
-  AgrOptions options;
-  options.hasPlaceFor = [&](Location location) { return source.canInsertAt(location); };
-  AgrResult result = repairComponent(*loaded.system, 0, options, Budget());
+  Budget budget;
+  RemovalResult result =
+      cantFail(removeTraces(text, "model.fsp", {"Protocol", "Client", "Encrypts", {}}, {}, budget, budget));
   EXPECT_EQ(result.outcome, AgrResult::Outcome::Repaired) << result.reason;
-  std::optional<std::vector<SourceEdit>> written = source.edits(*result.component, loaded.system->variables);
-  EXPECT_TRUE(written);
-  if (!written)
-    return {};
-  return applyEdits(loaded.text(), *written);
+  return result.repairedText ? result.repairedText->text : "";
 }
 
 } // namespace
@@ -102,11 +89,12 @@ TEST(SourceRepair, EditsBothForms) {
     if (client == CLike) {
       EXPECT_EQ(diff, R"(--- model.fsp
 +++ model.fsp
-@@ -5,6 +5,7 @@
+@@ -4,7 +4,7 @@
+   int pw, pw2;
    while (true) {
      read?pw;            // from the keyboard
-     while (pw <= 999) read?pw;
-+    assume(pw < 9223372036854775808);
+-    while (pw <= 999) read?pw;
++    while (pw <= 999 || pw >= 9223372036854775808) read?pw;
      enc!pw;
      getEnc?pw2;
    }
