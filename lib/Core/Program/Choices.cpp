@@ -3,6 +3,7 @@
 #include "tenon/Core/Program/Choices.h"
 
 #include "tenon/Core/Program/ValueParts.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -49,9 +50,9 @@ ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &ter
   return action;
 }
 
-ProgramAction withChoices(ProgramAction action, ArrayRef<int64_t> values, TermContext &terms) {
-  for (int64_t value : values)
-    action = withFirstChoice(std::move(action), terms.integer(value), terms);
+ProgramAction withChoices(ProgramAction action, ArrayRef<DynamicAPInt> values, TermContext &terms) {
+  for (const DynamicAPInt &value : values)
+    action = withFirstChoice(std::move(action), terms.number(Sort::integer(), value), terms);
   return action;
 }
 
@@ -61,12 +62,11 @@ Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &ter
   return condition;
 }
 
-std::string textOfChosenValue(const StepChoice &choice, int64_t value, ValueWriter write) {
-  return choice.type == DataType() ? std::to_string(value)
-                                   : write(choice.type, choice.type.valueAt(DynamicAPInt(value)));
+std::string textOfChosenValue(const StepChoice &choice, const DynamicAPInt &value, ValueWriter write) {
+  return choice.type == DataType() ? printInteger(value) : write(choice.type, choice.type.valueAt(value));
 }
 
-ProgramTransition copyForChosenValues(const ProgramTransition &transition, ArrayRef<int64_t> values,
+ProgramTransition copyForChosenValues(const ProgramTransition &transition, ArrayRef<DynamicAPInt> values,
                                       ProgramAction action) {
   ProgramTransition copy = transition;
   copy.action = std::move(action);

@@ -19,7 +19,7 @@ namespace {
 /// index of its unexpanded transition, and the chosen values.
 struct ComponentChoice {
   uint32_t component, originalTransition;
-  std::vector<int64_t> chosenValues;
+  std::vector<Integer> chosenValues;
 };
 
 } // namespace
@@ -30,10 +30,8 @@ static std::vector<ComponentChoice> componentChoicesOf(const ProgramSystem &syst
   for (auto mover : move.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     parts.push_back({mover.first, transition.originalIndex.value_or(mover.second), transition.chosenValues});
-    for (size_t i = 0; i < transition.action.choices.size(); ++i) {
-      Integer value = std::clamp(move.inputs[next++].scalar().numerator, Integer(INT64_MIN), Integer(INT64_MAX));
-      parts.back().chosenValues.push_back(static_cast<int64_t>(value));
-    }
+    for (size_t i = 0; i < transition.action.choices.size(); ++i)
+      parts.back().chosenValues.push_back(move.inputs[next++].scalar().numerator);
   }
   return parts;
 }
@@ -47,8 +45,8 @@ std::optional<ConcreteMove> translateMove(const ProgramSystem &to, const Program
       all = to.components[part.component].transitions;
     if (all.empty() || !all.front().originalIndex) {
       same.movers.emplace_back(part.component, part.originalTransition);
-      for (int64_t value : part.chosenValues)
-        same.inputs.push_back({Sort::integer(), {Integer(value)}});
+      for (const Integer &value : part.chosenValues)
+        same.inputs.push_back({Sort::integer(), {value}});
       continue;
     }
     const auto *copy = find_if(all, [&](const ProgramTransition &t) {
@@ -113,15 +111,15 @@ static ProgramTransition placeholderTransitionFor(ProgramTransition transition, 
     return transition;
   Term isReady = terms.implies(withInputs(terms, action.defined, {}), withInputs(terms, action.guard, {}));
   isReady = forSomeChoice(action, isReady, terms);
-  action = withChoices(action, std::vector<int64_t>(action.choices.size()), terms);
+  action = withChoices(action, std::vector<Integer>(action.choices.size()), terms);
   action.guard = isReady;
   action.defined = nullptr;
-  transition.chosenValues = {PlaceholderChoiceValue};
+  transition.chosenValues = {Integer(PlaceholderChoiceValue)};
   return transition;
 }
 
 ProgramSystem withCopiesFor(ProgramSystem system, const ProgramSystem &from, ArrayRef<ConcreteMove> moves) {
-  std::map<std::pair<size_t, size_t>, std::set<std::vector<int64_t>>> taken;
+  std::map<std::pair<size_t, size_t>, std::set<std::vector<Integer>>> taken;
   for (const ConcreteMove &move : moves)
     for (ComponentChoice &part : componentChoicesOf(from, move))
       taken[{part.component, part.originalTransition}].insert(std::move(part.chosenValues));
@@ -132,7 +130,7 @@ ProgramSystem withCopiesFor(ProgramSystem system, const ProgramSystem &from, Arr
     for (auto [position, transition] : enumerate(written)) {
       transition.originalIndex = position;
       program.transitions.push_back(placeholderTransitionFor(transition, *system.terms));
-      for (ArrayRef<int64_t> values : taken[{component, position}])
+      for (ArrayRef<Integer> values : taken[{component, position}])
         if (!values.empty())
           program.transitions.push_back(
               copyForChosenValues(transition, values, withChoices(transition.action, values, *system.terms)));

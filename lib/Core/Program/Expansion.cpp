@@ -60,7 +60,7 @@ private:
   }
 
   uint64_t copiesLeft = options.maxCopies;
-  std::vector<int64_t> chosenValues;
+  std::vector<DynamicAPInt> chosenValues;
 };
 
 } // namespace
@@ -106,7 +106,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
   const StepChoice &choice = action.secondHalfOrWhole().choices.front();
   SmallDomain values = valuesOf(choice.index, expanded(choice.low), expanded(choice.high), copiesLeft);
   for (int64_t value = values.low; value <= values.high && spendWork(tuning::WorkOfTransitionCopy); ++value) {
-    chosenValues.push_back(value);
+    chosenValues.emplace_back(value);
     if (ProgramAction rest = withFirstChoice(action, terms.integer(value), terms);
         !isImpossible(rest.secondHalfOrWhole()))
       addCopies(transition, std::move(rest), list);

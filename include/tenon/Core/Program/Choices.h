@@ -19,18 +19,18 @@ size_t choiceCountOf(const ProgramSystem &system, llvm::ArrayRef<std::pair<uint3
 ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &terms);
 
 /// Like withFirstChoice(), for all choices of the action.
-ProgramAction withChoices(ProgramAction action, llvm::ArrayRef<int64_t> values, TermContext &terms);
+ProgramAction withChoices(ProgramAction action, llvm::ArrayRef<llvm::DynamicAPInt> values, TermContext &terms);
 
 /// Returns the condition that `condition` holds for some values of the action's choices.
 Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &terms);
 
 /// Returns the instance of a transition in which its nondeterministic choices have `values`. `action` must be the
 /// transition's action with these values already substituted.
-ProgramTransition copyForChosenValues(const ProgramTransition &transition, llvm::ArrayRef<int64_t> values,
+ProgramTransition copyForChosenValues(const ProgramTransition &transition, llvm::ArrayRef<llvm::DynamicAPInt> values,
                                       ProgramAction action);
 
 /// Formats a value of a nondeterministic choice in source syntax, such as `3` or `{2, ack}`.
-std::string textOfChosenValue(const StepChoice &choice, int64_t value, ValueWriter write = textOf);
+std::string textOfChosenValue(const StepChoice &choice, const llvm::DynamicAPInt &value, ValueWriter write = textOf);
 
 } // namespace tenon
 

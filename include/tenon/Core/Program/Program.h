@@ -258,8 +258,8 @@ struct ProgramTransition {
   bool isRestart = false;       ///< True if it is the step of `or restart`.
   /// After choices have been expanded (Expansion.h), the index of the original transition.
   std::optional<uint32_t> originalIndex = {};
-  std::vector<int64_t> chosenValues =
-      {}; ///< In a copy made by expanding choices (Expansion.h), the values of these choices.
+  /// In a copy made by expanding choices (Expansion.h), the values of these choices.
+  std::vector<llvm::DynamicAPInt> chosenValues = {};
   /// Within a system, the sorted indices of the components that own the shared variables which this transition uses.
   llvm::SmallVector<uint32_t, 1> sharedVariableOwners = {};
   /// Notes that are shown in parentheses after the statement, such as `with i = 2`. The remark comes last.
