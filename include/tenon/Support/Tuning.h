@@ -786,7 +786,7 @@ constexpr unsigned MaxLoopBoundCaseSplits = 8;
 /// A loop without a known bound is unrolled further on a failed path only while the step has at most this many
 /// statements.
 constexpr unsigned MaxStatementsUnrolledAfterFailure = 2000;
-/// A branching loop within a step that depends on no container is unrolled if it has at most this many paths.
+/// The branching loops within a step are unrolled only while they have at most this many paths together.
 constexpr size_t MaxUnrolledLoopPaths = 1024;
 
 //===----------------------------------------------------------------------===//

@@ -34,6 +34,7 @@ public:
   struct Strategy {
     enum class Loops {
       Compact,              ///< A loop gets a form whose size does not depend on its iterations, where that pays.
+      MoreCompact,          ///< Like Compact, but branching loops are unrolled only if they have very few paths.
       UnrolledIfTheyDecide, ///< A loop with decisions is unrolled if it fits (see SemaOptions::writesOutDecisions).
       Unrolled              ///< Every loop is unrolled, which may make more of its results constant.
     };
@@ -54,6 +55,8 @@ public:
     Choices choices = Choices::Symbolic;
     Synchronization synchronization = Synchronization::WithinStep;
     LoopEnd loopEnd = LoopEnd::ByTest;
+
+    bool prefersCompactLoops() const { return loops == Loops::Compact || loops == Loops::MoreCompact; }
   };
 
   /// The context of a step. `variables` lists the component's own variables, then shared ones, then temporaries.
@@ -190,16 +193,22 @@ private:
 
   // The forms of a loop (StepLoops.cpp)
 
+  /// What the unrolled loops of the step have added to it so far.
+  struct UnrolledCounts {
+    size_t iterations = 0, paths = 0;
+  };
+
   /// A snapshot of the runner's state before a trial translation of a loop, which rollBack() restores.
   struct Checkpoint {
     unsigned statementCount;
     std::vector<SharedAccess> readsBeforeSync;
     size_t partialStepCount;
     Term decisionSuccessor;
+    UnrolledCounts unrolled;
   };
 
   Checkpoint makeCheckpoint() const {
-    return {statementCount, readsBeforeSync, partialSteps.size(), decisions.successor};
+    return {statementCount, readsBeforeSync, partialSteps.size(), decisions.successor, unrolled};
   }
   void rollBack(const Checkpoint &mark);
   void addChoiceUpTo(Term index, Term high, const llvm::DynamicAPInt &most, PathState &path);
@@ -212,8 +221,9 @@ private:
   void exitFailedPaths(const ir::Stmt &loop, Paths &paths, Paths &exited);
   std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths paths,
                                       llvm::function_ref<bool(size_t paths)> givesUp = {});
-  bool testsContainer(const ir::Stmt &loop, const PathState &path);
-  std::optional<Paths> unrollIfSmall(const ir::Stmt &loop, const PathState &path);
+  bool isBoundedByContainer(const ir::Stmt &loop, const PathState &path);
+  bool hasWideChoice(const ir::Stmt &loop, const PathState &path);
+  std::optional<Paths> unrollIfSmall(const ir::Stmt &loop, const PathState &path, bool needsVeryFewPaths);
   bool dependsOnContainer(Term iterationBound) const;
   std::optional<Paths> buildCompactLoop(const ir::Stmt &loop, const PathState &path);
   std::optional<Paths> runBranchingLoop(const ir::Stmt &loop, const PathState &path);
@@ -264,6 +274,7 @@ private:
                               continuingPathAccesses = {}; ///< The shared reads of all paths before they synchronize,
                                                            ///< and the shared accesses of the continuing path.
     DecisionCount decisions = {};
+    size_t innerIterationCount = 0; ///< The unrolled iterations of the inner loops.
     /// While the successor of a decision number is computed, the loop-carried value for it. Otherwise all null.
     CarriedValue decisionSuccessor = {};
   };
@@ -399,6 +410,7 @@ private:
   llvm::SMRange currentStatement; ///< The innermost statement that is being run.
   size_t termCountAtLastPoll = terms.size();
   unsigned lastMergeGroup = 0, statementCount = 0, loopDepth = 0;
+  UnrolledCounts unrolled;
   uint64_t totalStatementCount = 0; ///< The number of statements executed, including those rolled back.
   bool needsPartner = false;        ///< True if some path through the step has a communication, a call or an action.
   enum class RangeCheckTiming {

@@ -479,9 +479,11 @@ static bool anyActionContains(ArrayRef<StepPath::Piece> pieces, function_ref<boo
 static std::vector<AtomicRunner::Strategy> strategiesFor(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                                          bool usesSharedVariables, const StepLoweringOptions &options) {
   using Strategy = AtomicRunner::Strategy;
-  // A loop may be bounded only by the constant result of an earlier one.
-  SmallVector<Strategy::Loops, 2> loopForms{model.writesOutDecisions ? Strategy::Loops::UnrolledIfTheyDecide
+  SmallVector<Strategy::Loops, 3> loopForms{model.writesOutDecisions ? Strategy::Loops::UnrolledIfTheyDecide
                                                                      : Strategy::Loops::Compact};
+  if (!model.writesOutDecisions && anyActionContains(pieces, std::mem_fn(&ir::Stmt::isLoop)))
+    loopForms.push_back(Strategy::Loops::MoreCompact);
+  // A loop may be bounded only by the constant result of an earlier one.
   if (anyActionContains(pieces, std::mem_fn(&ir::Stmt::isLoop)))
     loopForms.push_back(Strategy::Loops::Unrolled);
   // A loop may be bounded, or the label unique, only for each single value of a `choose`.

@@ -107,6 +107,7 @@ bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Symb
   // After the synchronization, each shared read ends a separate partial step for race detection.
   iteration.hasPartialSteps = partialSteps.size() != start.partialStepCount && before.step.communication;
   iteration.sharedReadsBeforeSync = std::move(readsBeforeSync);
+  iteration.innerIterationCount = unrolled.iterations - start.unrolled.iterations;
   rollBack(start);
   iteration.hasOtherContinuingPaths = paths.size() > 1;
   erase_if(paths, [&](const PathState &path) { return path.mergeGroup != before.mergeGroup; });
@@ -217,6 +218,9 @@ bool AtomicRunner::isWorthUnrolling(const SymbolicIteration &iteration, int64_t 
     return any_of(subtermsOf(one.next), [](Term part) { return part->op() == TermOp::Loop; });
   };
   if (iterationBound > 1 && any_of(iteration.carriedValues, hasLoop))
+    return false;
+  // The copies of nested loops multiply.
+  if (iterationBound > 1 && iterationBound * iteration.innerIterationCount > MaxUnrolledIterations)
     return false;
   if (iteration.continueCondition->hasBinders() ||
       any_of(iteration.carriedValues, [](const CarriedValue &one) { return one.next->hasBinders(); }))
@@ -552,7 +556,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildMainPathLoops(const ir::St
       return std::nullopt;
     SymbolicIteration iteration;
     std::optional<int64_t> iterationBound = findMainPathIteration(loop, path, iteration);
-    if (hasOpenDecisions && deviations == 0 && strategy.loops == Loops::Compact &&
+    if (hasOpenDecisions && deviations == 0 && strategy.prefersCompactLoops() &&
         iterationBound.value_or(0) <= tuning::MaxLoopMainPathDeviations + 1)
       return std::nullopt;
     for (PathState &next :

@@ -3,7 +3,7 @@
 // A loop is either unrolled, or becomes a Loop term, whose size does not depend on the number of iterations
 // (KeptLoops.cpp). Its decisions are then inputs of that term (LoopChoices.cpp), and its `weak` and `strong` statements
 // are recorded in it (LoopDuties.cpp). Unrolling multiplies the paths of a branching loop. So such a loop is unrolled
-// only if it has few paths and depends on no container, or if no Loop term can express it.
+// only if the step keeps few paths and no container bounds the loop, or if no Loop term can express it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -146,6 +146,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
                                  Twine(MaxUnrolledIterations) + " rounds")
           .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
     paths = splitOnTest(loop, runBody(loop, std::move(paths), exited), exited);
+    ++unrolled.iterations;
     failedIterations += any_of(paths, std::mem_fn(&PathState::surelyFails));
     if (!stepError &&
         (strategy.loopEnd == Strategy::LoopEnd::ByRanges || failedIterations > MaxIterationsAfterFailure ||
@@ -183,30 +184,62 @@ void AtomicRunner::rollBack(const Checkpoint &mark) {
   readsBeforeSync = mark.readsBeforeSync;
   partialSteps.truncate(mark.partialStepCount);
   decisions.successor = mark.decisionSuccessor;
+  unrolled = mark.unrolled;
 }
 
-/// Returns true if a test within a loop depends on a container or a message, so that a capacity may bound the loop.
-bool AtomicRunner::testsContainer(const ir::Stmt &loop, const PathState &path) {
+/// Returns true if a test within a loop depends both on a container and on a variable that the loop changes, as
+/// `i < #list` does. Most of the loop's copies would then serve unused slots.
+bool AtomicRunner::isBoundedByContainer(const ir::Stmt &loop, const PathState &path) {
+  std::map<VariableId, Term> changed = placeholdersForAssigned(loop);
   DenseMap<Term, Term> done;
   return contains(loop, [&](const ir::Stmt &s) {
-    return s.kind == Kind::Test &&
-           dependsOnContainer(withCurrentValues(translator.lower(*s.value()).value, path, done));
+    Term test = s.kind == Kind::Test ? translator.lower(*s.value()).value : nullptr;
+    return test && any_of(variablesOf(test), [&](VariableId id) { return changed.contains(id); }) &&
+           dependsOnContainer(withCurrentValues(test, path, done));
   });
 }
 
-/// Unrolls a branching loop, or returns nothing if it has too many paths. Its decisions become constants or separate
-/// choices, which suits the solver and the reductions, and paths that are impossible or equal disappear. Statements
-/// that were rolled back count too, which limits all trials of a step together.
-std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfSmall(const ir::Stmt &loop, const PathState &path) {
+/// Returns true if a `choose` in a loop may have so many values that no search can try them in two iterations. The step
+/// is then left to the solver, which is bad at dividing a decision number into such digits.
+bool AtomicRunner::hasWideChoice(const ir::Stmt &loop, const PathState &path) {
+  DenseMap<Term, Term> done;
+  auto boundsOf = [&](const ir::Expr &end) {
+    return declaredRanges.bounds(withCurrentValues(translator.lower(end).value, path, done));
+  };
+  return contains(loop, [&](const ir::Stmt &s) {
+    if (s.kind != Kind::Pick)
+      return false;
+    std::optional<Rational> low = boundsOf(s.value()->low()).low, high = boundsOf(s.value()->high()).high;
+    if (!low || !high)
+      return true;
+    DynamicAPInt width = high->numerator - low->numerator;
+    return width * width > static_cast<int64_t>(tuning::MaxInputCombinationsPerStep);
+  });
+}
+
+/// Returns true if two loops with this many paths could be unrolled one after the other.
+static bool areVeryFewPaths(size_t count) {
+  return count * count <= tuning::MaxUnrolledLoopPaths;
+}
+
+/// Unrolls a branching loop, or returns nothing if the step would get too many paths. Its decisions become constants or
+/// separate choices, which suits the solver and the reductions, and paths that are impossible or equal disappear.
+/// Statements that were rolled back count too, which limits all trials of a step together.
+std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfSmall(const ir::Stmt &loop, const PathState &path,
+                                                               bool needsVeryFewPaths) {
   Checkpoint start = makeCheckpoint();
   std::optional<Paths> paths = unrollStepLoop(loop, singlePath(path), [&](size_t pathCount) {
-    return strategy.loops == Loops::Compact && pathCount > 1 &&
-           (pathCount > tuning::MaxUnrolledLoopPaths || totalStatementCount > MaxStatements);
+    size_t total = start.unrolled.paths + pathCount;
+    return strategy.prefersCompactLoops() && pathCount > 1 &&
+           ((needsVeryFewPaths ? !areVeryFewPaths(total) : total > tuning::MaxUnrolledLoopPaths) ||
+            totalStatementCount > MaxStatements);
   });
-  if (paths && !stepError)
-    return paths;
-  rollBack(start);
-  return std::nullopt;
+  if (!paths || stepError) {
+    rollBack(start);
+    return std::nullopt;
+  }
+  unrolled.paths = start.unrolled.paths + std::max<size_t>(paths->size(), 1) - 1;
+  return paths;
 }
 
 /// Returns true if an iteration count depends on a message, a buffer, or a list or set with a capacity. Such a loop
@@ -244,10 +277,16 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildCompactLoop(const ir::Stmt
 
 /// Runs a loop whose iterations have several paths. Returns nothing if it must be unrolled regardless of its size.
 std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const PathState &path) {
-  if (strategy.loops == Loops::Compact && testsContainer(loop, path))
-    return buildCompactLoop(loop, path);
-  std::optional<Paths> unrolled = unrollIfSmall(loop, path);
-  return unrolled ? std::move(unrolled) : buildCompactLoop(loop, path);
+  bool isOverContainer = strategy.prefersCompactLoops() && isBoundedByContainer(loop, path);
+  if (!isOverContainer || hasWideChoice(loop, path))
+    if (std::optional<Paths> paths = unrollIfSmall(loop, path, isOverContainer || strategy.loops == Loops::MoreCompact))
+      return paths;
+  // Each path of the earlier loops would need its own copy of this one, so leave the step to the next strategy.
+  if (strategy.loops == Loops::Compact && !areVeryFewPaths(unrolled.paths)) {
+    rejectStep(loop.range, "the loops of this step have too many paths");
+    return Paths();
+  }
+  return buildCompactLoop(loop, path);
 }
 
 AtomicRunner::Paths AtomicRunner::runLoop(const ir::Stmt &loop, PathState path) {
