@@ -24,11 +24,17 @@ const ast::IfStatement::Branch *onlyBranchOf(const ast::Statement *statement) {
                                                                                      : nullptr;
 }
 
+/// Returns true if a branch consists of one block in braces, which then stands for the branch.
+static bool isOnlyBraces(const Outline::StepSequence &sequence) {
+  return sequence.isSelectBranch && sequence.steps.size() == 2 &&
+         isa<ast::BlockStatement>(sequence.steps.front().statement);
+}
+
 std::optional<CodePosition> CodePosition::parent() const {
   std::optional<CodePosition> innermost;
   for (const Outline::StepSequence &other : outline->sequences)
     for (auto [index, outer] : enumerate(other.steps))
-      if (outer.statement && &other != sequence && isSliceOf(sequence->text(), outer.text) &&
+      if (outer.statement && !isOnlyBraces(other) && &other != sequence && isSliceOf(sequence->text(), outer.text) &&
           (!innermost || outer.text.size() < innermost->step().text.size()))
         innermost = {outline, &other, index};
   return innermost && isa<ast::FunctionStatement>(innermost->step().statement) ? std::nullopt : innermost;
@@ -37,7 +43,8 @@ std::optional<CodePosition> CodePosition::parent() const {
 std::vector<CodePosition> CodePosition::childBlocks() const {
   std::vector<CodePosition> blocks;
   for (const Outline::StepSequence &inner : outline->sequences)
-    if (CodePosition start{outline, &inner, 0}; isSliceOf(inner.text(), step().text) && start.parent() == *this)
+    if (CodePosition start{outline, &inner, 0};
+        isSliceOf(inner.text(), step().text) && !isOnlyBraces(inner) && start.parent() == *this)
       blocks.push_back(start);
   return blocks;
 }
@@ -48,6 +55,20 @@ std::vector<CodePosition> CodePosition::precedingStatements() const {
   for (size_t index = 0; index < at; ++index)
     statements.push_back(withIndex(index));
   return statements;
+}
+
+bool CodePosition::isInEarlyExit() const {
+  ArrayRef<Outline::Step> steps = ArrayRef(sequence->steps).drop_back();
+  const ast::Statement *last = steps.empty() ? nullptr : steps.back().statement;
+  const auto *jump = dyn_cast_or_null<ast::JumpStatement>(last);
+  if (jump && jump->word == ast::JumpStatement::Word::Break)
+    return !isa<ast::SwitchStatement>(parent()->step().statementWithoutGuard);
+  return jump || isa_and_nonnull<ast::ReturnStatement>(last);
+}
+
+const ast::SimpleStatement *CodePosition::store(const SystemCode &system) const {
+  const AnalyzedStep &form = system[step()];
+  return form.kind == StepSummary::Kind::Store ? &*form.simpleStatement : nullptr;
 }
 
 std::vector<CodePosition::HeldLock> CodePosition::heldLocks(const SystemCode &system) const {

@@ -25,6 +25,11 @@ struct CodePosition {
   /// Returns the earlier statements of this block and of the blocks around it, in source order.
   std::vector<CodePosition> precedingStatements() const;
 
+  /// Returns true if this position's block is a branch that ends in a jump past the code after its branching statement.
+  bool isInEarlyExit() const;
+  /// Returns this statement if it is a store, such as `n = 0` or `n++`, and otherwise null.
+  const ast::SimpleStatement *store(const SystemCode &system) const;
+
   /// The code that takes a lock and the call that releases it. For `synchronized (m)`, `release` is empty.
   struct HeldLock {
     std::string acquire, release;

@@ -20,112 +20,152 @@ class ConnectionEditor : DefinitionEditor {
 public:
   explicit ConnectionEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {}
 
-  void run(const ast::CompositeDefinition &composite) {
+  void run() {
     for (const Outline::Operand &operand : editedOutline.compositionOperands)
       if (!system.editContext.fixedDefinitions.contains(operand.instance->name.name))
         connectOperand(*operand.instance);
     for (const ast::Definition *other : system.editContext.otherDefinitions)
-      if (isUnused(*other) && !isVariantOfOperand(other->name.name))
-        addPart(*composite.body, other->name.name);
+      if (none_of(membersOf(*other), [&](const Member &member) {
+            return is_contained(system.editContext.systemDefinitions, member.process);
+          }))
+        addPart(*cast<ast::CompositeDefinition>(editedOutline.definition).body, *other);
   }
 
 private:
   using Texts = SetVector<std::string, std::vector<std::string>, std::set<std::string>>;
 
-  /// The prefixes that would connect a part with the operands that have some of its action names.
-  struct Prefixes {
-    Texts ofUsers;   ///< The labels of those operands, such as `a` in `a:USER`.
-    Texts shared;    ///< The sets that could stand before `::`, such as `{a, b}`.
-    Texts inActions; ///< What the processes write before the part's actions, such as `mutex` in `mutex.down`.
-    std::set<StringRef> unusedWords; ///< The action names of the part that no other operand has.
+  /// An FSP process within a composition, with one of the prefixes that it gets there.
+  struct Member {
+    const ast::Definition *process = nullptr;
+    std::string prefix = {};
+    bool isShared = false; ///< True if the prefix comes from a `::`.
   };
 
-  /// Returns the FSP processes that a definition consists of.
-  SetVector<const ast::Definition *> processesOf(StringRef name) const {
-    const EditContext &context = system.editContext;
-    SetVector<const ast::Definition *> all;
-    auto add = [&](StringRef part) {
-      for (const ast::Definition *definition :
-           concat<const ast::Definition *const>(context.systemDefinitions, context.otherDefinitions))
-        if (definition->name.name == part)
-          all.insert(definition);
-    };
-    add(name);
-    for (size_t visited = 0; visited < all.size();)
-      if (const ast::Definition *next = all[visited++]; isa<ast::CompositeDefinition>(next))
-        for (Outline outline(*next, context); const Outline::Operand &operand : outline.compositionOperands)
-          add(operand.instance->name.name);
-    all.remove_if([](const ast::Definition *definition) { return !isa<ast::ProcessDefinition>(definition); });
-    return all;
-  }
+  /// The prefixes that would connect a part with the processes that have some of its action names.
+  struct Prefixes {
+    Texts ofUsers;   ///< The labels of those processes, such as `a` in `a:USER`.
+    Texts shared;    ///< The sets that could stand before `::`, such as `{a, b}`.
+    Texts inActions; ///< What the processes write before the part's actions, such as `mutex` in `mutex.down`.
+    std::set<StringRef> unusedWords; ///< The action names of the part that no other process has.
+  };
 
-  std::set<StringRef> actionWordsOf(StringRef name) const {
-    std::set<StringRef> words;
-    for (const ast::Definition *process : processesOf(name))
-      for (CodeContents contents(process); const ast::LabelPart *part : contents.actionNameParts)
-        words.insert(part->name);
-    return words;
-  }
-
-  /// Returns true if nothing in the file mentions a definition, and the system has none of its processes.
-  bool isUnused(const ast::Definition &definition) const {
-    auto isMention = [&](const TextToken &token) {
-      return token.text == definition.name.name && !isSliceOf(token.text, spellingOf(definition.range));
-    };
-    auto isInSystem = [&](const ast::Definition *process) {
-      return is_contained(system.editContext.systemDefinitions, process);
-    };
-    return none_of(fileTokens, isMention) && none_of(processesOf(definition.name.name), isInSystem);
-  }
-
-  /// Returns true if an operand has exactly the action names of `part`, which then is another version of that operand.
-  bool isVariantOfOperand(StringRef part) const {
-    return any_of(editedOutline.compositionOperands, [&](const Outline::Operand &operand) {
-      StringRef name = operand.instance->name.name;
-      return !system.editContext.fixedDefinitions.contains(name) && actionWordsOf(name) == actionWordsOf(part);
-    });
+  const ast::Definition *findDefinition(StringRef name) const {
+    for (const ast::Definition *definition : concat<const ast::Definition *const>(system.editContext.systemDefinitions,
+                                                                                  system.editContext.otherDefinitions))
+      if (definition->name.name == name)
+        return definition;
+    return nullptr;
   }
 
   static StringRef textOf(const ast::LabelElement *label) { return label ? spellingOf(label->range) : ""; }
 
-  /// Returns the members of a prefix that is a list in braces, or else the prefix itself.
-  static std::vector<std::string> membersOf(const ast::LabelElement &prefix) {
-    const ast::LabelSet *set = prefix.parts.size() == 1 ? prefix.parts.front().set : nullptr;
-    if (!set || set->elements.empty())
-      return {textOf(&prefix).str()};
-    std::vector<std::string> members;
-    for (const ast::LabelElement *member : set->elements)
-      members.push_back(textOf(member).str());
+  /// Returns the members with a label in front of their prefixes. A list in braces gives one member for each element.
+  static std::vector<Member> labeled(ArrayRef<Member> members, const ast::LabelElement &label, bool isShared) {
+    const ast::LabelSet *set = label.parts.size() == 1 ? label.parts.front().set : nullptr;
+    const ast::LabelElement *whole = &label;
+    std::vector<Member> result;
+    for (const ast::LabelElement *element : set && !set->elements.empty() ? set->elements : ArrayRef(whole))
+      for (const Member &member : members) {
+        StringRef inner = isShared ? "" : StringRef(member.prefix);
+        result.push_back({member.process,
+                          cat(textOf(element), inner.empty() || inner.starts_with('[') ? "" : ".", inner),
+                          isShared || member.isShared});
+      }
+    return result;
+  }
+
+  /// Returns the processes of a part of a composition. The labels and `forall`s around `place` are left out of their
+  /// prefixes, since a part at that place gets them too.
+  std::vector<Member> membersOf(const ast::CompositeBody *body, StringRef place) {
+    std::vector<Member> members;
+    if (!body)
+      return members;
+    bool isAroundPlace = !place.empty() && isSliceOf(place, spellingOf(body->range));
+    if (const auto *conditional = dyn_cast<ast::CompositeIf>(body)) {
+      for (const ast::CompositeIf::Branch &branch : conditional->branches)
+        append_range(members, membersOf(branch.body, place));
+      append_range(members, membersOf(conditional->otherwise, place));
+      return members;
+    }
+    if (const auto *forall = dyn_cast<ast::CompositeForall>(body)) {
+      members = membersOf(forall->body, place);
+      for (const ast::IndexSpec &index : forall->indices)
+        for (Member &member : members)
+          if (index.variable && !isAroundPlace)
+            member.prefix = withRangeForIndex(member.prefix, index);
+      return members;
+    }
+    const auto *instance = dyn_cast<ast::CompositeInstance>(body);
+    const auto *parallel = dyn_cast<ast::CompositeParallel>(body);
+    if (parallel)
+      for (const ast::CompositeBody *operand : parallel->operands)
+        append_range(members, membersOf(operand, place));
+    else if (const ast::Definition *definition = findDefinition(instance->name.name); definition && !isAroundPlace)
+      members = membersOf(*definition);
+    const ast::Decoration &labels = parallel ? parallel->decoration : instance->decoration;
+    if (labels.prefix && !isAroundPlace)
+      members = labeled(members, *labels.prefix, /*isShared=*/false);
+    if (labels.share && !isAroundPlace)
+      members = labeled(members, *labels.share, /*isShared=*/true);
     return members;
   }
 
-  /// `self` is the operand of the part, or null for a new part.
-  Prefixes prefixesFor(StringRef part, const ast::CompositeInstance *self) const {
-    std::set<StringRef> words = actionWordsOf(part);
+  std::vector<Member> membersOf(const ast::Definition &definition, StringRef place = {}) {
+    if (isa<ast::ProcessDefinition>(definition))
+      return {{&definition}};
+    const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition);
+    if (!composite || !openCompositions.insert(composite).second)
+      return {};
+    std::vector<Member> members = membersOf(composite->body, place);
+    openCompositions.erase(composite);
+    return members;
+  }
+
+  /// Turns `p[i]` into `p[1..N]`, for the index `i:1..N`.
+  static std::string withRangeForIndex(StringRef prefix, const ast::IndexSpec &index) {
+    size_t at = prefix.find(cat("[", index.variable->name, "]"));
+    return at == StringRef::npos ? prefix.str()
+                                 : withPartReplaced(prefix, prefix.substr(at + 1, index.variable->name.size()),
+                                                    spellingOf(index.range).split(':').second.trim());
+  }
+
+  static std::set<StringRef> actionWordsOf(ArrayRef<Member> members) {
+    std::set<StringRef> words;
+    for (const Member &member : members)
+      for (CodeContents contents(member.process); const ast::LabelPart *part : contents.actionNameParts)
+        words.insert(part->name);
+    return words;
+  }
+
+  /// `place` is the text of the part's operand, or the place where a new part goes.
+  Prefixes prefixesFor(const ast::Definition &part, StringRef place) {
+    std::vector<Member> own = membersOf(part);
+    std::set<StringRef> words = actionWordsOf(own);
+    auto isPartner = [&](const ast::Definition *definition) {
+      return !std::ranges::contains(own, definition, &Member::process) &&
+             !system.editContext.fixedDefinitions.contains(nameOf(*definition));
+    };
     Prefixes found{{}, {}, {}, words};
     for (const Outline &user : system.outlines)
       for (const Outline::Step *step : user.simpleSteps())
         if (StringRef prefix = system[*step].labelPrefix;
-            words.contains(system[*step].baseName) && user.definition.name.name != part && !prefix.empty() &&
-            !system.editContext.fixedDefinitions.contains(nameOf(user.definition)))
+            words.contains(system[*step].baseName) && !prefix.empty() && isPartner(&user.definition))
           found.inActions.insert(prefix.rtrim(". ").str());
-    Texts members;
-    for (const Outline::Operand &operand : editedOutline.compositionOperands) {
-      const ast::CompositeInstance &other = *operand.instance;
-      std::set<StringRef> common = set_intersection(words, actionWordsOf(other.name.name));
-      if (other.name.name == part || common.empty() || system.editContext.fixedDefinitions.contains(other.name.name))
+    Texts users;
+    for (const Member &member : membersOf(editedOutline.definition, place)) {
+      std::set<StringRef> common = set_intersection(words, actionWordsOf(member));
+      if (common.empty() || !isPartner(member.process))
         continue;
       set_subtract(found.unusedWords, common);
-      const ast::LabelElement *label = other.decoration.share ? other.decoration.share : other.decoration.prefix;
-      if (!label || &other == self)
-        continue;
-      found.ofUsers.insert(textOf(label).str());
-      found.ofUsers.insert_range(membersOf(*label));
-      if (!other.decoration.share)
-        members.insert_range(membersOf(*label));
+      if (!member.prefix.empty())
+        found.ofUsers.insert(member.prefix);
+      if (!member.prefix.empty() && !member.isShared)
+        users.insert(member.prefix);
     }
-    if (!members.empty())
-      found.shared.insert(cat("{", join(members, ", "), "}"));
+    if (!users.empty())
+      found.shared.insert(cat("{", join(users, ", "), "}"));
+    if (users.size() > 1)
+      found.ofUsers.insert(found.shared.front());
     return found;
   }
 
@@ -134,7 +174,10 @@ private:
   }
 
   void connectOperand(const ast::CompositeInstance &instance) {
-    Prefixes prefixes = prefixesFor(instance.name.name, &instance);
+    const ast::Definition *part = findDefinition(instance.name.name);
+    if (!part)
+      return;
+    Prefixes prefixes = prefixesFor(*part, spellingOf(instance.range));
     StringRef shared = textOf(instance.decoration.share), label = textOf(instance.decoration.prefix);
     auto redecorate = [&](StringRef newShared, StringRef newLabel) {
       addReplacement(EditKind::ConnectPart, spellingOf({instance.range.Start, instance.name.range.Start}),
@@ -158,13 +201,13 @@ private:
         redecorate("", user);
   }
 
-  void addPart(const ast::CompositeBody &body, StringRef part) {
-    Prefixes prefixes = prefixesFor(part, nullptr);
-    if (isa<ast::CompositeInstance>(body) || prefixes.unusedWords == actionWordsOf(part))
-      return;
+  void addPart(const ast::CompositeBody &body, const ast::Definition &part) {
     const auto *parallel = dyn_cast<ast::CompositeParallel>(&body);
+    Prefixes prefixes = prefixesFor(part, parallel ? spellingOf(body.range).take_back() : "");
+    if (isa<ast::CompositeInstance>(body) || prefixes.unusedWords == actionWordsOf(membersOf(part)))
+      return;
     auto add = [&](StringRef shared, StringRef label) {
-      std::string operand = cat(decoration(shared, label), part);
+      std::string operand = cat(decoration(shared, label), part.name.name);
       addEdit(EditKind::ConnectPart,
               {parallel ? edit(spellingOf(parallel->operands.back()->range).take_back(0), " || " + operand)
                         : edit(spellingOf(body.range), cat("(", operand, " || ", spellingOf(body.range), ")"))},
@@ -179,14 +222,14 @@ private:
       add("", user);
   }
 
-  std::vector<TextToken> fileTokens = codeTokensOf(system.editContext.text);
+  std::set<const ast::Definition *> openCompositions; ///< Those that membersOf() is in. A composition may be recursive.
 };
 
 } // namespace
 
 void addConnectionEdits(const DefinitionEditor &editor) {
-  if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&editor.editedOutline.definition))
-    ConnectionEditor(editor).run(*composite);
+  if (isa<ast::CompositeDefinition>(editor.editedOutline.definition))
+    ConnectionEditor(editor).run();
 }
 
 } // namespace tenon

@@ -26,7 +26,8 @@ public:
         append_range(paths, statement.childBlocks());
     for (const CodePosition &path : paths) {
       for (const CodePosition &source : updatesOfSiblings(path, paths))
-        copyUpdate(source, path);
+        if (!hasCounterpart(*path.sequence, source.step()))
+          recordMissingCode(EditKind::CompletePath, oneLineOf(source.step().text), source, endOfWork(path));
       for (const CodePosition &earlier : path.precedingStatements())
         for (const CodePosition &source : updatesIn(earlier))
           undoUpdate(source, path);
@@ -42,16 +43,6 @@ public:
 
 private:
   using Op = ast::BinaryOperator;
-
-  /// Returns true if the path ends in a jump that skips the code after its branching statement.
-  static bool isEarlyExit(const CodePosition &path) {
-    ArrayRef<Outline::Step> steps = ArrayRef(path.sequence->steps).drop_back();
-    const ast::Statement *last = steps.empty() ? nullptr : steps.back().statement;
-    const auto *jump = dyn_cast_or_null<ast::JumpStatement>(last);
-    if (jump && jump->word == ast::JumpStatement::Word::Break)
-      return !isa<ast::SwitchStatement>(path.parent()->step().statementWithoutGuard);
-    return jump || isa_and_nonnull<ast::ReturnStatement>(last);
-  }
 
   bool onlyCalls(const Outline::Step &step, ArrayRef<CallRole> roles) const {
     ArrayRef<OperationCall> calls = system[step].effects.calls;
@@ -102,11 +93,11 @@ private:
   std::vector<CodePosition> updatesOfSiblings(const CodePosition &path, ArrayRef<CodePosition> paths) const {
     std::vector<CodePosition> updates;
     std::optional<CodePosition> branching = path.parent();
-    bool isExit = isEarlyExit(path);
+    bool isExit = path.isInEarlyExit();
     for (const CodePosition &other : paths)
       if (other != path && other.step().scope.function == path.step().scope.function &&
           (isSliceOf(other.sequence->text(), branching->step().text) ? other.parent() == branching
-                                                                     : isExit && isEarlyExit(other)))
+                                                                     : isExit && other.isInEarlyExit()))
         append_range(updates, updatesFrom(other));
     for (std::optional<CodePosition> outer = branching; outer && isExit; outer = outer->parent())
       append_range(updates, updatesFrom(outer->withIndex(outer->at + 1)));
@@ -121,28 +112,6 @@ private:
              (form.kind == StepSummary::Kind::Store &&
               any_of(form.effects.writes, [&](StringRef name) { return system[step].effects.writes.contains(name); }));
     });
-  }
-
-  void copyUpdate(const CodePosition &source, const CodePosition &path) {
-    if (hasCounterpart(*path.sequence, source.step()))
-      return;
-    std::string code = oneLineOf(source.step().text);
-    recordMissingCode(EditKind::CompletePath, code, source, endOfWork(path));
-    // A call may rely on the store before it, as in `busy = false; wakeNext();`. A path that must not make this store
-    // can make the call whenever the variable has that value anyway.
-    const ast::SimpleStatement *store = source.at > 0 ? storeAt(source.withIndex(source.at - 1)) : nullptr;
-    if (system[source.step()].kind != StepSummary::Kind::Call || !store || store->op ||
-        !system.isConstant(*store->value))
-      return;
-    StringRef variable = spellingOf(store->target->range), value = spellingOf(store->value->range);
-    std::string test =
-        isBooleanLiteral(*store->value) ? cat(value == "true" ? "" : "!", variable) : cat(variable, " == ", value);
-    recordMissingCode(EditKind::CompletePath, cat("if (", oneLineOf(test), ") ", code), source, endOfWork(path));
-  }
-
-  const ast::SimpleStatement *storeAt(const CodePosition &statement) const {
-    const AnalyzedStep &form = system[statement.step()];
-    return form.kind == StepSummary::Kind::Store ? &*form.simpleStatement : nullptr;
   }
 
   /// Returns the statement that reverses a counting update or the raising of a flag, or an empty string.
@@ -176,7 +145,7 @@ private:
 
   /// Returns true if two statements count different variables by the same amount, like `items--` and `bytes--`.
   bool changeTogether(const CodePosition &one, const CodePosition &other) const {
-    const ast::SimpleStatement *first = storeAt(one), *second = storeAt(other);
+    const ast::SimpleStatement *first = one.store(system), *second = other.store(system);
     return first && second && first != second && first->op &&
            system.normalizedCode.isSameCode(storeTo(spellingOf(second->target->range), *first),
                                             spellingOf(second->range));
@@ -184,8 +153,9 @@ private:
 
   /// If `statement` changes the variable of `leader` without that of `follower`, makes the latter follow.
   void keepInStep(const CodePosition &leader, const CodePosition &follower, const CodePosition &statement) {
-    const ast::SimpleStatement *store = storeAt(statement);
-    StringRef first = spellingOf(storeAt(leader)->target->range), second = spellingOf(storeAt(follower)->target->range);
+    const ast::SimpleStatement *store = statement.store(system);
+    StringRef first = spellingOf(leader.store(system)->target->range),
+              second = spellingOf(follower.store(system)->target->range);
     if (!store || statement.step().isGuarded ||
         !system.normalizedCode.isSameCode(spellingOf(store->target->range), first) ||
         hasCounterpart(*statement.sequence, follower.step()))
@@ -228,9 +198,9 @@ private:
   void addInsertions(EditKind kind, StringRef code, std::vector<CodePosition> places) {
     // Only a path that gives up may undo the record of a goal, so any other counts as a plain insertion.
     for (const CodePosition &place : places)
-      addInsertion(isEarlyExit(place) ? kind : EditKind::CompletePath, code, place);
+      addInsertion(place.isInEarlyExit() ? kind : EditKind::CompletePath, code, place);
     if (kind == EditKind::UndoUpdate)
-      erase_if(places, std::not_fn(isEarlyExit));
+      erase_if(places, std::not_fn(&CodePosition::isInEarlyExit));
     if (places.size() > 1)
       addInsertion(kind, code, places);
     for (size_t spared = 0; places.size() > 2 && spared < places.size(); ++spared) {

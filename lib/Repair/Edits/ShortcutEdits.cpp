@@ -43,9 +43,9 @@ private:
   void editIf(const CodePosition &statement, const ast::IfStatement::Branch &branch) {
     if (!system.roles.onlyReads(system.effectFinder.effectsOf(branch.condition)))
       return;
-    const Outline::StepSequence &inner = *statement.childBlocks().front().sequence;
-    bool isEarlyExit =
-        inner.steps.size() > 1 && isa<ast::JumpStatement, ast::ReturnStatement>(inner.steps.end()[-2].statement);
+    CodePosition body = statement.childBlocks().front();
+    const Outline::StepSequence &inner = *body.sequence;
+    bool isEarlyExit = body.isInEarlyExit();
     auto interacts = [&](const Outline::Step &step) { return system[step].effects.interactsWithOtherThreads(); };
     if (isEarlyExit ? none_of(drop_begin(statement.sequence->steps, statement.at + 1), interacts)
                     : none_of(inner.steps, interacts))

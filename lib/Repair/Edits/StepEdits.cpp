@@ -148,11 +148,27 @@ private:
            (at > 0 && system.areAdjacentElsewhere(sequence, system[sequence.steps[at - 1]], action));
   }
 
-  /// Returns true if the edited definition has this action already, possibly with other indices at its end.
+  /// Returns true if two actions differ at most in the indices at their ends.
+  static bool isSameAction(const StepSummary &one, const StepSummary &other) {
+    return one.baseName == other.baseName && one.labelPrefix == other.labelPrefix;
+  }
+
   bool isOwnAction(const StepSummary &action) const {
-    return any_of(editedOutline.simpleSteps(), [&](const Outline::Step *own) {
-      return system[*own].baseName == action.baseName && system[*own].labelPrefix == action.labelPrefix;
-    });
+    return any_of(editedOutline.simpleSteps(),
+                  [&](const Outline::Step *own) { return isSameAction(system[*own], action); });
+  }
+
+  /// Returns true if the edited process has this action only after a guard, which a copy elsewhere would bypass.
+  bool isAlwaysGuarded(const StepSummary &action) const {
+    bool isGuarded = false;
+    for (const StepSequence &sequence : editedOutline.sequences)
+      for (auto [at, step] : enumerate(sequence.steps))
+        if (step.isSimple && isSameAction(system[step], action)) {
+          if (at > 0 || !sequence.alternative || !sequence.alternative->guard)
+            return false;
+          isGuarded = true;
+        }
+    return isGuarded;
   }
 
   /// Returns true if an indexed action, such as `put[i]`, fits at another position of the sequence, but not at `at`.
@@ -181,6 +197,8 @@ private:
     if (!editedOutline.isComponentCode() &&
         (system[step].key == other.key || (at > 0 && system[sequence.steps[at - 1]].key == other.key)) &&
         system.describeTypoEvidence(sequence, at, 0, {&other}).empty())
+      return;
+    if (isAlwaysGuarded(other))
       return;
     bool isKnown = other.kind == StepSummary::Kind::Action || other.isCallWithoutArguments ||
                    (system.hasStep(other) && !other.hasAssignment);
@@ -223,12 +241,6 @@ private:
       made.addedActions = {other.text()};
       made.changesValues = old.assignsOrCommunicates() || other.assignsOrCommunicates();
     }
-    if (editedOutline.isComponentCode() || vocabulary.countOccurrencesOf(other.key) > 0)
-      return;
-    ModelEdit &made = addReplacement(EditKind::AddAlternative, step.textWithoutGuard,
-                                     cat("{", step.textWithoutGuard, ", ", other.text(), "}"));
-    made.reachabilityProbes = {currentProbe};
-    made.addedActions = {other.text()};
   }
 
   void copyCompoundStatements(const StepSequence &sequence, size_t at) {

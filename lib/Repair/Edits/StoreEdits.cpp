@@ -33,8 +33,8 @@ public:
 
 private:
   const ast::SimpleStatement *assignmentAt(const CodePosition &statement) const {
-    const AnalyzedStep &form = system[statement.step()];
-    return form.kind == StepSummary::Kind::Store && !form.simpleStatement->op ? &*form.simpleStatement : nullptr;
+    const ast::SimpleStatement *store = statement.store(system);
+    return store && !store->op ? store : nullptr;
   }
 
   bool isSameCode(SMRange one, SMRange other) const {
@@ -73,11 +73,6 @@ private:
           entry && isSameCode(entry->target->range, store.target->range) &&
           !isSameCode(entry->value->range, store.value->range) && CodeContents(entry->value).calls.empty())
         ownValues.push_back(spellingOf(entry->value->range));
-    // A state of an enumeration may also have been entered by another thread, or be the initial one.
-    if (SourceType type = system.meanings.typeOf(*store.value); type.labels)
-      for (StringRef member : vocabulary.boundsOrMembersOf(type))
-        if (!system.normalizedCode.isSameCode(member, spellingOf(store.value->range)))
-          ownValues.push_back(member);
     StringRef text = statement.step().text;
     bool isMadeAtomic = needsAtomic(statement);
     for (StringRef value : ownValues) {

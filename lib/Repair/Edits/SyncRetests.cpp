@@ -4,6 +4,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "CodePosition.h"
 #include "SyncCode.h"
 
 using namespace llvm;
@@ -107,9 +108,8 @@ private:
 void addRetestEdits(SyncCode &code) {
   for (const SyncCode::Block &block : code.blocks)
     for (size_t at = 0; at < block.size(); ++at)
-      if (const auto *conditional = dyn_cast<ast::IfStatement>(&block.statement(at));
-          conditional && conditional->branches.size() == 1 && !conditional->otherwise)
-        RetestEditGenerator(code, block, at, conditional->branches.front()).run();
+      if (const ast::IfStatement::Branch *branch = onlyBranchOf(&block.statement(at)))
+        RetestEditGenerator(code, block, at, *branch).run();
 }
 
 } // namespace tenon

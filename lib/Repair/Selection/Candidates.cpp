@@ -202,7 +202,8 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, DefinitionGraph
 
 std::vector<ModelEdit> Candidates::filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words) {
   ActionFacts facts = faulty.regressionChecker.actionFactsOf(faulty.question.system);
-  facts.starvedActions = starvedActionsOf(faulty.originalAnswer);
+  if (faulty.question.property != DefaultProgress)
+    facts.starvedActions = starvedActionsOf(faulty.originalAnswer);
   assignClaims(edits, words, facts, faulty.question.system, baseVersion->lowering());
   StringMap<StringSet<>> users = definitionsByToken(*baseVersion);
   filterEdits(edits, words.text, "nobody would notice that action",

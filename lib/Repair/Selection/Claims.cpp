@@ -145,7 +145,8 @@ bool ClaimProver::keepsRunsExceptForTypo(const Revision &revision) {
 }
 
 /// If unverified repairs (guesses) are allowed, an edit that loses no passing run keeps its kind even without a full
-/// proof. It then ranks above other guesses, until finalizeClaim() demotes it.
+/// proof. It then ranks above other guesses, until finalizeClaim() demotes it. A failure at a larger size is not held
+/// against a condition, since `n < N` would then lose to `n < 2` whenever a goal is written for one size.
 void ClaimProver::proveClaim(Revision &revision) {
   using enum Difference::Kind;
   FoundRepair &repair = revision.repair;
@@ -154,11 +155,11 @@ void ClaimProver::proveClaim(Revision &revision) {
       repair.justification = {revision.slipEvidence +
                               ", and apart from this the passing runs without preemption are kept"};
   } else if (const Comparison &facts = cachedComparisonOf(repair.text);
-             facts.isVerified() ||
-             (faulty.settings.allowsGuess &&
-              !facts.hasDifferenceOfKind({GhostRead, FailsAtLargerSize, LostRun, LostAction, LostWork, Undecided}) &&
-              (repair.kind == RepairKind::Synchronization ||
-               !facts.hasDifferenceOfKind({LostOutcome, NewRun, NoPassingRun})))) {
+             facts.isVerified() || (faulty.settings.allowsGuess &&
+                                    !facts.hasDifferenceOfKind({GhostRead, LostRun, LostAction, LostWork, Undecided}) &&
+                                    !(repair.kind == RepairKind::Synchronization
+                                          ? facts.hasDifferenceOfKind({FailsAtLargerSize})
+                                          : facts.hasDifferenceOfKind({LostOutcome, NewRun, NoPassingRun})))) {
     repair.justification = {ClaimOfVerifiedFix.str()};
   }
   if (repair.justification.empty())

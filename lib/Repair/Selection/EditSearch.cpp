@@ -184,9 +184,9 @@ private:
     }
   }
 
-  static constexpr EditKind CodeAddingEditKinds[] = {EditKind::CopyBranch, EditKind::InsertStep,
+  static constexpr EditKind CodeAddingEditKinds[] = {EditKind::CopyBranch,        EditKind::InsertStep,
                                                      EditKind::InsertMissingStep, EditKind::ReplaceOperand,
-                                                     EditKind::ChangeNextState};
+                                                     EditKind::ChangeNextState,   EditKind::ChangeAlphabet};
 
   /// Returns the total weight after adding an edit of weight `more`. Each edit after the first costs one extra, since
   /// the user must review another place.
@@ -356,12 +356,6 @@ private:
       const FoundRepair::Change &first = parent.repair.changes.front();
       leaveOut("it does not complete the synchronization",
                [&](const ModelEdit &edit) { return edit.definition == first.definition && edit.kind != first.kind; });
-      // A buffer that grows twice is being fitted to the number of threads.
-      if (any_of(base.definitions(), [&](const ast::Definition *one) {
-            return isa<ast::ChannelDefinition>(one) && nameOf(*one) == first.definition;
-          }))
-        leaveOut("it enlarges the same buffer again",
-                 [&](const ModelEdit &edit) { return edit.definition == first.definition; });
       return edits;
     }
     // A revision that passes but has a new fault may just lack a matching edit, such as an `unlock()` on some exit

@@ -273,8 +273,9 @@ ProcessRules::ActionNames ProcessRules::actionNamesOf(const Process &process, Ar
       bool isBlocked = blocked.contains(label);
       if (definitionCount == 1)
         addNames(names.untaken, candidate);
-      if (any_of(roundTripsOf(*processes[owner].lts),
-                 [&](const RoundTrip &trip) { return trip.isExclusive && trip.has(action); }))
+      // A process that is shared with `::` serves the others, and takes none of them as its lock.
+      if (inSystem.size() == 1 && any_of(roundTripsOf(*processes[owner].lts),
+                                         [&](const RoundTrip &trip) { return trip.isExclusive && trip.has(action); }))
         addNames(names.ofLocks, candidate);
       isMissing |= (!isOwn && (isBlocked ? definitionCount == 1 : facts.unpartneredActions.contains(word))) ||
                    takesCounterpart(process, processes[owner], action);
@@ -300,6 +301,10 @@ void ProcessRules::dropUnfoundedActions(std::vector<ModelEdit> &edits, const Edi
     ActionNames names = actionNamesOf(*process, context.actionsByDefinition.lookup(name), facts);
     auto isFounded = [&](const ModelEdit &edit, StringRef action) {
       std::string actionName = nameOfWrittenAction(action);
+      // An own action under a new prefix shows that the composition lacks that prefix.
+      if (auto [prefix, rest] = StringRef(actionName).split('.');
+          !names.own.contains(prefix) && names.own.contains(rest))
+        return false;
       if (names.missing.contains(actionName) || !edit.typoEvidence.empty())
         return true;
       if (edit.kind == EditKind::WrapInStepPair)

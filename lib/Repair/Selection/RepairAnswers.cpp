@@ -158,7 +158,7 @@ std::map<std::string, Verdict> defaultVerdictsOf(StringRef system, Lowering &low
 
 StringSet<> starvedActionsOf(const Answer &violation) {
   StringSet<> words;
-  if (!violation.property.empty() && !violation.terminalSets().empty())
+  if (!violation.terminalSets().empty())
     for (const std::string &action : violation.terminalSets().front().missingActions)
       words.insert(lastWordOf(readPath(action)));
   return words;

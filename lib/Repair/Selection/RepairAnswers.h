@@ -19,8 +19,7 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
 std::map<std::string, Verdict> defaultVerdictsOf(llvm::StringRef system, Lowering &lowering,
                                                  const RepairSettings &settings);
 
-/// Returns the last words of the actions that a violated progress test of the file waits for. The default test waits
-/// for all actions, so it has none.
+/// Returns the last words of the actions that a violated progress test waits for.
 llvm::StringSet<> starvedActionsOf(const Answer &violation);
 
 /// Appends to `edits` the changes from `expect violated` to `expect holds`, for each goal that matches the question

@@ -127,7 +127,7 @@ private:
 
   /// Returns the name of a composition with a priority, if the goal holds without the priorities of the system. The
   /// processes are then right, but lack something that makes them fair, such as a turn. Unless it corrects a typo or
-  /// schedules the starved action, a small edit that meets the goal only cripples them.
+  /// the use of their own state, a small edit that meets the goal only cripples them, or forces the starved action.
   std::optional<std::string> findBlamedPriority() const {
     if (!originalAnswer.vacuous && !is_contained({CheckKind::Progress, CheckKind::Ltl}, originalAnswer.kind))
       return std::nullopt;
@@ -268,8 +268,9 @@ private:
         onlyRestricts || settings.allowTrivial ? std::nullopt : findBlamedPriority();
     if (blamedPriority)
       options.isEditAllowed = [starved = starvedActionsOf(originalAnswer)](const ModelEdit &edit) {
-        return !edit.typoEvidence.empty() || (edit.kind == EditKind::InsertStep && !edit.actionNames.empty() &&
-                                              starved.contains(edit.actionNames.front()));
+        if (edit.kind == EditKind::InsertStep && starved.contains(edit.actionNames.front()))
+          return false;
+        return !edit.condition.empty() || edit.kind == EditKind::ChangeNextState || !edit.typoEvidence.empty();
       };
     Expected<RepairSearchResult> found = searchIfNeeded(options);
     if (!found)
@@ -491,6 +492,11 @@ private:
       attempt = markedUndecided(attempt, needsSolver());
     if (reachedLimit != Budget::Limit::None && !isSuccessful(attempt))
       attempt = markedUndecided(attempt, budget.describe(reachedLimit));
+    // `check` fails the default progress test of processes that end, although no edit should make them go on.
+    if (attempt.outcome == Outcome::Verified && !originalAnswer.terminalSets().empty()) {
+      attempt.outcome = Outcome::Unrepairable;
+      result.reason = "the system ends; if it is meant to, add the goal `check deadlockfree " + question.system + ";`";
+    }
     result.kind = CheckKind::Repair;
     result.system = question.system;
     result.property = question.goalText();
@@ -506,9 +512,6 @@ private:
     if (originalAnswer.vacuous && !originalAnswer.counterexample && !attempt.repairs.empty())
       result.notes.push_back("the goal was vacuous" +
                              (originalAnswer.reason.empty() ? "" : "; " + originalAnswer.reason));
-    if (const auto *sets = std::get_if<TerminalSets>(&originalAnswer.evidence);
-        sets && !sets->listedSets.empty() && attempt.outcome == Outcome::Verified)
-      result.notes.emplace_back("a check finds this test violated, but only where the system ends properly");
     result.vacuous = attempt.outcome == Outcome::Verified && originalAnswer.vacuous &&
                      !expectsVacuous(original.theModel(), question.system, question.property);
     if (result.vacuous)

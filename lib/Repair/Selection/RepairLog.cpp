@@ -30,11 +30,11 @@ void noteForLog(Assessment &assessment, function_ref<std::string()> note) {
 
 static StringRef editKindName(EditKind kind) {
   static constexpr StringLiteral Names[] = {
-      "operator",     "exchange", "respell",  "number",  "sibling",   "guard",    "leave out", "partner",
-      "atomic store", "connect",  "join",     "insert",  "borrow",    "narrow",   "remove",    "operand",
-      "next state",   "widen",    "complete", "undo",    "own value", "shortcut", "way out",   "bracket",
-      "mirror",       "relabel",  "move",     "enclose", "copy",      "skip",     "alphabet",  "invent",
-      "new lock",     "turns",    "reshape",  "replace", "offer",     "recast"};
+      "operator",     "exchange", "respell", "number",   "sibling",   "guard",    "leave out", "partner",
+      "atomic store", "connect",  "join",    "insert",   "borrow",    "narrow",   "remove",    "operand",
+      "next state",   "widen",    "undo",    "complete", "own value", "shortcut", "way out",   "bracket",
+      "mirror",       "relabel",  "move",    "enclose",  "copy",      "skip",     "alphabet",  "invent",
+      "new lock",     "turns",    "reshape", "replace",  "offer",     "recast"};
   static_assert(std::size(Names) == static_cast<size_t>(EditKind::ChangeParticipants) + 1);
   return Names[static_cast<size_t>(kind)];
 }

@@ -47,8 +47,8 @@ enum class EditKind {
 
   ExtendCondition, ///< A guard gets a disjunct, or a two-way branch condition gets a conjunct or a disjunct.
 
-  CompletePath,     ///< A branch gets a statement that its siblings have.
   UndoUpdate,       ///< An early exit reverses a store that came before it.
+  CompletePath,     ///< A branch gets a statement that its siblings have.
   ConditionalStore, ///< A store depends on the value that it overwrites.
   DropShortcut,     ///< A test that skips synchronization is dropped, or a part of it.
   WayOutOfWait,     ///< A wait gets a test before it, a default branch, or a thread of its own.
@@ -90,7 +90,7 @@ constexpr unsigned MaxSmallEditWeight = 3;
 /// Returns true for the *common fixes*: the few kinds of edits that maintainers often make to concurrent code, and that
 /// the surrounding code suggests. They are tried before the other edits, and preferred to them.
 inline bool isCommonFix(EditKind kind) {
-  return kind >= EditKind::CompletePath && kind <= EditKind::WayOutOfWait;
+  return kind >= EditKind::UndoUpdate && kind <= EditKind::WayOutOfWait;
 }
 
 /// Returns true if edits of this kind only remove behavior.

@@ -22,7 +22,8 @@ struct RepairListener {
 
 /// Runs the repair tasks in order, each on the text that the earlier repairs have produced. The first starts from the
 /// text of `joined`, or from the workspace's text if `joined` is null. A failed task is retried once if a later repair
-/// changes the text. Returns the errors of Workspace::repair().
+/// changes the text. A goal that a later repair breaks is reported as violated. Returns the errors of
+/// Workspace::repair().
 llvm::Expected<RepairedModel> repairInSequence(Workspace &workspace, llvm::ArrayRef<RepairTask> tasks,
                                                const RepairSettings &how, const JoinedSource *joined = nullptr,
                                                const RepairListener &listener = {});
