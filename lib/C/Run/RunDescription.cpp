@@ -3,6 +3,7 @@
 #include "tenon/C/Run/BoundedChecker.h"
 
 #include "tenon/C/Read/FloatingPoint.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
@@ -147,9 +148,12 @@ private:
     Run::Step step = stepAt(sources, range, text.empty() ? textOf(range) : std::move(text), functionName());
     if (steps.empty() || steps.back().textWithReads() != step.textWithReads() || lastName == name || name.empty())
       steps.push_back(std::move(step));
-    if (size_t count = omitMiddle(steps))
-      steps[KeptLeadingTraceSteps] =
-          stepAt(sources, {}, textOfOmission(leftOut += count), steps[KeptLeadingTraceSteps].movers.front());
+    if (size_t count = omitMiddle(steps)) {
+      leftOut += count;
+      Run::Step &summary = steps[KeptLeadingTraceSteps];
+      summary = stepAt(sources, {}, textOfOmission(leftOut), summary.movers.front());
+      summary.omittedSteps = std::make_shared<const Run::Omission>(Run::Omission{leftOut + 1, {}, nullptr});
+    }
     lastName = name;
     std::optional<Rational> shown = type.isFloat ? decimalOf(type, static_cast<int64_t>(value)) : Rational(value);
     if (!name.empty() && shown)

@@ -5,6 +5,7 @@
 #include "tenon/C/Machine/LongDouble.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
 #include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Support/Tuning.h"
 
@@ -422,6 +423,11 @@ Run TraceRecorder::finish() {
   run.initialValuesAreInputs = true;
   for (const Line &line : lines)
     run.trace.push_back(stepOf(line));
+  if (omittedLineCount != 0) {
+    Run::Step &summary = run.trace[KeptLeadingTraceSteps];
+    summary.omittedSteps = std::make_shared<const Run::Omission>(Run::Omission{omittedLineCount + 1, {}, nullptr});
+    summary.accesses = {{.isWrite = true}}; // Reordering the trace by thread must move no step across the gap.
+  }
   keepFinalCountersShown(run.trace, to_vector<0>(map_range(lines, std::mem_fn(&Line::variableAccesses))), {});
   return run;
 }

@@ -61,7 +61,7 @@ static void forEachOmittedChunk(const Run::Omission &omission, function_ref<void
 void forEachStepChunk(ArrayRef<Run::Step> steps, function_ref<void(ArrayRef<Run::Step>, size_t)> visit) {
   for (size_t done = 0; !steps.empty();) {
     ArrayRef<Run::Step> part = isSummary(steps.front()) ? steps.take_front() : steps.take_until(isSummary);
-    if (isSummary(part.front()))
+    if (isSummary(part.front()) && part.front().omittedSteps->log)
       forEachOmittedChunk(*part.front().omittedSteps,
                           [&](ArrayRef<Run::Step> piece, size_t first) { visit(piece, done + first); });
     else

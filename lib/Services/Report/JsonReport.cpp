@@ -49,6 +49,14 @@ static void writeArrayOverSteps(json::OStream &json, StringRef key, ArrayRef<Arr
   });
 }
 
+/// Returns the number of elements that writeArrayOverSteps() writes for these steps. Discarded steps share one element.
+static size_t countArrayElements(ArrayRef<Run::Step> steps) {
+  size_t count = 0;
+  for (const Run::Step &step : steps)
+    count += step.omittedSteps && step.omittedSteps->log ? step.representedStepCount() : 1;
+  return count;
+}
+
 static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps) {
   writeArrayOverSteps(json, key, {steps}, [&](const Run::Step &step) { json.value(toValidUtf8(step.action)); });
 }
@@ -133,7 +141,7 @@ static void writeWaits(json::OStream &json, const Run &run) {
       json.attribute("resource", toValidUtf8(wait.resource));
       writeObjects(json, "held_by", wait.holders, [&](const Run::ResourceWait::Holder &holder) {
         json.attribute("component", toValidUtf8(holder.name));
-        json.attribute("step", lengthOf(ArrayRef(run.trace).take_front(holder.acquiringStep)));
+        json.attribute("step", countArrayElements(ArrayRef(run.trace).take_front(holder.acquiringStep)));
       });
     });
   if (!run.waitCycle.empty())

@@ -116,11 +116,7 @@ void RunWriter::writeTrace(const Run &run, StringRef title) {
     const size_t all = lengthOf(steps);
     bool isWhole =
         options.verbose || (shown.size() == steps.size() && none_of(shown, std::mem_fn(&TraceRow::mayJoinPrevious)));
-    // The length is unknown if a very long C run has a placeholder step, without code, in place of its middle.
-    bool isCounted = !run.initialValuesAreInputs ||
-                     all_of(run.trace, [](const Run::Step &step) { return step.cSourceLine != nullptr; });
-    std::string length =
-        isWhole || !isCounted ? "" : " " + countWithNoun(all, "step") + optionAdvice(" (--verbose shows all)");
+    std::string length = isWhole ? "" : " " + countWithNoun(all, "step") + adviceOnHiddenSteps(run, options);
     writeSentences(words.str() + ":" + (all == 0 ? " the initial state" : length));
   };
   writeTitle(title, rows, trace);

@@ -2,6 +2,7 @@
 
 #include "TraceTable.h"
 
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Services/Report/ReportParts.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/WrappedLines.h"
@@ -163,6 +164,13 @@ void TraceTable::writeAction(StringRef margin, const TraceRow &row) const {
   writeWrapped(StringRef(aligned).rtrim(), columnsOf(start), columnsOf(start) + ColumnGap, width, os << start);
 }
 
+std::string adviceOnHiddenSteps(const Run &run, const ReportOptions &options) {
+  auto isDiscarded = [](const Run::Step &step) { return step.omittedSteps && !step.omittedSteps->log; };
+  if (none_of(run.trace, isDiscarded))
+    return optionAdvice(" (--verbose shows all)");
+  return options.verbose ? " (only the ends of so long a run are recorded)" : optionAdvice(" (--verbose shows more)");
+}
+
 void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &options, raw_ostream &os,
                ArrayRef<std::string> margins) {
   auto marginOf = [&](const TraceRow &row) {
@@ -174,7 +182,7 @@ void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &
     marginWidth = std::max(marginWidth, columnsOf(marginOf(row)));
   const TraceTable table(std::move(rows), marginWidth, widthOfTrace(options), os);
   auto writeGap = [&](size_t steps) {
-    writeWrapped("     ...  " + countWithNoun(steps, "step") + " left out" + optionAdvice(" (--verbose shows all)"),
+    writeWrapped("     ...  " + countWithNoun(steps, "step") + " left out" + adviceOnHiddenSteps(run, options),
                  options.width, os);
   };
   auto write = [&](ArrayRef<TraceRow> part) {

@@ -14,6 +14,9 @@ inline size_t widthOfTrace(const ReportOptions &options) {
   return options.width == 0 ? 80 : options.width;
 }
 
+/// Returns the remark in parentheses that tells whether `--verbose` shows the steps that a trace leaves out.
+std::string adviceOnHiddenSteps(const Run &run, const ReportOptions &options);
+
 /// Writes the rows of a trace as a table. Each row begins with its step number, or with `margins[row.step]` if
 /// `margins` is not empty.
 void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &options, llvm::raw_ostream &os,

@@ -19,7 +19,7 @@ struct StepLog;
 struct Run::Omission {
   size_t stepCount = 0;
   ConcreteState stateAfter;           ///< The state of the programs after the omitted steps.
-  std::shared_ptr<const StepLog> log; ///< The log whose first `stepCount` steps are the omitted ones.
+  std::shared_ptr<const StepLog> log; ///< It begins with the omitted steps. Null if they were discarded, as in C.
   /// Callbacks that annotate a chunk of omitted steps when it is expanded, as the other steps were annotated after
   /// recording. The chunk starts with an empty summary step that holds its first state. `first` is the number of
   /// omitted steps before the chunk.
@@ -32,7 +32,7 @@ bool hasOmittedSteps(const Run &run);
 size_t lengthOf(llvm::ArrayRef<Run::Step> steps);
 
 /// Visits all steps in chunks, and expands omitted steps in chunks of bounded size as it reaches them. `first` is the
-/// position of a chunk among all steps. If no steps are omitted, there is one chunk.
+/// position of a chunk among all steps. Steps that were discarded are visited as their summary step.
 void forEachStepChunk(llvm::ArrayRef<Run::Step> steps,
                       llvm::function_ref<void(llvm::ArrayRef<Run::Step> piece, size_t first)> visit);
 /// Visits all steps one by one, including the omitted ones.
