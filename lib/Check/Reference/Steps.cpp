@@ -124,7 +124,8 @@ private:
       failed.executedRanges = outcomes.front().executedRanges;
       failed.isFailureUncertain |= outcomes.front().failsUnlessCut;
     }
-    foundSteps.completedSteps.push_back({nullptr, {{participant.leaf, participant.offer, failed}}, outcomes.empty()});
+    bool mayWait = outcomes.empty() && participant.offer->kind != Kind::Call;
+    foundSteps.completedSteps.push_back({nullptr, {{participant.leaf, participant.offer, failed}}, mayWait});
   }
 
   /// Finds the steps of a channel end or an operation. `c!e` sends its value to one reader. The environment is the
@@ -231,7 +232,7 @@ private:
         provider->outcome = &answer;
       if (caller) {
         caller->receivedValue = answer.hasFailed ? Datum() : answer.result;
-        caller->hasFailedPartner = resultType && answer.hasFailed;
+        caller->hasFailedPartner = answer.hasFailed;
       }
       completeCommunication(caller, provider, whole, answer.sharedAfterStep ? answer.sharedAfterStep : memory);
     }

@@ -25,20 +25,22 @@ ArrayRef<Offer> SynchronizedStepRunner::offersOf(uint32_t leaf, const SharedVari
   return recomputedOffers.offers;
 }
 
-/// A participant whose partner has failed must still be ready to communicate, but receives no value. If the missing
-/// value could have made it wait, its outcomes get `isFailureUncertain`.
+/// A participant whose partner has failed receives no value, and cannot block the step any more. For the two sides of a
+/// call that is certain, since the failure ends the step as it does in a plain function. The outcomes of a channel's
+/// reader get `isFailureUncertain` if the missing value could have made it wait.
 std::vector<Outcome> SynchronizedStepRunner::finishParticipant(const StepParticipant &participant,
                                                                const SharedVariablesPtr &memory) {
   Outcomes outcomes = participant.offer->finishStep(participant.receivedValue, memory);
   if (!foundSteps.addressToInitialize)
     foundSteps.addressToInitialize = outcomes.addressToInitialize;
   if (participant.hasFailedPartner) {
+    bool isReader = participant.offer->kind == Offer::Kind::Read;
     for (Outcome &outcome : outcomes.alternatives) {
-      outcome.isFailureUncertain |= outcomes.isBlocked || outcomes.branchedOnUndefined;
+      outcome.isFailureUncertain |= isReader && (outcomes.isBlocked || outcomes.branchedOnUndefined);
       outcome.sharedAfterStep = nullptr;
     }
     if (outcomes.alternatives.empty())
-      outcomes.alternatives.push_back({.state = 0, .isFailureUncertain = true});
+      outcomes.alternatives.push_back({.state = 0, .isFailureUncertain = isReader});
   }
   if (outcomes.sharedReads)
     outcomes.alternatives.push_back(

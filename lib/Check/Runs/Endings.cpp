@@ -3,6 +3,7 @@
 #include "Recorder.h"
 #include "tenon/Check/Runs/QueueTexts.h"
 
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Core/Program/DecisiveReads.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Types/Primitives.h"
@@ -85,9 +86,17 @@ static std::string describeQueueWait(Term part, bool wanted, const ProgramSystem
   return {};
 }
 
+/// Returns the condition that an action waits for, whatever its partner answers. For a call, that includes the guards
+/// after it, unless they depend on its result.
+static Term awaitedCondition(const ProgramAction &action, const ProgramSystem &system) {
+  if (!isCall(action) || !action.guardAfter || mentionsInputs(action.guardAfter))
+    return action.guard;
+  return action.guard ? system.terms->andOf({action.guard, action.guardAfter}) : action.guardAfter;
+}
+
 /// Whether the part of an action's guard that reads only the component's own variables holds.
 static bool ownGuardHolds(const ProgramAction &action, const ProgramSystem &system, const ConcreteState &state) {
-  return holdsIn(state, splitBySharing(action.guard, system.variables, *system.terms).localPart);
+  return holdsIn(state, splitBySharing(awaitedCondition(action, system), system.variables, *system.terms).localPart);
 }
 
 namespace {
@@ -103,10 +112,10 @@ static std::optional<WaitReason> waitReasonOf(const ProgramAction &action, uint3
                                               const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
   if (!ownGuardHolds(action, system, state))
     return std::nullopt;
-  for (auto [part, wanted] : unmetConjunctsOf(action.guard, state))
+  for (auto [part, wanted] : unmetConjunctsOf(awaitedCondition(action, system), state))
     if (std::string lack = describeQueueWait(part, wanted, system, state); !lack.empty())
       return WaitReason{lack};
-  if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
+  if (!holdsIn(state, awaitedCondition(action, system)) || action.label == LabelTable::Tau)
     return std::nullopt;
   std::vector<std::string> late, ready;
   for (uint32_t i = 0; i < system.components.size(); ++i) {
@@ -134,7 +143,7 @@ static std::optional<WaitReason> waitReasonOf(const ProgramAction &action, uint3
 /// Returns the library primitive that an action waits for, if any.
 static std::optional<WaitReason> awaitedPrimitive(const ProgramAction &action, const ProgramSystem &system,
                                                   const ConcreteState &state) {
-  for (auto [part, wanted] : unmetConjunctsOf(action.guard, state))
+  for (auto [part, wanted] : unmetConjunctsOf(awaitedCondition(action, system), state))
     for (auto [id, element] : decisiveReadsOf(part, state.values))
       if (const auto &written = system.variables[id].sourcePath; written && stepsToPrimitive(*written))
         return WaitReason{primitiveNameAt(*written, element)};
@@ -189,7 +198,7 @@ std::vector<Run::ComponentStatus> componentStatusesAt(const ProgramSystem &syste
     for (const ProgramTransition &t : leaf.kind == StatusKind::Stopped ? transitions : ArrayRef<ProgramTransition>()) {
       // Skip transitions at which the component does not wait, such as an operation that it merely offers to callers,
       // or a step that can only fail while passing a function's arguments.
-      if (t.onlyPassesValue || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
+      if (t.onlyPassesValue || t.isRestart || isAnswerToCall(t.action) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))
         continue;
       if (isRendezvous(
@@ -200,7 +209,7 @@ std::vector<Run::ComponentStatus> componentStatusesAt(const ProgramSystem &syste
       bool isNew = same == leaves.end();
       // Among the transitions of one statement, prefer one whose guard holds, since it can name the partner or resource
       // that is missing.
-      if (!isNew && !holdsIn(state, t.action.guard) &&
+      if (!isNew && !holdsIn(state, awaitedCondition(t.action, system)) &&
           (!ownGuardHolds(t.action, system, state) || !same->waitsForCondition))
         continue;
       Run::ComponentStatus &wait = isNew ? leaves.emplace_back(leaf) : *same;
@@ -237,7 +246,7 @@ std::string describeBlockingValues(const Run &run, const Run::ComponentStatus &l
     for (const ProgramTransition &t :
          program.name == leaf.name ? program.transitionsFrom(location) : ArrayRef<ProgramTransition>())
       if (t.range.Start == leaf.source.range.Start)
-        for (auto [part, wanted] : unmetConjunctsOf(t.action.guard, state))
+        for (auto [part, wanted] : unmetConjunctsOf(awaitedCondition(t.action, system), state))
           for (auto [id, element] : decisiveReadsOf(part, state.values))
             if (const ProgramVariable &variable = system.variables[id];
                 !variable.isScratch && variable.sourcePath &&

@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Program/Clean.h"
 
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Support/Numbers.h"
 #include "tenon/Support/Tuning.h"
 
@@ -402,6 +403,11 @@ static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables
         *condition = ranges.simplified(*condition);
       if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))
         *condition = nullptr;
+    }
+    // An operation that is never enabled still takes the calls that have failed, so it refuses the others only later.
+    if (isAnswerToCall(action) && action.guard == terms.boolean(false)) {
+      action.guardAfter = std::exchange(action.guard, nullptr);
+      action.definedAfter = nullptr;
     }
     bool isClosed = action.secondHalfOrWhole().guard == terms.boolean(false);
     if (isClosed && !action.secondHalfOrWhole().defined)

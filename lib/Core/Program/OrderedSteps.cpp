@@ -3,6 +3,7 @@
 #include "OrderedSteps.h"
 
 #include "PendingChoices.h"
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/TermRows.h"
@@ -30,16 +31,13 @@ public:
           {mover.first, &choices.actionOf(mover.first, transitionAt(system, mover)), terms.boolean(false)});
     if (partners.front().action->communicates() && (partners.size() == 1 || !partners[1].action->communicates()))
       inputs = partners.front().action->inputs;
-    auto isCalled = [](const Partner &one) {
-      return one.action->kind == ActionKind::Read && one.action->isOperation();
-    };
     for (Partner &partner : partners) {
       runFirstHalf(partner);
-      if (isCalled(partner))
+      if (isAnswerToCall(*partner.action))
         runSecondHalf(partner);
     }
     for (Partner &partner : partners)
-      if (!isCalled(partner))
+      if (!isAnswerToCall(*partner.action))
         runSecondHalf(partner);
   }
 
@@ -94,7 +92,7 @@ private:
     }
     guard = terms.andOf({guard, terms.orOf({isExcused, fails, awaited})});
     partner.hasFailed = terms.orOf({partner.hasFailed, fails});
-    if (delivery != Delivery::Complete)
+    if (delivery != Delivery::Complete || isAnswerToCall(*partner.action))
       isUndelivered = terms.orOf({isUndelivered, fails});
   }
 
@@ -114,7 +112,8 @@ private:
   void runFirstHalf(Partner &partner) {
     const ProgramAction &action = *partner.action, &half = action.halves.empty() ? action : action.halves.front();
     partner.storesBeforeFirstHalf = storedValues;
-    addConditions(partner, partner.hasFailed, substituteStoresFor(partner, half.defined),
+    Term isExcused = isAnswerToCall(action) ? isUndelivered : partner.hasFailed;
+    addConditions(partner, isExcused, substituteStoresFor(partner, half.defined),
                   substituteStoresFor(partner, half.guard),
                   action.kind == ActionKind::Write ? Delivery::ArgumentsFailed : deliveryOnFailure(action));
     if (!action.halves.empty())
@@ -157,7 +156,8 @@ private:
   RangeSimplifier ranges{system.variables, terms};
   PendingChoices choices{system};
   bool continuesPastFailures;
-  Term isUndelivered = terms.boolean(false); ///< The condition that the message or the result could not be computed.
+  /// The condition that the message could not be computed, or that the called operation does not return.
+  Term isUndelivered = terms.boolean(false);
 };
 
 } // namespace

@@ -7,6 +7,7 @@
 
 #include "tenon/Core/Program/StepParts.h"
 
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/MessageColumns.h"
@@ -505,7 +506,7 @@ private:
     if (dependsOnPartnerOrder(action.label, step))
       return addStepsForEachOrder(action.label, step);
     if (writer) {
-      Term awaited = reader ? isReady(actionOf(*reader)) : trueTerm;
+      Term awaited = reader && !isCall(action) ? isReady(actionOf(*reader)) : trueTerm;
       addFailingVariant(step, conjunction(negated(orTrue(action.defined)), awaited), writer->component,
                         Delivery::ArgumentsFailed);
       step.guard = canBegin(action);

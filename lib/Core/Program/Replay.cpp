@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Program/Replay.h"
 
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Core/Program/StepConditions.h"
@@ -354,7 +355,8 @@ private:
   /// of the paper cited in Program.h).
   Reason communicate(llvm::ArrayRef<Mover> parts, llvm::ArrayRef<DataValue> inputs) {
     const ProgramAction &writer = actionOf(parts.front()), &reader = actionOf(parts.back());
-    if (!isReady(writer) || !isReady(reader))
+    bool hasCallFailed = isCall(writer) && !holds(writer.defined);
+    if (!hasCallFailed && (!isReady(writer) || !isReady(reader)))
       return "the constraint does not hold";
     if (writer.kind == ActionKind::Write) {
       isMessageComplete = holds(writer.defined);
@@ -484,12 +486,16 @@ private:
     for (const Mover &mover : partners) {
       PartnerExecution turn{mover};
       const ProgramAction &action = actionOf(mover);
-      bool writes = action.kind == ActionKind::Write, isCalled = !writes && action.isOperation();
+      bool writes = action.kind == ActionKind::Write, isCalled = isAnswerToCall(action);
+      if (isCalled && firstFailedPartner) // The caller has failed, so the operation does not run.
+        continue;
       if (!writes)
         llvm::append_range(message, std::exchange(inputs, {}));
       runFirstHalf(turn);
       if (isCalled)
         runSecondHalf(turn);
+      if (isCalled && turn.hasFailed) // The operation does not return, so the rest of its caller does not run.
+        unfinished.clear();
       isMessageComplete &= !turn.hasFailed || (!writes && action.sentValues.empty());
       if (isMessageComplete)
         llvm::append_range(message, valuesFor(turn, action.sentValues));

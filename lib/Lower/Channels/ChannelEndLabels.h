@@ -14,6 +14,9 @@ enum class ChannelEndRole : char {
   ReadOutOfRange =
       '%', ///< A read of a value outside the variable's range. Only a component can send one, not the environment.
   ReadUnlistedValue = '*', ///< A failing read that matches every value for which the component has no label.
+  /// A call of an operation without a result, after which the caller blocks. It pairs only with FailingAnswer.
+  BlockedCall = '&',
+  FailingAnswer = '^', ///< An operation without a result that fails. It pairs only with BlockedCall.
 };
 
 /// A read or write of one component, before it is paired with a writer or reader.

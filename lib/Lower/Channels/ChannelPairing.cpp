@@ -35,7 +35,7 @@ struct ProgramLts {
 using LabelsByComponent = std::map<uint32_t, llvm::SmallVector<LabelId, 1>>;
 
 struct MessageUsers {
-  LabelsByComponent writes, reads, outOfRangeReads;
+  LabelsByComponent writes, reads, outOfRangeReads, blockedCalls, failingAnswers;
   bool isWritten = false; ///< True if some transition writes this value.
   bool isUndefined = false;
 };
@@ -120,11 +120,26 @@ private:
                                                                  use.messageType, Delivery::ArgumentsFailed)))];
       value.isUndefined = !open->messageValues;
       value.isWritten |= open->role == ChannelEndRole::Write && done.contains(label);
-      (open->role == ChannelEndRole::Write            ? value.writes
-       : open->role == ChannelEndRole::Read           ? value.reads
-       : open->role == ChannelEndRole::ReadOutOfRange ? value.outOfRangeReads
-                                                      : use.unlistedValueReads)[m] = {label};
+      usersInRole(open->role, use, value)[m] = {label};
     }
+  }
+
+  static LabelsByComponent &usersInRole(ChannelEndRole role, ChannelUsers &use, MessageUsers &value) {
+    switch (role) {
+    case ChannelEndRole::Write:
+      return value.writes;
+    case ChannelEndRole::Read:
+      return value.reads;
+    case ChannelEndRole::ReadOutOfRange:
+      return value.outOfRangeReads;
+    case ChannelEndRole::ReadUnlistedValue:
+      return use.unlistedValueReads;
+    case ChannelEndRole::BlockedCall:
+      return value.blockedCalls;
+    case ChannelEndRole::FailingAnswer:
+      return value.failingAnswers;
+    }
+    llvm_unreachable("all roles are listed");
   }
 
   /// Returns each writer-reader pair that can pass a value. If the channel has only one user, its partner is the
@@ -137,10 +152,14 @@ private:
       return readers.empty() ? std::vector<LabelsByComponent>() : std::vector<LabelsByComponent>{readers};
     readers.insert(use.unlistedValueReads.begin(), use.unlistedValueReads.end());
     std::vector<LabelsByComponent> pairs;
-    for (const auto &writer : value.writes)
-      for (const auto &reader : readers)
-        if (writer.first != reader.first)
-          pairs.push_back({writer, reader});
+    auto addPairs = [&](const LabelsByComponent &senders, const LabelsByComponent &receivers) {
+      for (const auto &sender : senders)
+        for (const auto &receiver : receivers)
+          if (sender.first != receiver.first)
+            pairs.push_back({sender, receiver});
+    };
+    addPairs(value.writes, readers);
+    addPairs(value.blockedCalls, value.failingAnswers);
     return pairs;
   }
 

@@ -6,6 +6,7 @@
 #include "../Components/RunLengths.h"
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Support/Advice.h"
@@ -319,8 +320,11 @@ private:
     if (!pay(tuning::WorkPerComponentLtsGuard))
       return;
     bool defined = evaluator.holds(action.defined, state.row);
-    if (defined && !evaluator.holds(action.guard, state.row))
+    if (defined && !evaluator.holds(action.guard, state.row)) {
+      if (isAnswerToCall(action)) // A caller that has failed does not wait for the operation's guard.
+        addEdge(from, undefined(action.label, ChannelEndRole::ReadOutOfRange), from);
       return;
+    }
     if (!pay((tuning::WorkPerComponentLtsStep + workOfTermsOf(action) + state.workOfRow) * countValues(action.inputs)))
       return;
     if (action.kind == ActionKind::Read)
@@ -380,6 +384,8 @@ private:
       LabelId base = *own.insert(valueLabel(*table, action, message)).first;
       if (to)
         addEdge(from, open(action.label, base, ChannelEndRole::Read), *to);
+      if (to == ErrorState && action.isOperation())
+        addEdge(from, open(action.label, base, ChannelEndRole::FailingAnswer), ErrorState);
     });
     for (LabelId base : channels[action.label].read)
       if (!own.contains(base) && (!action.blocksOutOfRange || !defined))
@@ -406,6 +412,8 @@ private:
       llvm::append_range(message, result);
       if (std::optional<StateId> to = finish(state, transition))
         addEdge(from, open(action.label, valueLabel(*table, action, message), ChannelEndRole::Write), *to);
+      else if (isCall(action) && action.inputs.empty())
+        addEdge(from, open(action.label, valueLabel(*table, action, message), ChannelEndRole::BlockedCall), from);
     });
   }
 

@@ -5,6 +5,7 @@
 #include "SharedUses.h"
 #include "SystemMemory.h"
 
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/IR/Passes/AccessSites.h"
 #include "tenon/Lower/Components/VariableTypes.h"
@@ -82,11 +83,6 @@ void RaceSystem::restrictProbeToScalars(ProgramAction &probe, const TransitionOr
       terms);
 }
 
-/// Returns true if an action is the provider's side of a call.
-static bool isProviderSideOfCall(const ProgramAction &action) {
-  return action.kind == ActionKind::Read && action.isOperation();
-}
-
 namespace {
 
 class RaceSystemBuilder {
@@ -138,7 +134,7 @@ private:
 
     const SharedAccess &access() const { return accesses.front(); }
     bool needsNoSyncPartner() const { return !step || step->action.label == LabelTable::Tau; }
-    bool isInsideOperation() const { return step && isProviderSideOfCall(step->action); }
+    bool isInsideOperation() const { return step && isAnswerToCall(step->action); }
     /// Returns true if the two accesses can be concurrent. An operation runs on its caller's behalf, so it is
     /// concurrent with its own provider's next step.
     bool mayBeConcurrentWith(const PendingAccess &other) const {
@@ -266,9 +262,7 @@ private:
     std::map<Location, Location> &known = locationAfterClaim[component];
     if (known.contains(from))
       return;
-    auto isAnswer = [](const ProgramTransition &step) {
-      return isProviderSideOfCall(step.action) && !step.isPartialStep;
-    };
+    auto isAnswer = [](const ProgramTransition &step) { return isAnswerToCall(step.action) && !step.isPartialStep; };
     if (!known.empty() && none_of(program.transitions, isAnswer)) {
       known.emplace(from, known.begin()->second);
       return;
@@ -381,7 +375,7 @@ private:
         addGuardToHalves(step.action, claimIsForPartialSteps);
       if (step.isPartialStep || isFinal)
         restrictToProbePartner(step.action);
-      else if (changesGrounds && isProviderSideOfCall(step.action))
+      else if (changesGrounds && isAnswerToCall(step.action))
         withdrawClaim(step.action);
       else if (changesGrounds)
         addGuardToHalves(step.action, noClaimIsActive);

@@ -6,6 +6,7 @@
 #include "AtomicRunner.h"
 #include "LoopBounds.h"
 
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/LongMessages.h"
@@ -246,13 +247,35 @@ AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState pa
   return withoutBlockedPaths(std::move(paths));
 }
 
+/// Drops the paths that can neither finish nor fail. One path remains for each call that is made or answered, since the
+/// other side of the call may fail first.
 AtomicRunner::Paths AtomicRunner::withoutBlockedPaths(Paths paths) const {
-  erase_if(paths, [&](const PathState &one) {
+  auto isBlocked = [&](const PathState &one) {
     return (is_contained(one.beforeSync.guardConjuncts, falseTerm) && one.beforeSync.failureCondition == falseTerm) ||
            (is_contained(one.current.guardConjuncts, falseTerm) && one.beforeSync.failureCondition == falseTerm &&
             one.current.failureCondition == falseTerm);
-  });
-  return paths;
+  };
+  auto reachesCall = [&](const PathState &one) {
+    const ProgramAction &action = one.step.action;
+    return action.isOperation() && (isAnswerToCall(action) || !is_contained(one.beforeSync.guardConjuncts, falseTerm));
+  };
+  auto haveSameCall = [](const PathState &one, const PathState &other) {
+    const ProgramAction &action = one.step.action, &otherAction = other.step.action;
+    return one.step.communication == other.step.communication &&
+           (isAnswerToCall(action) ||
+            (one.beforeSync.guardConjuncts == other.beforeSync.guardConjuncts &&
+             action.sentValues == otherAction.sentValues && action.halves == otherAction.halves));
+  };
+  BitVector isKept;
+  for (const PathState &one : paths)
+    isKept.push_back(!isBlocked(one));
+  for (auto [position, one] : enumerate(paths))
+    if (!isKept[position] && reachesCall(one))
+      isKept[position] = none_of(isKept.set_bits(), [&](unsigned other) { return haveSameCall(one, paths[other]); });
+  Paths kept;
+  for (unsigned position : isKept.set_bits())
+    kept.push_back(std::move(paths[position]));
+  return kept;
 }
 
 /// Counts an executed statement against the limits. Returns false if translating the step must stop.
@@ -383,7 +406,7 @@ AtomicStep AtomicRunner::finishStep(PathState &path) {
     if (action.definedAfter)
       action.definedAfter = unlessTrue(terms.orOf({action.definedAfter, terms.notOf(path.current.failureCondition)}));
   } else {
-    if (action.inputs.empty())
+    if (action.inputs.empty() && !isCall(action))
       path.beforeSync.guardConjuncts.push_back(terms.orOf({guard, path.current.failureCondition}));
     else
       action.guardAfter = unlessTrue(guard);

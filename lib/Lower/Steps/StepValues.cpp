@@ -4,6 +4,7 @@
 #include "AtomicRunner.h"
 #include "LoopBounds.h"
 
+#include "tenon/Core/Program/Calls.h"
 #include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/LongMessages.h"
@@ -285,8 +286,9 @@ void AtomicRunner::blockPathUntil(PathState &path, Term condition) {
 void AtomicRunner::addGuardToPath(PathState &path, Term condition) {
   condition = simplified(condition);
   // If the condition does not depend on the message, test it before the communication. Otherwise a partner could fail
-  // in a step that is not enabled.
-  bool isEarly = path.step.action.communicates() && path.current.guardConjuncts.empty() &&
+  // in a step that is not enabled. But an operation runs before the rest of its caller's step, so it may fail there.
+  const ProgramAction &action = path.step.action;
+  bool isEarly = action.communicates() && !isCall(action) && path.current.guardConjuncts.empty() &&
                  path.current.failureCondition == falseTerm && !mentionsInputs(condition);
   (isEarly ? path.beforeSync : path.current).guardConjuncts.push_back(condition);
 }
