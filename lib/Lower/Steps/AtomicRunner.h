@@ -333,7 +333,8 @@ private:
     return decisions.loop && path.mergeGroup == decisions.mergeGroup;
   }
   DecisionVariables decisionVariables() const;
-  Term takeDecisionDigit(PathState &path, Term base);
+  Term takeDecisionDigit(PathState &path, Term base, Term isForced);
+  std::pair<Term, Term> findForcedBranch(const ir::Stmt &select, const PathState &path);
   Paths runSelectByDecisionDigit(const ir::Stmt &select, PathState path);
   Paths runChooseByDecisionDigit(const ir::Stmt &pick, PathState path);
   void countDecisionOutcomes(PathState &path, Term outcomes);

@@ -47,11 +47,12 @@ AtomicRunner::DecisionVariables AtomicRunner::decisionVariables() const {
 }
 
 /// Returns the outcome of a decision with `base` outcomes, which is the lowest digit that the path has not taken yet.
-Term AtomicRunner::takeDecisionDigit(PathState &path, Term base) {
+/// Where `isForced` holds, the caller knows the outcome, and the digit is left to the next decision.
+Term AtomicRunner::takeDecisionDigit(PathState &path, Term base, Term isForced) {
   countDecisionOutcomes(path, base);
   DecisionVariables ids = decisionVariables();
   Term rest = currentValue(path, ids.rest), digit = terms.make(TermOp::Remainder, {rest, base}, Sort::integer());
-  path.values[ids.rest] = terms.make(TermOp::Divide, {rest, base}, Sort::integer());
+  path.values[ids.rest] = terms.ifThenElse(isForced, rest, terms.make(TermOp::Divide, {rest, base}, Sort::integer()));
   if (!decisions.successor)
     return digit;
 
@@ -60,18 +61,56 @@ Term AtomicRunner::takeDecisionDigit(PathState &path, Term base) {
   Term earlierDigits = terms.subtract(decisions.index, terms.multiply(rest, weight));
   // After a failure, a decision matters only if it can affect the step's partner.
   Term isSettled = awaitsSyncPartner(path) ? falseTerm : path.current.failureCondition;
-  Term hasOtherOutcome =
-      terms.andOf({terms.andOf(path.current.guardConjuncts), terms.notOf(isSettled), terms.less(nextDigit, base)});
+  Term hasOtherOutcome = terms.andOf({terms.andOf(path.current.guardConjuncts), terms.notOf(isSettled),
+                                      terms.notOf(isForced), terms.less(nextDigit, base)});
   decisions.successor = terms.ifThenElse(hasOtherOutcome, terms.add(earlierDigits, terms.multiply(nextDigit, weight)),
                                          decisions.successor);
-  path.values[ids.weight] = terms.multiply(weight, base);
+  path.values[ids.weight] = terms.ifThenElse(isForced, weight, terms.multiply(weight, base));
   return digit;
+}
+
+/// Returns the first statement of the code that is neither a block nor a marker, or null.
+static const ir::Stmt *firstStatementOf(const ir::Stmt &code) {
+  using enum ir::Stmt::Kind;
+  if (!is_contained({Block, Atomic, Prelude, ReadMarker}, code.kind))
+    return &code;
+  for (const ir::StmtRef &child : code.children)
+    if (const ir::Stmt *first = firstStatementOf(*child))
+      return first;
+  return nullptr;
+}
+
+/// Returns the condition that all branches of a `select` but one block at their first statement, and the number of that
+/// one. Such a `select` decides nothing, so a long loop of them needs no long decision number.
+std::pair<Term, Term> AtomicRunner::findForcedBranch(const ir::Stmt &select, const PathState &path) {
+  Term branch = terms.integer(0), hasOpenBranch = falseTerm;
+  // Saved runs number their moves with a digit for every `select`.
+  if (strategy.loops == Loops::UnrolledIfTheyDecide)
+    return {falseTerm, branch};
+  // A path that has failed is not blocked by a guard.
+  std::vector<Term> obstacles{path.current.failureCondition, falseIfNull(path.deferredRangeFailure),
+                              falseIfNull(path.hasOutOfRangeValue)};
+  for (auto [number, child] : enumerate(select.children)) {
+    Term isOpen = terms.boolean(true);
+    if (const ir::Stmt *first = firstStatementOf(*child); first && first->kind == Kind::Assume) {
+      // The evaluation records the guard's shared reads, which can race even if the branch is not taken.
+      PathState testing = path;
+      isOpen = simplified(valueOf(*first->value(), testing));
+      append_range(obstacles, std::array{testing.current.failureCondition, falseIfNull(testing.deferredRangeFailure)});
+    }
+    obstacles.push_back(terms.andOf({hasOpenBranch, isOpen}));
+    hasOpenBranch = terms.orOf({hasOpenBranch, isOpen});
+    branch = terms.ifThenElse(isOpen, terms.integer(static_cast<int64_t>(number)), branch);
+  }
+  return {terms.notOf(terms.orOf(obstacles)), branch};
 }
 
 /// Runs a `select` whose branch is determined by a digit of the enclosing loop's decision number. The branches are then
 /// mutually exclusive, and are merged like those of an `if`.
 AtomicRunner::Paths AtomicRunner::runSelectByDecisionDigit(const ir::Stmt &select, PathState path) {
-  Term digit = takeDecisionDigit(path, terms.integer(std::max<int64_t>(std::ssize(select.children), 1)));
+  auto [isForced, forcedBranch] = findForcedBranch(select, path);
+  Term base = terms.integer(std::max<int64_t>(std::ssize(select.children), 1));
+  Term digit = terms.ifThenElse(isForced, forcedBranch, takeDecisionDigit(path, base, isForced));
   Paths paths;
   for (auto [number, child] : enumerate(select.children)) {
     PathState taking = path;
@@ -89,7 +128,7 @@ AtomicRunner::Paths AtomicRunner::runChooseByDecisionDigit(const ir::Stmt &pick,
   const ir::Expr &span = *pick.value();
   Term one = terms.integer(1), low = valueOf(span.low(), path), high = valueOf(span.high(), path);
   Term values = maximumTerm(terms.add(terms.subtract(high, low), one), one, terms);
-  store(path, pick.target, terms.add(low, takeDecisionDigit(path, values)), /*checks=*/false);
+  store(path, pick.target, terms.add(low, takeDecisionDigit(path, values, falseTerm)), /*checks=*/false);
   blockPathUntil(path, terms.lessEqual(low, high));
   blockPathUntil(path, valueOf(span.filter(), path));
   return withoutBlockedPaths(singlePath(std::move(path)));
