@@ -46,7 +46,8 @@ private:
     Texts ofUsers;   ///< The labels of those processes, such as `a` in `a:USER`.
     Texts shared;    ///< The sets that could stand before `::`, such as `{a, b}`.
     Texts inActions; ///< What the processes write before the part's actions, such as `mutex` in `mutex.down`.
-    std::set<StringRef> unusedWords; ///< The action names of the part that no other process has.
+    std::map<StringRef, Texts> usersOfWord = {}; ///< The labels of the processes that have each action name.
+    std::set<StringRef> unusedWords = {};        ///< The action names of the part that no other process has.
   };
 
   const ast::Definition *findDefinition(StringRef name) const {
@@ -145,7 +146,7 @@ private:
       return !std::ranges::contains(own, definition, &Member::process) &&
              !system.editContext.fixedDefinitions.contains(nameOf(*definition));
     };
-    Prefixes found{{}, {}, {}, words};
+    Prefixes found{.ofUsers = {}, .shared = {}, .inActions = {}, .unusedWords = words};
     for (const Outline &user : system.outlines)
       for (const Outline::Step *step : user.simpleSteps())
         if (StringRef prefix = system[*step].labelPrefix;
@@ -157,10 +158,14 @@ private:
       if (common.empty() || !isPartner(member.process))
         continue;
       set_subtract(found.unusedWords, common);
-      if (!member.prefix.empty())
-        found.ofUsers.insert(member.prefix);
-      if (!member.prefix.empty() && !member.isShared)
-        users.insert(member.prefix);
+      if (member.prefix.empty())
+        continue;
+      found.ofUsers.insert(member.prefix);
+      if (member.isShared)
+        continue;
+      users.insert(member.prefix);
+      for (StringRef word : common)
+        found.usersOfWord[word].insert(member.prefix);
     }
     if (!users.empty())
       found.shared.insert(cat("{", join(users, ", "), "}"));
@@ -171,6 +176,15 @@ private:
 
   static std::string decoration(StringRef shared, StringRef label) {
     return cat(shared, shared.empty() ? "" : "::", label, label.empty() ? "" : ":");
+  }
+
+  /// Returns a relabeling such as `/{{a, b}.get/get}`, which shares each action only with the processes that have it.
+  static std::string relabeling(const Prefixes &prefixes) {
+    std::vector<std::string> clauses;
+    for (const auto &[word, users] : prefixes.usersOfWord)
+      clauses.push_back(
+          cat(users.size() == 1 ? users.front() : cat("{", join(users, ", "), "}"), ".", word, "/", word));
+    return clauses.empty() ? "" : cat("/{", join(clauses, ", "), "}");
   }
 
   void connectOperand(const ast::CompositeInstance &instance) {
@@ -196,9 +210,12 @@ private:
       for (const std::string &users : prefixes.shared)
         redecorate(users, name);
     }
-    if (shared.empty())
-      for (const std::string &user : prefixes.ofUsers)
-        redecorate("", user);
+    if (!shared.empty())
+      return;
+    for (const std::string &user : prefixes.ofUsers)
+      redecorate("", user);
+    if (StringRef all = spellingOf(instance.range); !instance.decoration.hasRelabels)
+      addReplacement(EditKind::ConnectPart, all, cat(all, relabeling(prefixes)));
   }
 
   void addPart(const ast::CompositeBody &body, const ast::Definition &part) {
@@ -206,8 +223,8 @@ private:
     Prefixes prefixes = prefixesFor(part, parallel ? spellingOf(body.range).take_back() : "");
     if (isa<ast::CompositeInstance>(body) || prefixes.unusedWords == actionWordsOf(membersOf(part)))
       return;
-    auto add = [&](StringRef shared, StringRef label) {
-      std::string operand = cat(decoration(shared, label), part.name.name);
+    auto add = [&](StringRef shared, StringRef label, StringRef relabels = "") {
+      std::string operand = cat(decoration(shared, label), part.name.name, relabels);
       addEdit(EditKind::ConnectPart,
               {parallel ? edit(spellingOf(parallel->operands.back()->range).take_back(0), " || " + operand)
                         : edit(spellingOf(body.range), cat("(", operand, " || ", spellingOf(body.range), ")"))},
@@ -220,6 +237,7 @@ private:
         add(users, name);
     for (const std::string &user : prefixes.ofUsers)
       add("", user);
+    add("", "", relabeling(prefixes));
   }
 
   std::set<const ast::Definition *> openCompositions; ///< Those that membersOf() is in. A composition may be recursive.

@@ -242,6 +242,7 @@ ProcessRules::ActionNames ProcessRules::actionNamesOf(const Process &process, Ar
                                                       const ActionFacts &facts) const {
   StringMap<StringSet<>> definitionsByWord;
   DenseSet<LabelId> inAlphabets, blocked;
+  DenseMap<LabelId, unsigned> participantCounts = countParticipants(participants);
   ActionNames names;
   for (const Participant &who : participants)
     for (const Participant::ParticipantAction &action : who.actions) {
@@ -266,6 +267,9 @@ ProcessRules::ActionNames ProcessRules::actionNamesOf(const Process &process, Ar
       StringRef word = lastWordOf(labels.path(label));
       size_t definitionCount = definitionsByWord[word].size();
       isMissing |= definitionCount == 0;
+      bool isLone = participantCounts.lookup(label) == 1;
+      if (isLone)
+        addNames(names.lone, candidate);
       ArrayRef<Performer> others = performersOf(label);
       if (others.size() != 1 || &processes[others.front().first] == &process)
         continue;
@@ -277,7 +281,7 @@ ProcessRules::ActionNames ProcessRules::actionNamesOf(const Process &process, Ar
       if (inSystem.size() == 1 && any_of(roundTripsOf(*processes[owner].lts),
                                          [&](const RoundTrip &trip) { return trip.isExclusive && trip.has(action); }))
         addNames(names.ofLocks, candidate);
-      isMissing |= (!isOwn && (isBlocked ? definitionCount == 1 : facts.unpartneredActions.contains(word))) ||
+      isMissing |= (!isOwn && (isBlocked ? definitionCount == 1 : isLone && facts.unpartneredActions.contains(word))) ||
                    takesCounterpart(process, processes[owner], action);
     }
     if (isMissing)
@@ -301,11 +305,10 @@ void ProcessRules::dropUnfoundedActions(std::vector<ModelEdit> &edits, const Edi
     ActionNames names = actionNamesOf(*process, context.actionsByDefinition.lookup(name), facts);
     auto isFounded = [&](const ModelEdit &edit, StringRef action) {
       std::string actionName = nameOfWrittenAction(action);
-      // An own action under a new prefix shows that the composition lacks that prefix.
-      if (auto [prefix, rest] = StringRef(actionName).split('.');
-          !names.own.contains(prefix) && names.own.contains(rest))
-        return false;
-      if (names.missing.contains(actionName) || !edit.typoEvidence.empty())
+      // That a partner does an action alone says nothing about the same word under another prefix.
+      bool hasEvidence =
+          !edit.typoEvidence.empty() && (edit.kind != EditKind::InsertMissingStep || names.lone.contains(actionName));
+      if (names.missing.contains(actionName) || hasEvidence)
         return true;
       if (edit.kind == EditKind::WrapInStepPair)
         return names.ofLocks.contains(actionName);

@@ -48,6 +48,7 @@ private:
   struct ActionNames {
     llvm::StringSet<> own;     ///< The definition performs these already.
     llvm::StringSet<> missing; ///< A goal, a lock or a partner counts on these, and the definition lacks them.
+    llvm::StringSet<> lone;    ///< Only one participant has these in its alphabet.
     llvm::StringSet<> untaken; ///< Only one other definition performs these.
     llvm::StringSet<> ofLocks; ///< These acquire or release a lock that the definition does not use.
   };

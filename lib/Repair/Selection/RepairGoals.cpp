@@ -126,8 +126,8 @@ private:
   }
 
   /// Returns the name of a composition with a priority, if the goal holds without the priorities of the system. The
-  /// processes are then right, but lack something that makes them fair, such as a turn. Unless it corrects a typo or
-  /// the use of their own state, a small edit that meets the goal only cripples them, or forces the starved action.
+  /// processes are then right, but lack something that makes them fair, such as a turn. Unless it corrects a typo, a
+  /// small edit that meets the goal only cripples them, or forces the starved action.
   std::optional<std::string> findBlamedPriority() const {
     if (!originalAnswer.vacuous && !is_contained({CheckKind::Progress, CheckKind::Ltl}, originalAnswer.kind))
       return std::nullopt;
@@ -268,9 +268,8 @@ private:
         onlyRestricts || settings.allowTrivial ? std::nullopt : findBlamedPriority();
     if (blamedPriority)
       options.isEditAllowed = [starved = starvedActionsOf(originalAnswer)](const ModelEdit &edit) {
-        if (edit.kind == EditKind::InsertStep && starved.contains(edit.actionNames.front()))
-          return false;
-        return !edit.condition.empty() || edit.kind == EditKind::ChangeNextState || !edit.typoEvidence.empty();
+        return !edit.typoEvidence.empty() &&
+               !(edit.kind == EditKind::InsertStep && starved.contains(edit.actionNames.front()));
       };
     Expected<RepairSearchResult> found = searchIfNeeded(options);
     if (!found)

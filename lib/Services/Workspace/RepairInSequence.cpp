@@ -2,6 +2,8 @@
 
 #include "tenon/Services/Workspace/RepairInSequence.h"
 
+#include "Expectations.h"
+
 #include "tenon/Lower/LoadedModel.h"
 #include "tenon/Repair/Selection/BriefAnswers.h"
 
@@ -19,22 +21,35 @@ static std::optional<Answer> answerIn(StringRef version, const RepairTask &task,
   return loaded.isLoaded() ? quickAnswerOf(task.question, loaded.lowering(), settings) : std::nullopt;
 }
 
-/// Marks a result as violated if its goal held in its turn, but fails in the final text.
-static void markIfBroken(Answer &result, const RepairTask &task, StringRef finalText, Workspace &workspace) {
-  std::optional<Answer> answer = result.verdict == Verdict::Holds ? answerIn(finalText, task, workspace) : std::nullopt;
-  if (!answer || answer->verdict != Verdict::Violated || answer->vacuous)
-    return;
-  result.verdict = Verdict::Violated;
-  result.reason = "the repair for another goal breaks this one";
-  result.certified.reset();
-  std::get<RepairReport>(result.evidence).outcome = RepairOutcome::Unrepairable;
+/// Returns a task for each goal of the file that the repairs have broken. Only a repair with side effects can do that.
+static std::vector<RepairTask> findBrokenGoals(const RepairedModel &model, ArrayRef<RepairTask> tasks,
+                                               Workspace &workspace) {
+  // The user may have asked about one property of a file without goals, and not about its default checks.
+  if ((workspace.model().goals.empty() && none_of(tasks, std::mem_fn(&RepairTask::isDefaultCheck))) ||
+      all_of(model.results, [](const Answer &result) { return result.repair()->sideEffects.empty(); }))
+    return {};
+  std::vector<RepairTask> broken;
+  for (const RepairQuestion &question : questionsOf(workspace.lowering(), workspace.repairSettings())) {
+    RepairTask task{question, tasks.front().method, tasks.front().isDefaultCheck};
+    task.question.component = tasks.front().question.component;
+    auto verdictIn = [&](StringRef version) {
+      std::optional<Answer> answer = answerIn(version, task, workspace);
+      return answer && !answer->vacuous ? answer->verdict : Verdict::Unknown;
+    };
+    const RepairTask *turn = find_if(tasks, [&](const RepairTask &one) { return one.question.hasSameGoal(question); });
+    const Answer *result = turn == tasks.end() ? nullptr : &model.results[turn - tasks.begin()];
+    bool isSettled = result && (result->verdict != Verdict::Holds || result->repair()->source == model.text);
+    if (!isSettled && !isExpectedToFail(workspace.model(), question) && verdictIn(model.text) == Verdict::Violated &&
+        (result || verdictIn(workspace.text()) == Verdict::Holds))
+      broken.push_back(std::move(task));
+  }
+  return broken;
 }
 
 Expected<RepairedModel> repairInSequence(Workspace &workspace, ArrayRef<RepairTask> tasks, const RepairSettings &how,
                                          const JoinedSource *joined, const RepairListener &listener) {
   RepairedModel model{{}, joined ? joined->text() : workspace.text().str()};
   StringSet<> unrepaired; // The systems whose repair has failed. Their other goals often fail for the same fault.
-  DenseSet<const RepairTask *> answeredInFinalText;
   auto repair = [&](const RepairTask &task) {
     listener.onTaskBegin(task);
     RepairSettings settings = how;
@@ -51,9 +66,7 @@ Expected<RepairedModel> repairInSequence(Workspace &workspace, ArrayRef<RepairTa
     if (!repaired.empty()) {
       model.text = std::move(repaired);
       unrepaired.clear();
-      answeredInFinalText.clear();
     }
-    answeredInFinalText.insert(&task);
     return result;
   };
   size_t lastRepaired = 0;
@@ -76,11 +89,10 @@ Expected<RepairedModel> repairInSequence(Workspace &workspace, ArrayRef<RepairTa
         (result.vacuous && !result.meetsExpectation() && isNoLongerVacuous(task)))
       if (Error error = repair(task).moveInto(result))
         return error;
-  // Only a repair with side effects can break a goal.
-  if (!how.allowTrivial && any_of(model.results, [](const Answer &one) { return !one.repair()->sideEffects.empty(); }))
-    for (auto [task, result] : zip(tasks, model.results))
-      if (!answeredInFinalText.contains(&task))
-        markIfBroken(result, task, model.text, workspace);
+  if (!how.allowTrivial)
+    for (const RepairTask &task : findBrokenGoals(model, tasks, workspace))
+      if (Error error = repair(task).moveInto(model.results.emplace_back()))
+        return error;
   return model;
 }
 
