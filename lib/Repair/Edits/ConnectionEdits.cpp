@@ -25,9 +25,8 @@ public:
       if (!system.editContext.fixedDefinitions.contains(operand.instance->name.name))
         connectOperand(*operand.instance);
     for (const ast::Definition *other : system.editContext.otherDefinitions)
-      if (none_of(membersOf(*other), [&](const Member &member) {
-            return is_contained(system.editContext.systemDefinitions, member.process);
-          }))
+      if (std::vector<Member> members = membersOf(*other);
+          !hasProcessAmong(members, system.editContext.systemDefinitions) && !isOtherVersionOfPart(members))
         addPart(*cast<ast::CompositeDefinition>(editedOutline.definition).body, *other);
   }
 
@@ -136,6 +135,21 @@ private:
       for (CodeContents contents(member.process); const ast::LabelPart *part : contents.actionNameParts)
         words.insert(part->name);
     return words;
+  }
+
+  static bool hasProcessAmong(ArrayRef<Member> members, ArrayRef<const ast::Definition *> definitions) {
+    return any_of(members, [&](const Member &member) { return is_contained(definitions, member.process); });
+  }
+
+  /// Returns true if another composition uses these processes, and this one has a process with the same action names.
+  bool isOtherVersionOfPart(ArrayRef<Member> members) {
+    auto usesThem = [&](const ast::Definition *other) {
+      return isa<ast::CompositeDefinition>(other) &&
+             any_of(membersOf(*other), [&](const Member &member) { return hasProcessAmong(members, member.process); });
+    };
+    auto hasSameActions = [&](const Member &own) { return actionWordsOf(own) == actionWordsOf(members); };
+    return any_of(system.editContext.otherDefinitions, usesThem) &&
+           any_of(membersOf(editedOutline.definition), hasSameActions);
   }
 
   /// `place` is the text of the part's operand, or the place where a new part goes.

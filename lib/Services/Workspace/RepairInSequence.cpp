@@ -2,45 +2,40 @@
 
 #include "tenon/Services/Workspace/RepairInSequence.h"
 
-#include "Expectations.h"
-
 #include "tenon/Lower/LoadedModel.h"
-#include "tenon/Repair/Selection/BriefAnswers.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// Asks the question of a task about a version of the text. Returns nothing if that version does not compile.
-static std::optional<Answer> answerIn(StringRef version, const RepairTask &task, Workspace &workspace) {
+/// Asks a question about a version of the text. Returns nothing if that version does not compile.
+static std::optional<Answer> answerIn(StringRef version, const RepairQuestion &question, Workspace &workspace) {
   RepairSettings settings = workspace.repairSettings();
-  settings.method = task.method.value_or(RepairMethod::Best);
   const SourceMgr &sources = workspace.frontend().sourceManager();
   LoadedModel loaded(version, sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings.sema,
                      workspace.lowering().theBudget());
-  return loaded.isLoaded() ? quickAnswerOf(task.question, loaded.lowering(), settings) : std::nullopt;
+  return loaded.isLoaded() ? answerOf(question, loaded.lowering(), settings) : std::nullopt;
 }
 
-/// Returns a task for each goal of the file that the repairs have broken. Only a repair with side effects can do that.
-static std::vector<RepairTask> findBrokenGoals(const RepairedModel &model, ArrayRef<RepairTask> tasks,
-                                               Workspace &workspace) {
-  // The user may have asked about one property of a file without goals, and not about its default checks.
-  if ((workspace.model().goals.empty() && none_of(tasks, std::mem_fn(&RepairTask::isDefaultCheck))) ||
-      all_of(model.results, [](const Answer &result) { return result.repair()->sideEffects.empty(); }))
-    return {};
+/// Returns a task for each default progress test that the repairs have broken. The search keeps all other goals true,
+/// but it may block an action that belongs to the fault.
+static std::vector<RepairTask> findBrokenProgress(const RepairedModel &model, ArrayRef<RepairTask> tasks,
+                                                  Workspace &workspace) {
   std::vector<RepairTask> broken;
-  for (const RepairQuestion &question : questionsOf(workspace.lowering(), workspace.repairSettings())) {
-    RepairTask task{question, tasks.front().method, tasks.front().isDefaultCheck};
-    task.question.component = tasks.front().question.component;
-    auto verdictIn = [&](StringRef version) {
-      std::optional<Answer> answer = answerIn(version, task, workspace);
-      return answer && !answer->vacuous ? answer->verdict : Verdict::Unknown;
+  for (auto [repaired, result] : zip(tasks, model.results)) {
+    RepairTask task = repaired;
+    task.question = {repaired.question.system, repaired.question.component, DefaultProgress.str()};
+    auto isSame = [&](const RepairTask &other) { return other.question.hasSameGoal(task.question); };
+    auto isUnrepaired = [&](auto turn) {
+      return isSame(std::get<0>(turn)) && std::get<1>(turn).verdict != Verdict::Holds;
     };
-    const RepairTask *turn = find_if(tasks, [&](const RepairTask &one) { return one.question.hasSameGoal(question); });
-    const Answer *result = turn == tasks.end() ? nullptr : &model.results[turn - tasks.begin()];
-    bool isSettled = result && (result->verdict != Verdict::Holds || result->repair()->source == model.text);
-    if (!isSettled && !isExpectedToFail(workspace.model(), question) && verdictIn(model.text) == Verdict::Violated &&
-        (result || verdictIn(workspace.text()) == Verdict::Holds))
+    if (!task.isDefaultCheck || task.method.value_or(RepairMethod::Best) != RepairMethod::Best ||
+        result.repair()->sideEffects.empty() || any_of(broken, isSame) ||
+        any_of(zip(tasks, model.results), isUnrepaired))
+      continue;
+    if (std::optional<Answer> answer = answerIn(model.text, task.question, workspace);
+        answer && answer->verdict == Verdict::Violated)
       broken.push_back(std::move(task));
   }
   return broken;
@@ -81,7 +76,7 @@ Expected<RepairedModel> repairInSequence(Workspace &workspace, ArrayRef<RepairTa
   }
   // Retry the tasks that failed before the last repair, which may have fixed them or made them repairable.
   auto isNoLongerVacuous = [&](const RepairTask &task) {
-    std::optional<Answer> answer = answerIn(model.text, task, workspace);
+    std::optional<Answer> answer = answerIn(model.text, task.question, workspace);
     return answer && !answer->vacuous;
   };
   for (auto [task, result] : zip(tasks.take_front(lastRepaired), model.results))
@@ -90,7 +85,7 @@ Expected<RepairedModel> repairInSequence(Workspace &workspace, ArrayRef<RepairTa
       if (Error error = repair(task).moveInto(result))
         return error;
   if (!how.allowTrivial)
-    for (const RepairTask &task : findBrokenGoals(model, tasks, workspace))
+    for (const RepairTask &task : findBrokenProgress(model, tasks, workspace))
       if (Error error = repair(task).moveInto(model.results.emplace_back()))
         return error;
   return model;

@@ -9,7 +9,7 @@
 namespace tenon {
 
 struct RepairedModel {
-  std::vector<Answer> results; ///< One result for each repair task, then one for each broken goal.
+  std::vector<Answer> results; ///< One result for each repair task, then one for each broken check.
   std::string text;            ///< The text with all repairs applied, or the original if there are none.
 };
 
@@ -22,7 +22,7 @@ struct RepairListener {
 
 /// Runs the repair tasks in order, each on the text that the earlier repairs have produced. The first starts from the
 /// text of `joined`, or from the workspace's text if `joined` is null. A failed task is retried once if a later repair
-/// changes the text. A goal that the repairs have broken gets a turn at the end. Returns the errors of
+/// changes the text. A default check that the repairs have broken gets a turn at the end. Returns the errors of
 /// Workspace::repair().
 llvm::Expected<RepairedModel> repairInSequence(Workspace &workspace, llvm::ArrayRef<RepairTask> tasks,
                                                const RepairSettings &how, const JoinedSource *joined = nullptr,
