@@ -26,7 +26,7 @@ public:
         connectOperand(*operand.instance);
     for (const ast::Definition *other : system.editContext.otherDefinitions)
       if (std::vector<Member> members = membersOf(*other);
-          !hasProcessAmong(members, system.editContext.systemDefinitions) && !isOtherVersionOfPart(members))
+          !hasProcessOfSystem(members) && !isOtherVersionOfPart(members))
         addPart(*cast<ast::CompositeDefinition>(editedOutline.definition).body, *other);
   }
 
@@ -137,19 +137,18 @@ private:
     return words;
   }
 
-  static bool hasProcessAmong(ArrayRef<Member> members, ArrayRef<const ast::Definition *> definitions) {
-    return any_of(members, [&](const Member &member) { return is_contained(definitions, member.process); });
+  bool hasProcessOfSystem(ArrayRef<Member> part) const {
+    return any_of(part,
+                  [&](const Member &one) { return is_contained(system.editContext.systemDefinitions, one.process); });
   }
 
-  /// Returns true if another composition uses these processes, and this one has a process with the same action names.
-  bool isOtherVersionOfPart(ArrayRef<Member> members) {
-    auto usesThem = [&](const ast::Definition *other) {
-      return isa<ast::CompositeDefinition>(other) &&
-             any_of(membersOf(*other), [&](const Member &member) { return hasProcessAmong(members, member.process); });
-    };
-    auto hasSameActions = [&](const Member &own) { return actionWordsOf(own) == actionWordsOf(members); };
-    return any_of(system.editContext.otherDefinitions, usesThem) &&
-           any_of(membersOf(editedOutline.definition), hasSameActions);
+  /// Returns true if the system has another version of a part: a process with the same action names that is not one of
+  /// the labeled users.
+  bool isOtherVersionOfPart(ArrayRef<Member> part) {
+    return any_of(membersOf(editedOutline.definition), [&](const Member &own) {
+      return (own.prefix.empty() || own.isShared) && actionWordsOf(own) == actionWordsOf(part) &&
+             !system.editContext.fixedDefinitions.contains(nameOf(*own.process));
+    });
   }
 
   /// `place` is the text of the part's operand, or the place where a new part goes.

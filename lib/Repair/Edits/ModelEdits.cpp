@@ -52,7 +52,8 @@ static bool changesNoCode(const ModelEdit &edit, const SystemCode &system) {
 }
 
 /// Returns the sort key of an edit. Lower weights come first. Within a weight above that of a typo, conditions computed
-/// by a game precede other edits. Then come the kind, names before numbers, and shorter before longer code.
+/// by a game precede other edits. Then come the kind, names before numbers, and shorter before longer code. An
+/// argument in a composition is meant to vary, so it wins a tie with the body of the definition.
 static auto sortKeyOf(const ModelEdit &edit, const SystemCode &system) {
   NormalizedCodeCache::Size before, after;
   if (const SourceEdit &change = edit.changes.front(); edit.kind == EditKind::OffByOne || !edit.condition.empty()) {
@@ -61,8 +62,11 @@ static auto sortKeyOf(const ModelEdit &edit, const SystemCode &system) {
   }
   if (edit.kind == EditKind::InsertStep)
     after.hasNumber = system.normalizedCode.sizeOf(edit.changes.front().text).hasNumber;
+  bool isInComposition =
+      definitionNamed<ast::CompositeDefinition>(edit.definition, system.editContext.systemDefinitions);
   return std::tuple(edit.weight(), !edit.hasComputedCondition || edit.weight() < MaxSmallEditWeight, edit.kind,
-                    after.hasNumber, after.tokens - before.tokens, after.symbolCharCount - before.symbolCharCount);
+                    after.hasNumber, after.tokens - before.tokens, after.symbolCharCount - before.symbolCharCount,
+                    !isInComposition);
 }
 
 /// Sorts the edits, and keeps the first of those that write the same code to the same places.

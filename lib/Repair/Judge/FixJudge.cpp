@@ -138,8 +138,14 @@ const std::vector<Lts> &RunComparison::projectedPassingRuns(EventSelection focus
 
 std::optional<RunComparison::Witness> RunComparison::findUnmatchedRun(EventSelection focus, ArrayRef<Lts> leaders,
                                                                       const Lts &follower, ThreadSet leeway) {
-  RunInclusion result =
-      findLostRun(to_vector(make_pointer_range(leaders)), follower, events, leeway, work, work + options.maxWork);
+  auto search = [&](ThreadSet reordering) {
+    return findLostRun(to_vector(make_pointer_range(leaders)), follower, events, reordering, work,
+                       work + options.maxWork);
+  };
+  // The ways to reorder events are exponentially many, so consider them only if the exact order loses a run.
+  RunInclusion result = search({});
+  if (result.lostRun && leeway)
+    result = search(leeway);
   isDecided &= result.isDecided;
   if (!result.lostRun)
     return std::nullopt;

@@ -58,7 +58,11 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockOpe
     return;
   }
   bool exchanges = edit.kind == EditKind::SwapSteps || edit.kind == EditKind::BreakSymmetry;
-  if (exchanges && areAllAmong(edit.actionNames, locks.acquires)) {
+  // The same shared action on two objects, as in `mutex.down` and `empty.down`, may acquire a counting semaphore.
+  bool isSameAction = all_equal(edit.actionNames) && areAllAmong(edit.actionNames, facts.jointActions) &&
+                      !areAllAmong(edit.actionNames, locks.allOperations) &&
+                      !areAllAmong(edit.actionNames, facts.operationCalls) && edit.typoEvidence.empty();
+  if (exchanges && (isSameAction || areAllAmong(edit.actionNames, locks.acquires))) {
     edit.claimedKind = RepairKind::Synchronization;
     return;
   }

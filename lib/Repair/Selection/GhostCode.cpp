@@ -158,6 +158,7 @@ GhostCode::GhostCode(const CodeItems &items) : assertionsAfterWaits(findAssertio
   for (const CodeItem &item : items.itemList)
     if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item))) {
       storeCodeByVariable[items.symbols[*target].name].insert(item.code);
+      storeOrders[{items.symbols[*target].name.str(), item.definition->name.name.str()}].push_back(item.code);
       if (item.parent->kind == CodeItem::Kind::CompoundHead && !items.neighborOf(item, -1) &&
           !items.neighborOf(item, 1))
         storeConditions[items.symbols[*target].name].insert(item.parent->code);
@@ -192,6 +193,16 @@ GhostCode::GhostCode(const CodeItems &items) : assertionsAfterWaits(findAssertio
   }
 }
 
+/// Returns true if a definition of `version` has the same stores to a variable, but in another order.
+bool GhostCode::hasOtherStoreOrder(const GhostCode &version, StringRef variable) const {
+  return any_of(storeOrders, [&](const auto &entry) {
+    const auto &[place, stores] = entry;
+    auto other = version.storeOrders.find(place);
+    return place.first == variable && other != version.storeOrders.end() && other->second != stores &&
+           std::ranges::is_permutation(other->second, stores);
+  });
+}
+
 void GhostCode::compareWith(const GhostCode &version, Comparison &comparison) const {
   for (const std::string &assertion : version.assertionsAfterWaits)
     if (!assertionsAfterWaits.contains(assertion))
@@ -202,7 +213,8 @@ void GhostCode::compareWith(const GhostCode &version, Comparison &comparison) co
       comparison.addDifference(Difference::Kind::GhostRead, join_items("", "the program now reads `", ghost,
                                                                        "`, which only goals and assertions read"));
     else if (!controlVariables.contains(ghost) &&
-             storeCodeByVariable.lookup(ghost) != version.storeCodeByVariable.lookup(ghost))
+             (storeCodeByVariable.lookup(ghost) != version.storeCodeByVariable.lookup(ghost) ||
+              hasOtherStoreOrder(version, ghost)))
       comparison.addDifference(
           Difference::Kind::GhostStoresChanged,
           join_items("", "the stores to `", ghost, "` have changed, which only goals and assertions read"));

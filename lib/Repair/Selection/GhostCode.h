@@ -7,6 +7,7 @@
 
 #include "tenon/Repair/Judge/Comparison.h"
 
+#include <map>
 #include <set>
 
 namespace tenon {
@@ -18,8 +19,8 @@ public:
   explicit GhostCode(const CodeItems &items);
 
   /// Adds a difference for each ghost variable that `version` reads in program code, or stores to with different
-  /// statements or under different conditions. Also adds one if `version` newly waits, right before an assertion, on a
-  /// variable that the assertion tests.
+  /// statements, in another order or under different conditions. Also adds one if `version` newly waits, right before
+  /// an assertion, on a variable that the assertion tests.
   void compareWith(const GhostCode &version, Comparison &comparison) const;
   /// Returns the names of the variables whose values flow into a goal or an assertion.
   const llvm::StringSet<> &variablesReadByGoals() const { return checkedVariables; }
@@ -31,9 +32,13 @@ public:
   bool isPredicate(llvm::StringRef function) const { return predicates.contains(function); }
 
 private:
+  bool hasOtherStoreOrder(const GhostCode &version, llvm::StringRef variable) const;
+
   std::set<llvm::StringRef> ghostVariables;
   llvm::StringSet<> checkedVariables, controlVariables, predicates, storedOnlyByGiven, sharedGhosts;
   llvm::StringMap<std::multiset<std::string>> storeCodeByVariable; ///< The code of the stores to each variable.
+  /// For each variable and definition, the code of the stores in source order.
+  std::map<std::pair<std::string, std::string>, std::vector<std::string>> storeOrders;
   /// For each variable, the code of the `if` and loop heads that guard nothing but a store to it.
   llvm::StringMap<std::multiset<std::string>> storeConditions;
   std::set<std::string>

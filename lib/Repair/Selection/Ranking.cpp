@@ -109,13 +109,13 @@ size_t Ranking::countLostInterleavings(const Revision &revision) {
 
 /// Returns true if `rival` is more plausible than `first`, although it has a worse rank. A lock makes threads wait, so
 /// a lock-free synchronization or a common fix comes before it, and any reordering before a new mutex. A common fix
-/// also comes before all other guesses except the fix of a typo.
+/// or a reordering also comes before all other guesses except the fix of a typo.
 bool Ranking::mayOvertake(const Revision &rival, const Revision &first) const {
   if (rival.addsLock || first.isCommonFix() || rival.remainingFaultCounts() != first.remainingFaultCounts())
     return false;
   if (first.isGuess())
-    return rival.isCommonFix() && !disturbsThreadsMore(rival, first) && first.penalties.isLargerThanTypoFix &&
-           first.penalties.suppliesNoMissingStep;
+    return (rival.isCommonFix() || (rival.isReordering && !first.isReordering)) && !disturbsThreadsMore(rival, first) &&
+           first.penalties.isLargerThanTypoFix && first.penalties.suppliesNoMissingStep;
   if (!first.addsLock || rival.repair.kind == RepairKind::Synchronization)
     return first.addsLock;
   // Wait for the proof of the lock. Without it, the rival has to compete with the other guesses.

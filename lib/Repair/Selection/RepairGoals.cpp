@@ -491,10 +491,12 @@ private:
       attempt = markedUndecided(attempt, needsSolver());
     if (reachedLimit != Budget::Limit::None && !isSuccessful(attempt))
       attempt = markedUndecided(attempt, budget.describe(reachedLimit));
-    // `check` fails the default progress test of processes that end, although no edit should make them go on.
-    if (attempt.outcome == Outcome::Verified && !originalAnswer.terminalSets().empty()) {
+    // `check` fails the default progress test of processes that end, although no edit should make them go on. An
+    // emitted text has to pass `check`, so there it counts.
+    bool onlyEnds = attempt.outcome == Outcome::Verified && !originalAnswer.terminalSets().empty();
+    if (onlyEnds && settings.followsEarlierRepair) {
       attempt.outcome = Outcome::Unrepairable;
-      result.reason = "the system ends; if it is meant to, add the goal `check deadlockfree " + question.system + ";`";
+      result.reason = "the repaired system ends";
     }
     result.kind = CheckKind::Repair;
     result.system = question.system;
@@ -511,6 +513,10 @@ private:
     if (originalAnswer.vacuous && !originalAnswer.counterexample && !attempt.repairs.empty())
       result.notes.push_back("the goal was vacuous" +
                              (originalAnswer.reason.empty() ? "" : "; " + originalAnswer.reason));
+    if (onlyEnds)
+      result.notes.push_back(formatv("a check finds this test violated, but only where the system ends properly; if it "
+                                     "is meant to end, add the goal `check deadlockfree {0};`",
+                                     question.system));
     result.vacuous = attempt.outcome == Outcome::Verified && originalAnswer.vacuous &&
                      !expectsVacuous(original.theModel(), question.system, question.property);
     if (result.vacuous)

@@ -205,6 +205,7 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
   RepairSettings all = repairSettings(how);
   all.method = task.method.value_or(RepairMethod::Best);
   bool isAsWritten = version.empty() || version == text() || version == JoinedSource(activeFrontend).text();
+  all.followsEarlierRepair = !isAsWritten;
   StringRef faulty = version.empty() ? text() : version;
   std::optional<SizeRepair> sized = SizeRepair::createIfParameterized(*this, task.question, faulty);
   Expected<Answer> result = sized ? sized->repair(all) : repairSource(faulty, path(), task.question, all, budget);

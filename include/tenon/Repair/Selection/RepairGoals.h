@@ -68,6 +68,7 @@ struct RepairSettings {
   /// True if a repair search has just failed for another goal of the same system. The next search then gets a lower
   /// work limit.
   bool hasEarlierSearchFailed = false;
+  bool followsEarlierRepair = false; ///< True if the text is the result of a repair for another goal.
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;
   CheckOptions check;                         ///< How each version of the model is checked.
