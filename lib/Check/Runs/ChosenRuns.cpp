@@ -5,6 +5,7 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/ChosenMoves.h"
+#include "tenon/Core/Program/DecisionNumbers.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Support/Tuning.h"
 
@@ -15,8 +16,9 @@ namespace tenon {
 /// Expands each transition with nondeterministic choices into one copy per choice, or returns nullopt if that gives too
 /// many. All copies are wanted, since explaining a deadlock needs the steps that the run does not take.
 static std::optional<ProgramSystem> expandChoicesIfFew(ProgramSystem system) {
+  bool hasLargeCopies = hasLongLists(system.variables) || hasDecisionNumbers(system);
   if (sizeOfExpansion(system).transitionCopies >
-          (hasLongLists(system.variables) ? tuning::MaxChoiceCopiesWithLongLists : tuning::MaxChoiceCopiesForRun) ||
+          (hasLargeCopies ? tuning::MaxChoiceCopiesWithLongLists : tuning::MaxChoiceCopiesForRun) ||
       expandBinders(system, Budget(), {.expandsBinders = false}))
     return std::nullopt;
   return system;

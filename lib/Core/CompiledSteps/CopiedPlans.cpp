@@ -21,12 +21,6 @@ static bool hasSameSizedComponents(const ProgramSystem &system) {
   });
 }
 
-static bool hasDecisionNumber(const Program &program) {
-  return any_of(program.transitions, [](const ProgramTransition &transition) {
-    return any_of(transition.action.choices, [](const StepChoice &choice) { return isDecisionNumber(choice.index); });
-  });
-}
-
 /// Estimates the extra work of planWithExpansion() over planSteps(). Returns 0 if it would not expand anything.
 static Work workOfPlanExpansion(const ProgramSystem &system, StepPasses passes) {
   if (!(passes.mergeLocal || passes.persistentSets || passes.symmetry))
@@ -41,8 +35,7 @@ static Work workOfPlanExpansion(const ProgramSystem &system, StepPasses passes) 
   // unused.
   if (hasLongLists(system.variables))
     return 0;
-  // Do not expand decision numbers: each copy would have the whole loop, and most would never be enabled.
-  if (any_of(system.components, hasDecisionNumber))
+  if (hasDecisionNumbers(system))
     return 0;
   // Allow twice the limit on steps, because many expanded steps often turn out to be never enabled.
   size_t most = 2 * (passes.symmetry && hasSameSizedComponents(system) ? tuning::MaxStepsListedForReductions

@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Program/DecisionNumbers.h"
 
+#include "tenon/Core/Program/ProgramSystem.h"
+
 #include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
@@ -18,6 +20,15 @@ Term makeDecisionNumber(uint32_t serial, std::optional<DynamicAPInt> most, TermC
 
 bool isDecisionNumber(Term index) {
   return index->variable() >= FirstDecisionNumberId && index->variable() < FirstDecisionNumberId + DecisionNumberCount;
+}
+
+bool hasDecisionNumbers(const ProgramSystem &system) {
+  auto isNumber = [](const StepChoice &choice) { return isDecisionNumber(choice.index); };
+  return llvm::any_of(system.components, [&](const Program &program) {
+    return llvm::any_of(program.transitions, [&](const ProgramTransition &transition) {
+      return llvm::any_of(transition.action.choices, isNumber);
+    });
+  });
 }
 
 /// The successor is the default value of a search that always succeeds: the first index from `number` to `number`.

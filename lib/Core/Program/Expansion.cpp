@@ -335,9 +335,11 @@ double countCopies(const ProgramSystem &system, ArrayRef<ProgramVariable> narrow
 }
 
 std::optional<ExpansionFailure> expandForSolver(ProgramSystem &system, const Budget &budget) {
+  double copies = sizeOfExpansion(system).transitionCopies;
+  // The size of a loop with a decision number grows with its copies, and each of them has the whole loop.
+  double cost = hasDecisionNumbers(system) ? copies * copies : copies;
   return expandBinders(system, budget,
-                       {.expandsChoices = sizeOfExpansion(system).transitionCopies <= tuning::MaxChoiceCopiesForSolver,
-                        .expandsArithmetic = true});
+                       {.expandsChoices = cost <= tuning::MaxChoiceCopiesForSolver, .expandsArithmetic = true});
 }
 
 bool needsExpansion(const ProgramSystem &system, const ExpansionOptions &options) {

@@ -22,9 +22,14 @@
 
 namespace tenon {
 
+struct ProgramSystem;
+
 /// Returns the index of a decision number. Different loops of one step must have different values of `serial`.
 Term makeDecisionNumber(uint32_t serial, std::optional<llvm::DynamicAPInt> most, TermContext &terms);
 bool isDecisionNumber(Term index);
+/// Returns true if a step of the system chooses a decision number. Expanding such a choice is costly, since each copy
+/// has the whole loop, and most copies are never enabled.
+bool hasDecisionNumbers(const ProgramSystem &system);
 
 /// Returns the mark that records the successor of `number`. Evaluating it does not evaluate the successor, and it
 /// becomes the constant `true` if a constant is substituted for the number.
