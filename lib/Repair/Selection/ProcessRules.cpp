@@ -277,6 +277,8 @@ ProcessRules::ActionNames ProcessRules::actionNamesOf(const Process &process, Ar
       bool isBlocked = blocked.contains(label);
       if (definitionCount == 1)
         addNames(names.untaken, candidate);
+      // A shared process with one state restricts nobody, so it lacks an action of its users.
+      isMissing |= definitionCount == 1 && inSystem.size() > 1 && process.lts->stateCount() == 1;
       // A process that is shared with `::` serves the others, and takes none of them as its lock.
       if (inSystem.size() == 1 && any_of(roundTripsOf(*processes[owner].lts),
                                          [&](const RoundTrip &trip) { return trip.isExclusive && trip.has(action); }))
