@@ -168,6 +168,8 @@ StringRef ProcessRules::findBrokenRule(const Revision &revision, StringRef syste
       continue;
     if (!hasEvidence && process.lts->isDeterministic() && !edited->isDeterministic())
       return "two alternatives of a process would begin with the same action";
+    if (revision.changesComputation() && 2 * edited->stateCount() < process.lts->stateCount())
+      return "a process would lose most of its states, as a counter that no longer counts";
     for (auto [acquire, release, isContended, isBalanced] : process.lockUses) {
       if (isBalanced && !alternate(*edited, acquire, release))
         return "a process would take a lock again, or release it unheld";

@@ -376,6 +376,20 @@ BehaviorChange RegressionChecker::changeOfActions(const Baseline &before, const 
   return change;
 }
 
+/// Returns the names of the actions that can no longer happen with most of their values.
+Behavior::Names RegressionChecker::actionsWithFewValuesLeft(const Behavior &before, const Behavior &after) const {
+  std::map<StringRef, int> surplus;
+  for (LabelId action : make_first_range(before.possibleActions))
+    --surplus[nameWithoutValues(action)];
+  for (LabelId action : make_first_range(after.possibleActions))
+    surplus[nameWithoutValues(action)] += 2;
+  Behavior::Names names;
+  for (auto [name, count] : surplus)
+    if (count < 0 && !name.empty())
+      names.insert(name.str());
+  return names;
+}
+
 /// Returns the actions that lead to ERROR, which a Behavior omits. Returns none unless `behavior` is complete.
 static DenseSet<LabelId> failingActionsOf(StateSpace &space, const Behavior &behavior) {
   DenseSet<LabelId> actions;
@@ -551,6 +565,12 @@ std::optional<Behavior> RegressionChecker::assessLosses(Revision &revision, cons
                                : Behavior::Names();
   if (!frozen.empty())
     costs.push_back("this no longer changes: " + join(frozen, ", "));
+  // A process has no variables, so there the values of its actions show a frozen counter.
+  if (isWhole && !space->programs() && revision.changesComputation() && !revision.losesBehavior)
+    if (Behavior::Names names = actionsWithFewValuesLeft(owed, after); !names.empty()) {
+      revision.losesBehavior = true;
+      costs.push_back("this has lost most of its values: " + join(names, ", "));
+    }
   Behavior::Names dead = deadActions(before, all, allowed, after);
   for (LabelId action : make_first_range(all.possibleActions))
     if (renames && !after.participantCountOfAction.contains(action))

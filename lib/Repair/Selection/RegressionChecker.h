@@ -97,6 +97,7 @@ private:
   /// Returns sentences about the actions that were impossible in the faulty model, and still cannot happen.
   std::vector<std::string> describeDeadActions(const Baseline &before, const Behavior &all, StateSpace &space,
                                                const Behavior &after, Behavior::Names dead) const;
+  Behavior::Names actionsWithFewValuesLeft(const Behavior &before, const Behavior &after) const;
   Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
                               const Behavior &after) const;
   /// Counts the actions that a violated goal waits for, and that neither the faulty system nor the version has.

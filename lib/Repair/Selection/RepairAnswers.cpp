@@ -48,11 +48,18 @@ std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings
   return questions;
 }
 
-/// Returns true if a progress violation occurs only where the system terminates properly, which is not a fault.
-static bool failsOnlyAtTermination(const Answer &progress) {
+/// Withdraws a progress violation that occurs only where the system terminates properly, which is not a fault.
+static void excuseTermination(Answer &progress) {
   const auto *sets = std::get_if<TerminalSets>(&progress.evidence);
-  return sets &&
-         all_of(sets->listedSets, [](const TerminalSetReport &set) { return set.run.ending == Run::Ending::Ended; });
+  if (!sets ||
+      !all_of(sets->listedSets, [](const TerminalSetReport &set) { return set.run.ending == Run::Ending::Ended; }))
+    return;
+  // Only the direct search counts all terminal sets.
+  bool areAllListed = progress.method.empty() && sets->listedSets.size() == sets->count;
+  progress.verdict = areAllListed ? Verdict::Holds : Verdict::Unknown;
+  if (!areAllListed)
+    progress.reason = "the system can end, and it is too large to tell whether it can starve an action in other ways";
+  progress.counterexample.reset();
 }
 
 std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
@@ -100,11 +107,7 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;
   if (question.property == DefaultProgress)
-    for (Answer &result : results)
-      if (failsOnlyAtTermination(result)) {
-        result.verdict = Verdict::Holds;
-        result.counterexample.reset();
-      }
+    for_each(results, excuseTermination);
   // From here on, `vacuous` marks a fault. Under `expect vacuous`, a non-vacuous result is the fault, so invert the
   // flag.
   if (reviews && expectsVacuous(model, question.system, question.property))

@@ -18,8 +18,8 @@ static std::optional<Answer> answerIn(StringRef version, const RepairQuestion &q
   return loaded.isLoaded() ? answerOf(question, loaded.lowering(), settings) : std::nullopt;
 }
 
-/// Returns a task for each default progress test that the repairs have broken. The search keeps all other goals true,
-/// but it may block an action that belongs to the fault.
+/// Returns a task for each repaired system whose default progress test `check` would fail. The search keeps all other
+/// goals true, but it may block an action that belongs to the fault, and it lets a system end.
 static std::vector<RepairTask> findBrokenProgress(const RepairedModel &model, ArrayRef<RepairTask> tasks,
                                                   Workspace &workspace) {
   std::vector<RepairTask> broken;
@@ -31,11 +31,10 @@ static std::vector<RepairTask> findBrokenProgress(const RepairedModel &model, Ar
       return isSame(std::get<0>(turn)) && std::get<1>(turn).verdict != Verdict::Holds;
     };
     if (!task.isDefaultCheck || task.method.value_or(RepairMethod::Best) != RepairMethod::Best ||
-        result.repair()->sideEffects.empty() || any_of(broken, isSame) ||
-        any_of(zip(tasks, model.results), isUnrepaired))
+        result.repair()->source.empty() || any_of(broken, isSame) || any_of(zip(tasks, model.results), isUnrepaired))
       continue;
     if (std::optional<Answer> answer = answerIn(model.text, task.question, workspace);
-        answer && answer->verdict == Verdict::Violated)
+        answer && !answer->terminalSets().empty())
       broken.push_back(std::move(task));
   }
   return broken;

@@ -97,6 +97,15 @@ struct Revision : Assessment {
     return llvm::any_of(editKinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
   }
   bool isCommonFix() const { return editKinds.size() == 1 && tenon::isCommonFix(editKinds.front()); }
+  /// Returns true if an edit changes or removes a value, a step or a next state, and not a condition.
+  bool changesComputation() const {
+    using enum EditKind;
+    return llvm::any_of(repair.changes, [](const FoundRepair::Change &change) {
+      return change.condition.empty() &&
+             llvm::is_contained({ReplaceOperator, OffByOne, ReplaceOperand, ChangeNextState, ReplaceStep, RemoveStep},
+                                change.kind);
+    });
+  }
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
   bool isAcceptable() const { return !losesBehavior && !addsFault && !changesSpecification; }
   /// Returns the number of other goals still violated, and the sum of the penalties for missing actions, failures and
