@@ -241,6 +241,12 @@ private:
       made.addedActions = {other.text()};
       made.changesValues = old.assignsOrCommunicates() || other.assignsOrCommunicates();
     }
+    if (editedOutline.isComponentCode() || vocabulary.countOccurrencesOf(other.key) > 0)
+      return;
+    ModelEdit &made = addReplacement(EditKind::AddAlternative, step.textWithoutGuard,
+                                     cat("{", step.textWithoutGuard, ", ", other.text(), "}"));
+    made.reachabilityProbes = {currentProbe};
+    made.addedActions = {other.text()};
   }
 
   void copyCompoundStatements(const StepSequence &sequence, size_t at) {

@@ -126,8 +126,8 @@ private:
   }
 
   /// Returns the name of a composition with a priority, if the goal holds without the priorities of the system. The
-  /// processes are then right, but lack something that makes them fair, such as a turn. Unless it corrects a typo, a
-  /// small edit that meets the goal only cripples them, or forces the starved action.
+  /// processes are then right, but lack something that makes them fair, such as a turn. Unless it corrects a typo or
+  /// schedules the starved action, a small edit that meets the goal only cripples them.
   std::optional<std::string> findBlamedPriority() const {
     if (!originalAnswer.vacuous && !is_contained({CheckKind::Progress, CheckKind::Ltl}, originalAnswer.kind))
       return std::nullopt;
@@ -267,9 +267,11 @@ private:
     std::optional<std::string> blamedPriority =
         onlyRestricts || settings.allowTrivial ? std::nullopt : findBlamedPriority();
     if (blamedPriority)
-      options.isEditAllowed = [starved = starvedActionsOf(originalAnswer)](const ModelEdit &edit) {
-        return !edit.typoEvidence.empty() &&
-               !(edit.kind == EditKind::InsertStep && starved.contains(edit.actionNames.front()));
+      options.isEditAllowed = [this, starved = starvedActionsOf(originalAnswer)](const ModelEdit &edit) {
+        // Only a test that the user wrote shows that an action is meant to be scheduled.
+        if (edit.kind == EditKind::InsertStep && starved.contains(edit.actionNames.front()))
+          return question.property != DefaultProgress;
+        return !edit.typoEvidence.empty();
       };
     Expected<RepairSearchResult> found = searchIfNeeded(options);
     if (!found)
