@@ -61,7 +61,7 @@ static std::optional<Rational> decimalOf(ScalarType type, int64_t value) {
   if (!isDigit(text.back()))
     return std::nullopt;
   auto [digits, exponent] = StringRef(text).split('e');
-  int power = std::atoi(exponent.str().c_str()) - static_cast<int>(digits.split('.').second.size());
+  int power = (exponent.empty() ? 0 : std::stoi(exponent.str())) - static_cast<int>(digits.split('.').second.size());
   Number number(0), scale(1);
   for (char c : make_filter_range(digits, isDigit))
     number = number * 10 + (digits.front() == '-' ? '0' - c : c - '0');
